@@ -1,5 +1,6 @@
 ---
-# Show when the certificates of secured clusters expire. Changes nothing.
+# Show when the certificates of secured clusters expire, and renew those of running nodes that are due. Restarts nothing; with --check it
+# only shows them. See docs/security.md.
 - name: Check the inventory
   ansible.builtin.import_playbook: validate.yml
 
@@ -17,3 +18,29 @@
       kraftops.kafka.show_text:
         lines: "{{ __kafka_preflight.certificates.values() | map(attribute='lines') | flatten }}"
       run_once: true
+
+- name: Accept the hosts
+  ansible.builtin.import_playbook: stages/accept_hosts.yml
+
+- name: Request certificates
+  ansible.builtin.import_playbook: stages/request_certificates.yml
+
+- name: Lock the clusters
+  ansible.builtin.import_playbook: stages/lock.yml
+
+- name: Renew the certificates of one node at a time
+  hosts: "{{ groups['kafka_checked'] | default([]) }}"
+  become: true
+  gather_facts: false
+  serial: 1
+  any_errors_fatal: true
+  tags: [kafka]
+  tasks:
+    - name: Renew
+      ansible.builtin.import_role:
+        name: kraftops.kafka.kafka_tls
+        tasks_from: renew.yml
+      when: __kafka_running and __kafka_cluster.secured
+
+- name: Release the locks
+  ansible.builtin.import_playbook: stages/unlock.yml

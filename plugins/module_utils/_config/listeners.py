@@ -118,3 +118,20 @@ def find_step(properties: Mapping[str, str], names: Mapping[str, str]) -> Option
         return ENCRYPTED
     first = properties.get("controller.listener.names", "").split(",")[0]
     return PREPARED if own.get(first) == CONTROLLER else PREFERRED
+
+
+def parse_protocols(properties: Mapping[str, str]) -> dict[str, str]:
+    """Return the security protocol of each listener that these properties name."""
+    pairs = (item.strip().partition(":") for item in properties.get("listener.security.protocol.map", "").split(","))
+    return {name: protocol for name, _colon, protocol in pairs if name}
+
+
+def parse_ports(properties: Mapping[str, str], *, with_tls: bool) -> dict[str, int]:
+    """Return the port of each listener with TLS, or without, that a node with these properties opens."""
+    protocols = parse_protocols(properties)
+    opened = (item.strip().partition("://") for item in properties.get("listeners", "").split(","))
+    return {
+        name: Endpoint.parse(address).port
+        for name, _separator, address in opened
+        if name and protocols.get(name, name).endswith("SSL") == with_tls
+    }

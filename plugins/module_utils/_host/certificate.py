@@ -32,6 +32,8 @@ class Certificate:
     begins: float
     ends: float
     issuer: str = ""
+    serial: str = ""
+    """Hexadecimal, as openssl shows it."""
 
 
 def read_certificate(path: str, trust: str, host: str) -> Certificate:
@@ -85,6 +87,7 @@ def parse_certificate(found: Any) -> Certificate:
         ssl.cert_time_to_seconds(found["notBefore"]),
         ssl.cert_time_to_seconds(found["notAfter"]),
         _format_name(found["issuer"]),
+        found["serialNumber"],
     )
 
 
@@ -120,3 +123,13 @@ def find_flaw(certificate: Certificate, principal: str, names: Iterable[str], no
     if left < (certificate.ends - certificate.begins) / 3:
         return f"expires in {format_duration(left)}" if left > 0 else "has expired"
     return ""
+
+
+def find_reload_obstacle(served: Certificate, new: Certificate) -> str:
+    """Return why a listener cannot change from one certificate to the other while it runs (KIP-226), or an empty string."""
+    if served.principal != new.principal:
+        return f"its subject changes from {served.principal} to {new.principal}"
+    if served.issuer != new.issuer:
+        return f"another authority has signed it: {new.issuer}"
+    dropped = sorted(served.names - new.names)
+    return f"it no longer covers {', '.join(dropped)}" if dropped else ""

@@ -23,7 +23,7 @@ FOLDER = "/run/kafka/loaded"
 CONFIG_FOLDER = "/etc/kafka"
 STATE, PROPERTIES, OPTIONS = "state", "server.properties", "jvm.options"
 DYNAMIC_KEYS = "dynamic-keys"
-NETWORK = ("listeners", "controller.listener.names")
+NETWORK = ("listeners", "controller.listener.names", "listener.security.protocol.map")
 LOG_CONFIGS = ("log4j2.yaml", "log4j.properties")
 FILE_DIGEST = "sha256:"
 # The unit contains a digest of its own text under this name; PLACEHOLDER replaces it in the digested text.

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 from typing import Optional
 
+from .._base.identity import NODE_FILE
 from .._config.listeners import DYNAMIC, STATIC
 from .._config.synonyms import current_value, stated_value
 from .difference import ABSENT, FORBIDDEN, NONE, RESTART, Difference
@@ -25,6 +26,8 @@ BOOTSTRAP = DYNAMIC
 # The digest of 3.9's log4j.properties excludes its levels, which are set through the API.
 READ_WHILE_RUNNING = ("log4j2.yaml", "jmx_exporter.yml", "log levels")
 SHOWN_DIGEST = 12
+# Even if its listeners have reloaded the file (KAFKA-20025).
+NEW_CERTIFICATE = "restart pending (certificate): the node reaches the controllers with the one it was started with"
 
 
 def fixed_changes(node: NodeState, cluster: Cluster) -> list[Difference]:
@@ -136,7 +139,8 @@ def _start_file(node: NodeState, item: StartFile) -> list[Difference]:
         old, reason = item.disk, "Kafka reloads it while running, without a restart"
         return [_file_line(node, item, old, NONE, reason)] if item.disk != item.desired else []
     if node.running and item.loaded is not None and item.loaded != item.desired:
-        return [_file_line(node, item, old, RESTART, "the process was started with different content")]
+        reason = NEW_CERTIFICATE if item.what == NODE_FILE else "the process was started with different content"
+        return [_file_line(node, item, old, RESTART, reason)]
     if item.loaded is None and item.disk is not None and item.disk != item.desired:
         return [_file_line(node, item, old, RESTART, "Kafka reads it only when it starts")]
     if item.disk is not None and item.disk != item.desired:

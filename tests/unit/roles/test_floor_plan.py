@@ -34,6 +34,7 @@ BESIDES = {
         *COMMANDS,
         *(f"tasks/{name}.yml" for name in ("join", "reboot", "restart", "rollback", "stage_properties")),
     },
+    "kafka_tls": {"tasks/renew.yml"},
     "log_shipper": {"files/log-shipper", "tasks/remove.yml"},
     "prometheus": {"tasks/validate.yml"},
 }

@@ -1,0 +1,193 @@
+#!/usr/bin/python
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Make the listeners of a running node serve the certificate in its file."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: kafka_certificate_reload
+short_description: Make the listeners of a running node serve the certificate in its file
+version_added: 0.1.0
+description:
+  - Runs on the host of the node. Compares the certificate that each listener serves with the file, and reloads those that differ
+    (KIP-226). Open connections stay open.
+  - Kafka reports success even if it keeps the previous certificate, so the module reads the serial number back from each listener.
+  - A dedicated controller can reload from Kafka 4.3 on. No node can reload a certificate with another subject or authority, or with fewer
+    names. The module reports these cases and changes nothing.
+  - A node fetches the metadata log with the certificate that it was started with (KAFKA-20025), so it must restart before that expires.
+extends_documentation_fragment: [kraftops.kafka.attributes.diff, kraftops.kafka.connection.nodes]
+options:
+  node_id:
+    description: The id of this host's node, one of O(nodes).
+    type: int
+    required: true
+  timeout:
+    description: Seconds to wait for Kafka's answer, and again for the listeners.
+    type: int
+    default: 60
+author: The kraftops.kafka maintainers (@kraftops)
+"""
+
+EXAMPLES = r"""
+- name: Reload | Serve the new certificate
+  kraftops.kafka.kafka_certificate_reload:
+    nodes: "{{ __kafka_cluster_nodes }}"
+    node_id: 11
+"""
+
+RETURN = r"""
+served:
+  description: The serial number that each listener serves at the end, by its name; without listeners that do not answer.
+  returned: success
+  type: dict
+lines:
+  description: The same for people, and whether the node needs a restart.
+  returned: success
+  type: list
+  elements: str
+"""
+
+import os
+import time
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from ..module_utils._admin.configs import ConfigsNode, RefusedError
+from ..module_utils._admin.module import NODES, KafkaModule
+from ..module_utils._admin.tls import make_context
+from ..module_utils._admin.voters import find_active
+from ..module_utils._base.endpoint import Endpoint
+from ..module_utils._base.errors import InputError
+from ..module_utils._base.identity import NODE_FILE, TRUST_FILE
+from ..module_utils._base.units import format_duration
+from ..module_utils._config.listeners import parse_ports
+from ..module_utils._config.update_mode import node_scope_works
+from ..module_utils._host.certificate import Certificate, find_reload_obstacle, read_certificate
+from ..module_utils._host.process_state import find_changed, kafka_version, read_network
+from ..module_utils._host.served import read_loaded_expiry, read_served
+
+POLL_SECONDS = 0.3
+# A broker tests a key store only if the path differs from the present one, so this is another spelling of it.
+CANDIDATE = os.path.join(os.path.dirname(NODE_FILE), ".", os.path.basename(NODE_FILE))
+
+
+class Listeners:
+    """The listeners with TLS of this host's node."""
+
+    def __init__(self, module: KafkaModule) -> None:
+        """Find them; raise InputError if the node is not among `nodes`."""
+        self.module, self.node_id = module, module.params["node_id"]
+        node = next((node for node in module.params["nodes"] if node["node_id"] == self.node_id), None)
+        if node is None:
+            raise InputError(f"node_id = {self.node_id}: no such node in nodes")
+        self.name, self.role = node["name"], "broker" if node["broker"] else "controller"
+        self.endpoint = module.read_listeners(self.role)[self.node_id]
+        self.ports = parse_ports(read_network(running=True), with_tls=True)
+
+    def read(self) -> dict[str, Certificate]:
+        """Return what they serve."""
+        return read_served(self.endpoint.host, self.ports, make_context())
+
+    def find_obstacle(self, served: Collection[Certificate], new: Certificate) -> str:
+        """Return why they cannot change to the new certificate without a restart, or an empty string."""
+        if not node_scope_works(self.role, kafka_version(running=True)):
+            return "controllers can do that from Kafka 4.3 on"
+        if find_changed([TRUST_FILE]):
+            return "the trusted authorities have changed too"
+        return next(filter(None, (find_reload_obstacle(old, new) for old in served)), "")
+
+    def reload(self, names: Collection[str], new: Certificate) -> str:
+        """Reload some of them; return why Kafka rejects the certificate, or an empty string. In check mode, only ask."""
+        keys, resource = [f"listener.name.{name.lower()}.ssl.keystore.location" for name in names], str(self.node_id)
+        with ConfigsNode(self._find_receiver(), timeout_ms=1000 * self.module.params["timeout"]) as node:
+            try:
+                node.alter(resource, [(key, CANDIDATE) for key in keys], validate_only=True)
+            except RefusedError as refusal:
+                return f"Kafka rejects it: {refusal.said}"
+            if not self.module.check_mode:
+                node.alter(resource, [(key, NODE_FILE) for key in keys], validate_only=False)
+                self._wait_for(names, new)
+                # The dynamic value was only the trigger; it would hide the one in server.properties.
+                node.alter(resource, [(key, None) for key in keys], validate_only=False)
+        return ""
+
+    def _find_receiver(self) -> Endpoint:
+        """Return who accepts the node's own configs: a broker itself, or the active controller."""
+        if self.role == "broker":
+            return self.endpoint
+        with find_active(self.module.read_listeners("controller").values()) as active:
+            return active.endpoint
+
+    def _wait_for(self, names: Collection[str], new: Certificate) -> None:
+        limit = time.monotonic() + self.module.params["timeout"]
+        while find_behind(names, self.read(), new) and time.monotonic() < limit:
+            time.sleep(POLL_SECONDS)
+
+
+def find_behind(names: Collection[str], served: Mapping[str, Certificate], new: Certificate) -> list[str]:
+    """Return which of these listeners do not serve a certificate."""
+    return [name for name in names if served.get(name) != new]
+
+
+def describe_served(names: Collection[str], served: Mapping[str, Certificate], new: Certificate) -> list[str]:
+    """Return what the listeners serve; those with the same certificate share a line."""
+    groups: dict[str, list[str]] = {}
+    for name in names:
+        text = "no answer, or a certificate that is not valid"
+        if name in served:
+            which = "as in the file" if served[name] == new else "not the one in the file"
+            left = format_duration(served[name].ends - time.time())
+            text = f"serial {served[name].serial}, {which}, expires in {left}"
+        groups.setdefault(text, []).append(name)
+    return [f"{', '.join(group)}: {text}" for text, group in groups.items()]
+
+
+def describe_restart() -> list[str]:
+    """Return a line if the node was started with other files."""
+    if not find_changed([NODE_FILE, TRUST_FILE]):
+        return []
+    left = (read_loaded_expiry(NODE_FILE) or 0) - time.time()
+    when = f"within {format_duration(left)}" if left > 0 else "now"
+    return [f"restart pending (certificate): it reaches the controllers with the previous one. Run site.yml {when}"]
+
+
+def serve_certificate(module: KafkaModule) -> dict[str, Any]:
+    """Reload the listeners that serve another certificate than the file has."""
+    listeners = Listeners(module)
+    try:
+        new, before = read_certificate(NODE_FILE, TRUST_FILE, listeners.endpoint.host), listeners.read()
+    except OSError as problem:
+        if not module.check_mode:
+            raise InputError(f"{NODE_FILE} is not valid: {problem}. Run site.yml") from problem
+        return {"changed": False, "served": {}, "lines": [f"{listeners.name}: {NODE_FILE} is not valid: {problem}."]}
+    behind = find_behind(before, before, new)
+    obstacle = (listeners.find_obstacle(before.values(), new) or listeners.reload(behind, new)) if behind else ""
+    reloaded = [] if obstacle else behind
+    served = listeners.read() if reloaded else before
+    if not module.check_mode and (kept := find_behind(reloaded, served, new)):
+        module.fail_json(
+            msg=f"{listeners.name}: Kafka accepted the new certificate, but does not serve it on {', '.join(kept)}. "
+            "server.log has the reason. Run site.yml, which restarts the node."
+        )
+    lines = describe_served(listeners.ports, served, new)
+    lines += [f"cannot reload the new certificate: {obstacle}"] if obstacle else []
+    return {
+        "changed": bool(reloaded),
+        "served": {name: certificate.serial for name, certificate in served.items()},
+        "lines": [f"{listeners.name}: {line}." for line in (*lines, *describe_restart())],
+        "diff": {
+            "before": {name: before[name].serial for name in reloaded},
+            "after": dict.fromkeys(reloaded, new.serial),
+        },
+    }
+
+
+def main() -> None:
+    """Run the module."""
+    options = {"node_id": {"type": "int", "required": True}, "timeout": {"type": "int", "default": 60}}
+    KafkaModule({**NODES, **options}).run_action(serve_certificate)
+
+
+if __name__ == "__main__":
+    main()
