@@ -5,3 +5,4 @@ major_changes:
   - security.yml - takes a running cluster from plaintext to TLS, or back, in three rolling restarts while clients go on.
   - kafka_listeners - more listeners for clients, for example with an address for those outside.
   - kafka_users - users with passwords or certificates, what they may produce and consume, and quotas, as code; ``users.yml`` and ``site.yml`` manage them.
+  - kafka_security - with ``tls``, clients log in with certificates instead of passwords.

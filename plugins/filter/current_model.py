@@ -37,7 +37,7 @@ _value:
 from typing import Any
 
 from ..module_utils._base.untag import untag_value
-from ..module_utils._config.endpoints import set_steps
+from ..module_utils._config.endpoints import set_client_protocols, set_steps
 from ..module_utils._model.model import from_plain, to_plain
 from ..module_utils._model.results import read_results
 from ..module_utils._preflight.answers import find_reports, gather_answers, select_reports
@@ -53,6 +53,7 @@ def current_model(model: Any, hostvars: Any, secure: Any = False) -> dict[str, A
         for name, cluster in typed.clusters.items()
     }
     steps = {host: step for course in courses.values() for host, step in course.after.items()}
+    typed = set_client_protocols(typed, {name: course.client_protocol for name, course in courses.items()})
     return to_plain(set_steps(typed, steps, [name for name, course in courses.items() if course.secured]))
 
 

@@ -18,7 +18,7 @@ description:
 extends_documentation_fragment: [kraftops.kafka.attributes.diff, kraftops.kafka.connection.bootstrap]
 options:
   clients:
-    description: Listeners of brokers for clients, each as C(host:port).
+    description: Listeners of brokers that take passwords, each as C(host:port); empty if no user has a password.
     type: list
     elements: str
     required: true
@@ -72,7 +72,7 @@ problems: {description: "All problems.", returned: failure, type: list, elements
 from typing import Any
 
 from ..module_utils._access.apply import apply_access, read_access
-from ..module_utils._access.declared import Access, find_problems, parse_access
+from ..module_utils._access.declared import PRESENT, Access, find_problems, parse_access
 from ..module_utils._access.plan import plan_access
 from ..module_utils._admin.access import AccessNode
 from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
@@ -97,9 +97,11 @@ def keep_users(module: KafkaModule) -> dict[str, Any]:
     """Apply the declaration and return the module's result."""
     declared = read_declared(module)
     clients = [module.parse_endpoint("clients", text) for text in module.params["clients"]]
+    if not clients and any(user.password for user in declared.users if user.state == PRESENT):
+        module.fail_json(msg="clients: empty, so no password can be tried. Name a listener with the protocol SASL_SSL")
     with first_current(AccessNode, module.read_bootstrap()) as node:
-        login = next((client for client in clients if client.host == node.endpoint.host), clients[0])
-        plan = plan_access(declared, read_access(node, declared, login), module.params["remove_acls"])
+        clients.sort(key=lambda client: client.host != node.endpoint.host)
+        plan = plan_access(declared, read_access(node, declared, clients), module.params["remove_acls"])
         if plan.lines and not module.check_mode:
             apply_access(node, plan)
     left = [f"left unchanged, because it is not declared: {acl}" for acl in plan.extra]

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import astuple
 
@@ -16,20 +16,20 @@ from .declared import PRESENT, Access, Acl, User
 from .plan import AccessPlan, Seen
 
 
-def read_access(node: AccessNode, declared: Access, login: Endpoint) -> Seen:
-    """Return users, ACLs and quotas; `login` is a broker's listener for clients."""
+def read_access(node: AccessNode, declared: Access, clients: Sequence[Endpoint]) -> Seen:
+    """Return users, ACLs and quotas; passwords are tried on the first of `clients`."""
     users = node.scram_users()
     known = [user for user in declared.users if user.state == PRESENT and user.name in users]
     return Seen(
-        frozenset(users), _find_logins(known, login), frozenset(map(_read_acl, node.acls())), node.user_quotas()
+        frozenset(users), _find_logins(known, clients), frozenset(map(_read_acl, node.acls())), node.user_quotas()
     )
 
 
-def _find_logins(users: Iterable[User], login: Endpoint) -> frozenset[str]:
+def _find_logins(users: Iterable[User], clients: Sequence[Endpoint]) -> frozenset[str]:
     """Return the users whose declared password is valid."""
     listed = list(users)
     with ThreadPoolExecutor(max(min(len(listed), AT_ONCE), 1)) as pool:
-        valid = pool.map(lambda user: try_login(login, user.name, user.password), listed)
+        valid = pool.map(lambda user: try_login(clients[0], user.name, user.password), listed)
         return frozenset(user.name for user, is_valid in zip(listed, valid) if is_valid)
 
 

@@ -270,12 +270,10 @@ def yes_or_no(value: Any) -> bool:
 
 
 def parse_security(value: Any) -> str:
-    """Return how a cluster is secured: plaintext or tls+scram."""
+    """Return how a cluster is secured: tls+scram, tls or plaintext."""
     security = str(value).strip().lower()
-    if security not in ("plaintext", "tls+scram"):
-        fix = "Use tls+scram (certificates for nodes, passwords for clients) or plaintext"
-        if security in ("tls", "ssl"):
-            fix = "Use tls+scram, and a listener with protocol: SSL in kafka_listeners for clients with certificates"
+    if security not in ("plaintext", "tls", "tls+scram"):
+        fix = "Use tls+scram (clients have passwords), tls (clients have certificates) or plaintext"
         raise BadValueError("unknown", fix)
     return security
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from .._base.endpoint import PLAINTEXT, SSL, Endpoint
 from .._model.model import Cluster, Model, Node
-from .listeners import CLIENT, CLIENT_TLS, CONTROLLER, CONTROLLER_TLS, INTERNAL
+from .listeners import CLIENT, CLIENT_TLS, CONTROLLER, CONTROLLER_TLS, INTERNAL, find_client_ports
 
 
 def set_steps(model: Model, steps: Mapping[str, int], secured: Collection[str]) -> Model:
@@ -19,6 +19,12 @@ def set_steps(model: Model, steps: Mapping[str, int], secured: Collection[str]) 
         for name, cluster in model.clusters.items()
     }
     return replace(model, nodes=nodes, clusters=clusters)
+
+
+def set_client_protocols(model: Model, protocols: Mapping[str, str]) -> Model:
+    """Return the model with the protocol of each cluster's listener CLIENT_TLS."""
+    clusters = {name: replace(cluster, client_protocol=protocols[name]) for name, cluster in model.clusters.items()}
+    return replace(model, clusters=clusters)
 
 
 def _set_step(node: Node, step: int, secured: bool) -> Node:
@@ -38,4 +44,10 @@ def _set_addresses(cluster: Cluster, nodes: list[Node], secured: bool) -> Cluste
         controller_bootstrap=[node.controller for node in nodes if node.is_controller],
         bootstrap_servers=[str(Endpoint(broker.address, broker.ports[for_tools])) for broker in brokers],
         client_servers=[str(Endpoint(broker.address, broker.ports[for_clients])) for broker in brokers],
+        login_servers=[
+            str(Endpoint(broker.address, port))
+            for broker in brokers
+            for port in find_client_ports(cluster, broker, "SASL_SSL")[:1]
+            if secured
+        ],
     )

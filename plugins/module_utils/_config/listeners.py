@@ -8,7 +8,7 @@ controllers, and with Kafka 4.3 that loses the quorum.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import partial
 from typing import Any, Optional
 
@@ -31,6 +31,8 @@ PROTOCOLS = {
     CONTROLLER: "PLAINTEXT",
     CONTROLLER_TLS: "SSL",
 }
+# That of CLIENT_TLS depends on kafka_security.
+CLIENT_PROTOCOLS = {"tls+scram": "SASL_SSL", "tls": "SSL"}
 # The variable with the port of each listener, by role.
 PORTS = {
     "broker": {CLIENT: "kafka_port", CLIENT_TLS: "kafka_tls_port", INTERNAL: "kafka_internal_port"},
@@ -47,6 +49,24 @@ OPENED_BY_CONTROLLERS = ((CONTROLLER,), (CONTROLLER, CONTROLLER_TLS), (CONTROLLE
 def target_step(cluster: Cluster) -> int:
     """Return the step that the inventory asks for."""
     return PLAINTEXT if cluster.security == "plaintext" else ENCRYPTED
+
+
+def find_client_protocol(cluster: Cluster, loaded: Iterable[Mapping[str, str]] = ()) -> str:
+    """Return the protocol of CLIENT_TLS: the one in the `loaded` properties of its nodes, or else the one that the inventory asks for."""
+    wanted = CLIENT_PROTOCOLS.get(cluster.security, PROTOCOLS[CLIENT_TLS])
+    return next(filter(None, (parse_protocols(properties).get(CLIENT_TLS) for properties in loaded)), wanted)
+
+
+def find_protocols(cluster: Cluster, node: Node) -> dict[str, str]:
+    """Return the security protocol of each listener that a node may have."""
+    named = {name: item["protocol"] for name, item in find_named(node).items()}
+    return {**PROTOCOLS, CLIENT_TLS: cluster.client_protocol, **named}
+
+
+def find_client_ports(cluster: Cluster, broker: Node, protocol: str) -> list[int]:
+    """Return the ports on which a secured broker accepts clients with a protocol."""
+    own = [broker.ports[CLIENT_TLS]] if cluster.client_protocol == protocol else []
+    return own + [item["port"] for item in broker.listeners.values() if item["protocol"] == protocol]
 
 
 def listener_ports(node: Node) -> dict[str, int]:
@@ -84,8 +104,8 @@ def build_listeners(model: Model, host: str) -> dict[str, str]:
     ports, named, more = listener_ports(node), OPENED_BY_CONTROLLERS[node.step], find_named(node)
     # A broker uses only the first one; a controller opens all that are named here.
     controllers = named if node.is_controller else named[:1]
-    protocols = {name: PROTOCOLS[name] for name in PROTOCOLS if name in {*OPENED_BY_BROKERS[node.step], *named}}
-    protocols |= {name: item["protocol"] for name, item in more.items()}
+    used = {*OPENED_BY_BROKERS[node.step], *named, *more}
+    protocols = {name: protocol for name, protocol in find_protocols(cluster, node).items() if name in used}
     servers = [Endpoint(item.address, item.ports[named[0]]) for item in model.controllers_of(node.cluster)]
     found = {
         # Bound to every address of the host, because the exporters and tools on it use the loopback one.

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from .._base.identity import ADMIN, NODE, NODE_FILE, TRUST_FILE, format_principal
 from .._model.model import Cluster, Node
-from .listeners import CLIENT_TLS, CONTROLLER_TLS, ENCRYPTED, INTERNAL, PLAINTEXT, PROTOCOLS, find_named
+from .listeners import CLIENT_TLS, CONTROLLER_TLS, ENCRYPTED, INTERNAL, PLAINTEXT, find_named, find_protocols
 
 # How long (ms) a client's login is valid. After a change of its password, a connected client is cut off after this time (KIP-368).
 LOGIN_MS = 3_600_000
@@ -40,8 +40,7 @@ def security_properties(cluster: Cluster, node: Node) -> dict[str, str]:
         "authorizer.class.name": AUTHORIZER,
         "super.users": ";".join(f"User:{name}" for name in super_users),
     }
-    named = {name: item["protocol"] for name, item in find_named(node).items()}
-    protocols = {**PROTOCOLS, **named}
+    named, protocols = find_named(node), find_protocols(cluster, node)
     for listener in (CONTROLLER_TLS, INTERNAL, CLIENT_TLS, *named) if node.is_broker else (CONTROLLER_TLS,):
         has_logins = protocols[listener] == "SASL_SSL"
         prefix = f"listener.name.{listener.lower()}."

@@ -16,8 +16,8 @@ from .._base.problems import Findings, list_hosts
 from .._base.untag import untag_value
 from .._base.values import heap_bytes
 from .._base.versions import AVOID
-from .._config.endpoints import set_steps
-from .._config.listeners import PORTS, target_step
+from .._config.endpoints import set_client_protocols, set_steps
+from .._config.listeners import PORTS, find_client_protocol, target_step
 from .._config.synonyms import head_of
 from .._model.model import UNKNOWN_ID, Cluster, Model, MonitoringNode, Node
 from . import conflicts
@@ -88,6 +88,7 @@ def _connect(model: Model) -> Model:
     """Return the model with the addresses of clusters that are as the inventory asks for."""
     targets = {name: target_step(cluster) for name, cluster in model.clusters.items()}
     steps = {name: targets[node.cluster] for name, node in model.nodes.items()}
+    model = set_client_protocols(model, {name: find_client_protocol(item) for name, item in model.clusters.items()})
     return set_steps(model, steps, [name for name, step in targets.items() if step])
 
 

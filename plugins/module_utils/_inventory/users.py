@@ -5,14 +5,14 @@
 from __future__ import annotations
 
 from collections.abc import Container, Mapping
+from typing import Any
 
-from .._access.declared import find_problems, is_subject
+from .._access.declared import ABSENT, find_problems, is_subject
 from .._base.problems import Findings
-from .._config.listeners import target_step
-from .._model.model import Model
+from .._config.listeners import find_client_ports, target_step
+from .._model.model import Cluster, Model, Node
 from .reader import HostReader
 
-SSL = "SSL"
 USERS, ACLS = "kafka_users", "kafka_acls"
 
 
@@ -27,12 +27,20 @@ def check_users(
             why = "has no effect with kafka_security: plaintext, where everybody may do everything"
             findings.problem((host, next(iter(given))), None, why, "Set kafka_security: tls+scram, or remove it")
             continue
-        subjects = [str(name) for name in given.get(USERS) or {} if is_subject(str(name))]
-        if subjects and node.is_broker and not any(item["protocol"] == SSL for item in node.listeners.values()):
-            why = f"{subjects[0]}: no listener accepts certificates of clients"
-            findings.problem(
-                (host, USERS), None, why, "Add one: kafka_listeners: {partners: {port: 9097, protocol: SSL}}"
-            )
+        if node.is_broker:
+            _check_listeners(model.clusters[node.cluster], node, given.get(USERS) or {}, findings)
         for problem in find_problems(given.get(USERS) or {}, given.get(ACLS) or []):
             why, _point, fix = problem.partition(". ")
             findings.problem((host, ACLS if why.startswith(ACLS) else USERS), None, why, fix)
+
+
+def _check_listeners(cluster: Cluster, broker: Node, users: Mapping[str, Any], findings: Findings) -> None:
+    """Check that a broker has a listener on which each kind of user can log in."""
+    present = [
+        str(name) for name, item in users.items() if not isinstance(item, Mapping) or item.get("state") != ABSENT
+    ]
+    for protocol, what, by_subject in (("SSL", "certificates", True), ("SASL_SSL", "passwords", False)):
+        names = [name for name in present if is_subject(name) == by_subject]
+        if names and not find_client_ports(cluster, broker, protocol):
+            fix = f"Add one: kafka_listeners: {{partners: {{port: 9097, protocol: {protocol}}}}}"
+            findings.problem((broker.name, USERS), None, f"{names[0]}: no listener accepts {what} of clients", fix)

@@ -89,6 +89,8 @@ class Cluster:
     """The same as `bootstrap` for programs other than our modules: host:port."""
     client_servers: list[str] = field(default_factory=list)
     """Where clients reach the brokers: host:port."""
+    login_servers: list[str] = field(default_factory=list)
+    """Where our tools try the passwords of users: host:port; empty if no listener takes passwords."""
     tls_dir: str = ""
     """Folder of the certificate authority on the control node."""
     tls_mode: str = "own"
@@ -105,6 +107,8 @@ class Cluster:
     """The names in Kafka of the listeners without TLS, where they are not those of this collection."""
     quorum_voters: str = ""
     """The voters of a static quorum, as Kafka takes them; empty if the quorum is dynamic."""
+    client_protocol: str = "SASL_SSL"
+    """Of the listener CLIENT_TLS: SASL_SSL if clients have passwords, SSL if they have certificates."""
 
 
 @dataclass(frozen=True)

@@ -14,12 +14,14 @@ from typing import Any
 from .._base.problems import Problem, list_hosts
 from .._config.listeners import (
     CLIENT,
+    CLIENT_PROTOCOLS,
     CLIENT_TLS,
     ENCRYPTED,
     OPENED_BY_CONTROLLERS,
     PLAINTEXT,
     PREFERRED,
     controller_endpoints,
+    find_client_protocol,
     find_step,
     target_step,
 )
@@ -55,6 +57,13 @@ class Course:
     target: int
     before: Mapping[str, int]
     after: Mapping[str, int]
+    client_protocol: str = "SASL_SSL"
+    """Of the listener CLIENT_TLS. It stays the same for as long as any node has that listener."""
+
+    @property
+    def security(self) -> str:
+        """The value of kafka_security that means this protocol."""
+        return "tls" if self.client_protocol == CLIENT_PROTOCOLS["tls"] else "tls+scram"
 
     @property
     def secured(self) -> bool:
@@ -73,10 +82,12 @@ def plan_course(cluster: Cluster, reports: Mapping[str, Report], advance: bool) 
     found = {host: find_step(network, cluster.listener_names) for host, network in started.items()}
     before, target = {host: step for host, step in found.items() if step is not None}, target_step(cluster)
     if not before:
-        return Course(target, {}, dict.fromkeys(cluster.nodes, target))
-    if advance:
-        return Course(target, before, dict.fromkeys(cluster.nodes, find_next(before.values(), target)))
-    return Course(target, before, {host: before.get(host, min(before.values())) for host in cluster.nodes})
+        after = dict.fromkeys(cluster.nodes, target)
+    elif advance:
+        after = dict.fromkeys(cluster.nodes, find_next(before.values(), target))
+    else:
+        after = {host: before.get(host, min(before.values())) for host in cluster.nodes}
+    return Course(target, before, after, find_client_protocol(cluster, (started[host] for host in before)))
 
 
 def _has_started(report: Report) -> bool:
@@ -95,6 +106,10 @@ def check_course(
     cluster: Cluster, course: Course, reports: Mapping[str, Report], outside: Collection[str], confirmed: str
 ) -> Findings:
     """Return problems and warnings; `outside` are the nodes that the run must not change."""
+    if course.target and course.security != cluster.security:
+        why = f"this cluster runs with {course.security}, and the change would cut off all its clients"
+        fix = f"Set {course.security}. For other clients, use kafka_listeners with protocol: {CLIENT_PROTOCOLS[cluster.security]}"
+        return [Problem(cluster.name, VARIABLE, cluster.security, why, fix)], []
     if not course.moves:
         return [], _advise(cluster, course)
     if cluster.quorum_voters:
@@ -108,7 +123,7 @@ def check_course(
         why = "not part of this run, but each node must take this step before the next one"
         problems.append(Problem(list_hosts(missing), "", "", why, "Run security.yml without --limit when they are up"))
     if confirmed != cluster.name:
-        problems += _ask(cluster, course.target, after, reports)
+        problems += _ask(cluster, course, after, reports)
     return problems, []
 
 
@@ -124,16 +139,18 @@ def _advise(cluster: Cluster, course: Course) -> list[Problem]:
         " when all clients use TLS" if steps == {PREFERRED} and course.target else " to change that"
     )
     if len(steps) == 1 and min(steps) in (PLAINTEXT, ENCRYPTED):
-        fix += f", or set {VARIABLE}: {'plaintext' if course.target else 'tls+scram'}"
+        fix += f", or set {VARIABLE}: {'plaintext' if course.target else course.security}"
     return [Problem(cluster.name, VARIABLE, cluster.security, f"{state}, and this run does not change that", fix)]
 
 
-def _ask(cluster: Cluster, target: int, after: int, reports: Mapping[str, Report]) -> list[Problem]:
+def _ask(cluster: Cluster, course: Course, after: int, reports: Mapping[str, Report]) -> list[Problem]:
     """Return what has to be confirmed: cutting clients off, or opening a secured cluster."""
     confirm = f"-e {CONFIRM}={cluster.name}"
-    if target == PLAINTEXT and after == PREFERRED:
+    if course.target == PLAINTEXT and after == PREFERRED:
         why = "this opens a secured cluster to everyone on the network"
-        return [Problem(cluster.name, VARIABLE, cluster.security, why, f"Set tls+scram, or confirm it: {confirm}")]
+        return [
+            Problem(cluster.name, VARIABLE, cluster.security, why, f"Set {course.security}, or confirm it: {confirm}")
+        ]
     if after != ENCRYPTED:
         return []
     clients = {host: report["clients"] for host, report in reports.items() if report.get("clients")}

@@ -8,7 +8,8 @@
 # Apache Kafka's version.
 kafka_version: "4.3.2"
 
-# tls+scram: certificates for nodes, users with passwords and ACLs for clients (docs/security.md). plaintext: no protection; use it only
+# tls+scram: certificates for nodes, users with passwords and ACLs for clients (docs/security.md).
+# tls: the same, but clients have certificates too. plaintext: no protection; use it only
 # inside a trusted network. A running cluster changes only with security.yml.
 kafka_security: tls+scram
 
@@ -35,7 +36,7 @@ kafka_port: 9092
 # Port of the controller listener (controllers).
 kafka_controller_port: 9093
 
-# The same with kafka_security: tls+scram. Brokers have a separate listener for each other and for the collection's tools.
+# The same with TLS. Brokers have a separate listener for each other and for the collection's tools.
 kafka_tls_port: 9094
 kafka_internal_port: 9096
 kafka_controller_tls_port: 9095

@@ -29,12 +29,14 @@ argument_specs:
         type: str
         default: 4.3.2
       kafka_security:
-        description: 'tls+scram: certificates for nodes, users with passwords and ACLs for clients (docs/security.md). plaintext: no protection;
+        description: 'tls+scram: certificates for nodes, users with passwords and ACLs for clients (docs/security.md). tls: the same, but
+          clients have certificates too. plaintext: no protection;
           use it only inside a trusted network. A running cluster changes only with security.yml.'
         type: str
         default: tls+scram
         choices:
           - plaintext
+          - tls
           - tls+scram
       kafka_replication_factor:
         description: Replicas of every partition, including Kafka's internal topics.
@@ -67,15 +69,15 @@ argument_specs:
         type: int
         default: 9093
       kafka_tls_port:
-        description: Port of the client listener with kafka_security=tls+scram.
+        description: Port of the client listener with TLS.
         type: int
         default: 9094
       kafka_internal_port:
-        description: Port of the listener for brokers and the collection's tools with kafka_security=tls+scram.
+        description: Port of the listener for brokers and the collection's tools with TLS.
         type: int
         default: 9096
       kafka_controller_tls_port:
-        description: Port of the controller listener with kafka_security=tls+scram.
+        description: Port of the controller listener with TLS.
         type: int
         default: 9095
       kafka_listeners:

@@ -1,5 +1,5 @@
 ---
-# Users by name, for clusters with kafka_security: tls+scram. Each has a password, and what it may do (docs/security.md):
+# Users by name, for clusters with TLS. Each has a password, and what it may do (docs/security.md):
 #   shop: {password: "{{ vault_shop_password }}", produce: [orders], consume: {topics: [payments-*], groups: [shop]}}
 #   "CN=partner,O=Example": {produce: [orders]}   # logs in with a certificate that has this subject
 kafka_users: {}

@@ -6,7 +6,7 @@ argument_specs:
       - Manages users, ACLs and quotas through one broker of the cluster; see P(kraftops.kafka.kafka_users#module).
     options:
       kafka_users:
-        description: 'Users by name, for clusters with kafka_security: tls+scram. Each has a password, and what it may do: produce (topics),
+        description: 'Users by name, for clusters with TLS. Each has a password, and what it may do: produce (topics),
           consume (topics and groups), transactional (ids), quota; state: absent deletes it. A user
           whose name is the subject of a certificate has no password.'
         type: dict

@@ -3,7 +3,7 @@
 - name: Users | Manage the declared users
   kraftops.kafka.kafka_users:
     bootstrap: "{{ __kafka_cluster.bootstrap }}"
-    clients: "{{ __kafka_cluster.client_servers }}"
+    clients: "{{ __kafka_cluster.login_servers }}"
     users: "{{ kafka_users }}"
     acls: "{{ __kafka_users_acls + kafka_acls }}"
     remove_acls: "{{ kafka_acls_remove }}"
