@@ -1,5 +1,5 @@
 ---
-# Manage the users, ACLs and quotas declared in kafka_users and kafka_acls. Undeclared ones are never changed. site.yml does this too.
+# Manage the users, ACLs and quotas of kafka_users, kafka_acls and kafka_quotas. Undeclared ones are never changed. site.yml does this too.
 - name: Check the inventory
   ansible.builtin.import_playbook: validate.yml
 

@@ -6,3 +6,4 @@ major_changes:
   - kafka_listeners - more listeners for clients, for example with an address for those outside.
   - kafka_users - users with passwords or certificates, what they may produce and consume, and quotas, as code; ``users.yml`` and ``site.yml`` manage them.
   - kafka_security - with ``tls``, clients log in with certificates instead of passwords.
+  - kafka_quotas - declares quotas of client ids and addresses, and default quotas. Backups have them too.

@@ -61,7 +61,7 @@ def read_access(endpoint: Endpoint) -> Access:
             if NO_AUTHORIZER not in str(problem):
                 raise
             acls = set()
-        return Access(node.scram_users(), acls, node.user_quotas())
+        return Access(node.scram_users(), acls, node.quotas())
 
 
 def read_voters(endpoint: Endpoint) -> list[dict[str, Any]]:
@@ -106,7 +106,7 @@ def read_texts(name: str, brokers: dict[int, Endpoint]) -> dict[str, str]:
         "voters": read_voters(node.endpoint),
         "features": features,
         "dynamic_configs": read_dynamic(brokers, node.endpoint),
-        "user_quotas": access.quotas,
+        "quotas": {str(entity): values for entity, values in access.quotas.items()},
         "replicas": list_assignments(metadata.partitions),
     }
     return {

@@ -36,6 +36,13 @@ options:
     type: list
     elements: dict
     default: []
+  quotas:
+    description:
+      - More quotas, each for C(user), C(client_id), both of them, or C(ip). V(*) means each one that has no quota of its own.
+      - Each has either C(quota), or C(state) V(absent).
+    type: list
+    elements: dict
+    default: []
   remove_acls:
     description: Whether to remove undeclared ACLs of declared users.
     type: bool
@@ -81,16 +88,16 @@ from ..module_utils._admin.node import first_current
 
 def read_declared(module: KafkaModule) -> Access:
     """Return the declared users; fail with all problems."""
-    users, acls = module.params["users"], module.params["acls"]
+    users, acls, quotas = (module.params[name] for name in ("users", "acls", "quotas"))
     # Ansible masks all no_log values in results, where user names and topics must be readable.
     passwords = {str(item["password"]) for item in users.values() if isinstance(item, dict) and item.get("password")}
     module.no_log_values.intersection_update(passwords)
-    problems = find_problems(users, acls)
+    problems = find_problems(users, acls, quotas)
     if problems:
         module.fail_json(
             msg=f"nothing was changed, {len(problems)} problem(s): {'; '.join(problems)}", problems=problems
         )
-    return parse_access(users, acls)
+    return parse_access(users, acls, quotas)
 
 
 def keep_users(module: KafkaModule) -> dict[str, Any]:
@@ -116,6 +123,7 @@ def main() -> None:
         "clients": {"type": "list", "elements": "str", "required": True},
         "users": {"type": "dict", "default": {}, "no_log": True},
         "acls": {"type": "list", "elements": "dict", "default": []},
+        "quotas": {"type": "list", "elements": "dict", "default": []},
         "remove_acls": {"type": "bool", "default": False},
     }
     KafkaModule(options).run_action(keep_users)

@@ -20,9 +20,7 @@ def read_access(node: AccessNode, declared: Access, clients: Sequence[Endpoint])
     """Return users, ACLs and quotas; passwords are tried on the first of `clients`."""
     users = node.scram_users()
     known = [user for user in declared.users if user.state == PRESENT and user.name in users]
-    return Seen(
-        frozenset(users), _find_logins(known, clients), frozenset(map(_read_acl, node.acls())), node.user_quotas()
-    )
+    return Seen(frozenset(users), _find_logins(known, clients), frozenset(map(_read_acl, node.acls())), node.quotas())
 
 
 def _find_logins(users: Iterable[User], clients: Sequence[Endpoint]) -> frozenset[str]:

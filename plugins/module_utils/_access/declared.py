@@ -13,6 +13,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from .._admin.access import DEFAULT, QuotaEntity
 from .._base.addresses import ip_of
 
 PRESENT, ABSENT = "present", "absent"
@@ -32,6 +33,9 @@ OPERATIONS = {
 }
 # ClientQuotaManager and ControllerMutationQuotaManager: bytes per second and broker, percent of a thread, mutations per second.
 QUOTAS = ("producer_byte_rate", "consumer_byte_rate", "request_percentage", "controller_mutation_rate")
+# New connections per second and broker (KIP-612).
+ADDRESS_QUOTAS = ("connection_creation_rate",)
+WHOLE_QUOTAS = ("producer_byte_rate", "consumer_byte_rate", *ADDRESS_QUOTAS)
 USER_KEYS = ("password", "state", "produce", "consume", "transactional", "quota")
 ACL_KEYS = ("principal", "permission", "operation", "host", *OPERATIONS)
 NAME = re.compile(r"[A-Za-z0-9._-]{1,64}")
@@ -88,6 +92,8 @@ class Access:
 
     users: tuple[User, ...]
     acls: frozenset[Acl]
+    quotas: Mapping[QuotaEntity, Mapping[str, float]] = field(default_factory=dict)
+    """Besides those of `users`; empty for an entity whose quotas are to be removed."""
 
     @property
     def principals(self) -> set[str]:
@@ -100,14 +106,21 @@ def is_subject(name: str) -> bool:
     return "=" in name
 
 
-def parse_access(users: Mapping[str, Any], acls: Iterable[Mapping[str, Any]]) -> Access:
-    """Return users and ACLs without problems (find_problems)."""
+def parse_access(
+    users: Mapping[str, Any], acls: Iterable[Mapping[str, Any]], quotas: Iterable[Mapping[str, Any]] = ()
+) -> Access:
+    """Return users, ACLs and quotas without problems (find_problems)."""
     found = [
         User(name, str(item.get("password", "")), item.get("state", PRESENT), _parse_quotas(item.get("quota") or {}))
         for name, item in users.items()
     ]
     own = {acl for name, item in users.items() if item.get("state") != ABSENT for acl in _expand_user(name, item)}
-    return Access(tuple(found), frozenset(own | {_parse_acl(acl) for acl in acls}))
+    limits = {_parse_entity(item): _parse_quotas(item.get("quota") or {}) for item in quotas}
+    return Access(tuple(found), frozenset(own | {_parse_acl(acl) for acl in acls}), limits)
+
+
+def _parse_entity(given: Mapping[str, Any]) -> QuotaEntity:
+    return QuotaEntity(*(str(given.get(kind, "")) for kind in QuotaEntity._fields))
 
 
 def _parse_quotas(given: Mapping[str, Any]) -> dict[str, float]:
@@ -141,14 +154,38 @@ def _parse_acl(given: Mapping[str, Any]) -> Acl:
     return Acl(principal, resource, pattern, name, given["operation"], given.get("permission", ALLOW), host)
 
 
-def find_problems(users: Any, acls: Any) -> list[str]:
-    """Return why users or ACLs are not valid, each as `what: why. What to do`."""
+def find_problems(users: Any, acls: Any, quotas: Iterable[Any] = ()) -> list[str]:
+    """Return why users, ACLs or quotas are not valid, each as `what: why. What to do`."""
     if not isinstance(users, Mapping):
         return ["kafka_users: must be a mapping. Use user names as keys"]
     if not isinstance(acls, list):
         return ["kafka_acls: must be a list. Start each ACL with a hyphen"]
     found = [f"{name}: {why}" for name, item in users.items() for why in _check_user(str(name), item)]
-    return found + [f"kafka_acls[{number}]: {why}" for number, acl in enumerate(acls, 1) for why in _check_acl(acl)]
+    found += [f"kafka_acls[{number}]: {why}" for number, acl in enumerate(acls, 1) for why in _check_acl(acl)]
+    taken = {QuotaEntity(str(name)) for name in users}
+    for number, item in enumerate(quotas, 1):
+        found += [f"kafka_quotas[{number}]: {why}" for why in _check_entity(item, taken)]
+        taken |= {_parse_entity(item)} if isinstance(item, Mapping) else set()
+    return found
+
+
+def _check_entity(item: Any, taken: set[QuotaEntity]) -> Iterator[str]:
+    if not isinstance(item, Mapping):
+        yield "must be a mapping. Use {client_id: backup, quota: {consumer_byte_rate: 1048576}}"
+        return
+    yield from _check_keys(item, (*QuotaEntity._fields, "quota", "state"))
+    entity, names = _parse_entity(item), [item[kind] for kind in QuotaEntity._fields if kind in item]
+    if not names or (entity.ip and len(names) > 1):
+        yield "does not say whom it limits. Use user, client_id, both of them, or only ip"
+    elif not all(isinstance(name, str) and name and (name == DEFAULT or "*" not in name) for name in names):
+        yield 'needs names as text, and Kafka has no patterns for them. Use one name, or "*" for each that has no quota of its own'
+    elif entity.ip not in ("", DEFAULT) and ip_of(entity.ip) is None:
+        yield f'ip {entity.ip} is not an IP address. Use one address, or "*"'
+    elif entity in taken:
+        yield f"{entity} is declared already, here or in kafka_users. Set all its quotas in one place"
+    if item.get("state", PRESENT) != (PRESENT if item.get("quota") else ABSENT):
+        yield "needs either a quota or state: absent. Set one of them"
+    yield from _check_quotas(item.get("quota") or {}, ADDRESS_QUOTAS if entity.ip else QUOTAS)
 
 
 def _check_user(name: str, item: Any) -> Iterator[str]:
@@ -214,14 +251,16 @@ def _check_patterns(key: str, names: Any) -> Iterator[str]:
             yield f"{key}: {name} has a * that is not at its end. Kafka supports only prefixes, such as orders-*"
 
 
-def _check_quotas(quotas: Any) -> Iterator[str]:
+def _check_quotas(quotas: Any, known: tuple[str, ...] = QUOTAS) -> Iterator[str]:
     if not isinstance(quotas, Mapping):
-        yield f"quota must be a mapping. Use {', '.join(QUOTAS)}"
+        yield f"quota must be a mapping. Use {', '.join(known)}"
         return
-    yield from _check_keys(quotas, QUOTAS)
+    yield from _check_keys(quotas, known)
     for key, value in quotas.items():
         if isinstance(value, bool) or not isinstance(value, (int, float)) or value <= 0:
             yield f"quota {key} must be a number above 0. Correct or remove it"
+        elif key in WHOLE_QUOTAS and value % 1:
+            yield f"quota {key} must be a whole number. Round it"
 
 
 def _check_acl(acl: Any) -> Iterator[str]:

@@ -12,6 +12,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Optional
 
+from .._admin.access import QuotaEntity
 from .declared import ABSENT, DENY, PRESENT, Access, Acl, User
 
 Quotas = Mapping[str, float]
@@ -24,7 +25,7 @@ class Seen:
     users: frozenset[str]
     logins: frozenset[str]
     acls: frozenset[Acl]
-    quotas: Mapping[str, Quotas] = field(default_factory=dict)
+    quotas: Mapping[QuotaEntity, Quotas] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -34,8 +35,8 @@ class AccessPlan:
     create: tuple[User, ...] = ()
     change: tuple[User, ...] = ()
     grant: tuple[Acl, ...] = ()
-    quotas: Mapping[str, Mapping[str, Optional[float]]] = field(default_factory=dict)
-    """New values by user; none for a quota to remove."""
+    quotas: Mapping[QuotaEntity, Mapping[str, Optional[float]]] = field(default_factory=dict)
+    """New values by entity; none for a quota to remove."""
     revoke: tuple[Acl, ...] = ()
     delete: tuple[str, ...] = ()
     extra: tuple[Acl, ...] = ()
@@ -55,7 +56,7 @@ class AccessPlan:
 
 
 def _show(value: Optional[float]) -> str:
-    return "no limit" if value is None else f"{value:g}"
+    return "no limit" if value is None else f"{value:.15g}"
 
 
 def plan_access(declared: Access, seen: Seen, remove_acls: bool = False) -> AccessPlan:
@@ -70,7 +71,7 @@ def plan_access(declared: Access, seen: Seen, remove_acls: bool = False) -> Acce
         change=tuple(user for user in present if user.name in seen.users and user.name not in seen.logins),
         # Denials first, so that a new permission never applies without its exceptions.
         grant=tuple(sorted(declared.acls - seen.acls, key=lambda acl: (acl.permission != DENY, acl))),
-        quotas=_plan_quotas(declared.users, seen.quotas),
+        quotas=_plan_quotas(declared, seen.quotas),
         # Permissions first, for the same reason.
         revoke=tuple(sorted(revoked, key=lambda acl: (acl.permission == DENY, acl))),
         delete=tuple(name for name in gone if name in seen.users),
@@ -78,14 +79,14 @@ def plan_access(declared: Access, seen: Seen, remove_acls: bool = False) -> Acce
     )
 
 
-def _plan_quotas(users: tuple[User, ...], seen: Mapping[str, Quotas]) -> dict[str, dict[str, Optional[float]]]:
-    """Return the quotas that differ, by user. A user without declared quotas keeps those set by hand."""
-    found: dict[str, dict[str, Optional[float]]] = {}
-    for user in users:
-        before, wanted = seen.get(user.name, {}), user.quotas if user.state == PRESENT else {}
-        changes: dict[str, Optional[float]] = {key: value for key, value in wanted.items() if before.get(key) != value}
-        if wanted or user.state == ABSENT:
-            changes.update(dict.fromkeys(sorted(before.keys() - wanted.keys())))
+def _plan_quotas(declared: Access, seen: Mapping[QuotaEntity, Quotas]) -> dict[QuotaEntity, dict[str, Optional[float]]]:
+    """Return the quotas that differ, by entity. A user without declared quotas keeps those set by hand."""
+    managed = (user for user in declared.users if user.quotas or user.state == ABSENT)
+    of_users = {QuotaEntity(user.name): user.quotas if user.state == PRESENT else {} for user in managed}
+    found = {}
+    for entity, wanted in {**of_users, **declared.quotas}.items():
+        before = seen.get(entity, {})
+        changes = {key: wanted.get(key) for key in (*wanted, *sorted(before)) if before.get(key) != wanted.get(key)}
         if changes:
-            found[user.name] = changes
+            found[entity] = changes
     return found

@@ -32,6 +32,8 @@ OPERATIONS = {
     "two_phase_commit": 15,
 }
 PERMISSIONS = {"deny": 2, "allow": 3}
+# The default entity of a quota, which has no name in Kafka.
+DEFAULT = "*"
 
 
 class AclEntry(NamedTuple):
@@ -44,6 +46,25 @@ class AclEntry(NamedTuple):
     operation: str
     permission: str
     host: str
+
+
+class QuotaEntity(NamedTuple):
+    """Whom a quota limits: a user, a client id, both together, or an address. DEFAULT means each one that has no quota of its own."""
+
+    user: str = ""
+    client_id: str = ""
+    ip: str = ""
+
+    @property
+    def parts(self) -> dict[str, str]:
+        """The parts that it has."""
+        return {kind: name for kind, name in self._asdict().items() if name}
+
+    def __str__(self) -> str:
+        """Describe it, for example `shop`, or `user shop, each client_id`."""
+        if self == QuotaEntity(self.user) and self.user != DEFAULT:
+            return self.user
+        return ", ".join(f"each {kind}" if name == DEFAULT else f"{kind} {name}" for kind, name in self.parts.items())
 
 
 class AccessNode(AdminNode):
@@ -122,30 +143,35 @@ class AccessNode(AdminNode):
             for result in self._ask(DeleteAclsRequest(filters=filters)).filter_results:
                 self._check(result.error_code, result.error_message)
 
-    def user_quotas(self) -> dict[str, dict[str, float]]:
-        """Return the quotas of single users, without those of defaults, clients and addresses."""
+    def quotas(self) -> dict[QuotaEntity, dict[str, float]]:
+        """Return all quotas, except those of an entity whose name is empty or literally `*`, which cannot be declared."""
         from kafka.protocol.admin import DescribeClientQuotasRequest
 
         answer = self._ask(DescribeClientQuotasRequest(components=[], strict=False))
         self._check(answer.error_code, answer.error_message)
         found = {}
         for entry in answer.entries or []:
-            entities = [(item.entity_type, item.entity_name) for item in entry.entity]
-            if len(entities) == 1 and entities[0][0] == "user" and entities[0][1] is not None:
-                found[str(entities[0][1])] = {item.key: item.value for item in entry.values}
+            names = {item.entity_type.replace("-", "_"): item.entity_name for item in entry.entity}
+            if not {"", DEFAULT} & {*names.values()}:
+                entity = QuotaEntity(**{kind: name or DEFAULT for kind, name in names.items()})
+                found[entity] = {item.key: item.value for item in entry.values}
         return found
 
-    def set_quotas(self, quotas: Mapping[str, Mapping[str, Optional[float]]]) -> None:
-        """Set or, with no value, remove quotas of users."""
+    def set_quotas(self, quotas: Mapping[QuotaEntity, Mapping[str, Optional[float]]]) -> None:
+        """Set or, with no value, remove quotas."""
         from kafka.protocol.admin import AlterClientQuotasRequest
 
         entries = [
-            ([("user", name)], [(key, value or 0.0, value is None) for key, value in keys.items()])
-            for name, keys in quotas.items()
+            (_name_entity(entity), [(key, value or 0.0, value is None) for key, value in keys.items()])
+            for entity, keys in quotas.items()
         ]
         if entries:
             for result in self._ask(AlterClientQuotasRequest(entries=entries, validate_only=False)).entries:
                 self._check(result.error_code, result.error_message)
+
+
+def _name_entity(entity: QuotaEntity) -> list[tuple[str, Optional[str]]]:
+    return [(kind.replace("_", "-"), None if name == DEFAULT else name) for kind, name in entity.parts.items()]
 
 
 def _reversed(table: Mapping[str, int]) -> dict[int, str]:

@@ -13,7 +13,7 @@ from .._config.listeners import find_client_ports, target_step
 from .._model.model import Cluster, Model, Node
 from .reader import HostReader
 
-USERS, ACLS = "kafka_users", "kafka_acls"
+VARIABLES = USERS, ACLS, QUOTAS = "kafka_users", "kafka_acls", "kafka_quotas"
 
 
 def check_users(
@@ -22,16 +22,19 @@ def check_users(
     """Check the users of each node; values in `refused` are already reported."""
     for host, node in model.nodes.items():
         reader = readers[host]
-        given = {name: reader.given(name) for name in (USERS, ACLS) if reader.has(name) and (host, name) not in refused}
+        given = {name: reader.given(name) for name in VARIABLES if reader.has(name) and (host, name) not in refused}
         if any(given.values()) and not target_step(model.clusters[node.cluster]):
             why = "has no effect with kafka_security: plaintext, where everybody may do everything"
-            findings.problem((host, next(iter(given))), None, why, "Set kafka_security: tls+scram, or remove it")
+            findings.problem(
+                (host, next(filter(given.get, given))), None, why, "Set kafka_security: tls+scram, or remove it"
+            )
             continue
         if node.is_broker:
             _check_listeners(model.clusters[node.cluster], node, given.get(USERS) or {}, findings)
-        for problem in find_problems(given.get(USERS) or {}, given.get(ACLS) or []):
+        for problem in find_problems(given.get(USERS) or {}, given.get(ACLS) or [], given.get(QUOTAS) or []):
             why, _point, fix = problem.partition(". ")
-            findings.problem((host, ACLS if why.startswith(ACLS) else USERS), None, why, fix)
+            variable = next((name for name in VARIABLES if why.startswith(name)), USERS)
+            findings.problem((host, variable), None, why, fix)
 
 
 def _check_listeners(cluster: Cluster, broker: Node, users: Mapping[str, Any], findings: Findings) -> None:

@@ -9,13 +9,13 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple, Optional
 
-from .._admin.access import AclEntry
+from .._admin.access import AclEntry, QuotaEntity
 from .._admin.topics import Partition
 
 HEAD = """\
 ---
-# Topics, users and ACLs of cluster {name} as variables of an inventory. To create them elsewhere, add this file to the variables of the
-# group kafka, set the passwords, which Kafka does not reveal, and run topics.yml and users.yml.
+# Topics, users, ACLs and quotas of cluster {name} as variables of an inventory. To create them elsewhere, add this file to the variables
+# of the group kafka, set the passwords, which Kafka does not reveal, and run topics.yml and users.yml.
 """
 CLUSTER = "cluster"
 USER = "User:"
@@ -27,20 +27,27 @@ class Access(NamedTuple):
 
     users: Iterable[str] = ()
     acls: Iterable[AclEntry] = ()
-    quotas: Mapping[str, Mapping[str, float]] = {}
+    quotas: Mapping[QuotaEntity, Mapping[str, float]] = {}
 
 
 def format_inventory(
     name: str, partitions: Iterable[Partition], configs: Mapping[str, Mapping[str, Optional[str]]], access: Access
 ) -> str:
-    """Return kafka_topics, kafka_users and kafka_acls, one item a line. JSON is valid YAML."""
+    """Return kafka_topics, kafka_users, kafka_acls and kafka_quotas, one item a line. JSON is valid YAML."""
     topics = "".join(f"  - {json.dumps(topic)}\n" for topic in list_topics(partitions, configs))
     users = "".join(
-        f"  {json.dumps(user)}: {json.dumps(describe_user(user, access.quotas.get(user, {})))}\n"
+        f"  {json.dumps(user)}: {json.dumps(describe_user(user, access.quotas.get(QuotaEntity(user), {})))}\n"
         for user in sorted(access.users)
     )
     acls = "".join(f"  - {json.dumps(describe_acl(acl))}\n" for acl in sorted(access.acls))
-    parts = [("kafka_topics", topics, "[]"), ("kafka_users", users, "{}"), ("kafka_acls", acls, "[]")]
+    others = sorted(access.quotas.keys() - {QuotaEntity(user) for user in access.users})
+    quotas = "".join(f"  - {json.dumps({**entity.parts, 'quota': access.quotas[entity]})}\n" for entity in others)
+    parts = [
+        ("kafka_topics", topics, "[]"),
+        ("kafka_users", users, "{}"),
+        ("kafka_acls", acls, "[]"),
+        ("kafka_quotas", quotas, "[]"),
+    ]
     return HEAD.format(name=name) + "".join(
         f"{key}:\n{text}" if text else f"{key}: {none}\n" for key, text, none in parts
     )

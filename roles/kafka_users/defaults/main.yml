@@ -7,5 +7,8 @@ kafka_users: {}
 # Permissions that the above cannot express: {principal: shop, operation: describe, cluster: true}.
 kafka_acls: []
 
+# Quotas for client ids, addresses, or each user: {user: "*", quota: {producer_byte_rate: 10485760}}.
+kafka_quotas: []
+
 # Remove ACLs of declared users that are not declared themselves.
 kafka_acls_remove: false

@@ -16,6 +16,11 @@ argument_specs:
         type: list
         elements: dict
         default: []
+      kafka_quotas:
+        description: 'Quotas for client ids, addresses, or each user: {user: "*", quota: {producer_byte_rate: 10485760}}.'
+        type: list
+        elements: dict
+        default: []
       kafka_acls_remove:
         description: Remove ACLs of declared users that are not declared themselves.
         type: bool

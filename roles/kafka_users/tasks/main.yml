@@ -6,6 +6,7 @@
     clients: "{{ __kafka_cluster.login_servers }}"
     users: "{{ kafka_users }}"
     acls: "{{ __kafka_users_acls + kafka_acls }}"
+    quotas: "{{ kafka_quotas }}"
     remove_acls: "{{ kafka_acls_remove }}"
   register: __kafka_users_done
 

@@ -51,7 +51,7 @@ class Broker:
     def scram_users(self) -> set[str]:
         return {"shop"}
 
-    def user_quotas(self) -> dict[str, dict[str, float]]:
+    def quotas(self) -> dict[Any, dict[str, float]]:
         return {}
 
     def quorum(self) -> Any:
