@@ -2,8 +2,6 @@
 # What this collection guarantees and Kafka does not monitor. The metrics come from its own probes (docs/metrics.md). A cluster's metrics are
 # missing for a minute or two when the broker that reports them fails; last_over_time with five minutes bridges that gap.
 thresholds:
-  certificate_days: {default: 30, unit: days, says: remaining validity of a certificate (warning)}
-  certificate_days_critical: {default: 7, unit: days, says: remaining validity of a certificate (critical)}
   probe_age_seconds: {default: 900, unit: seconds, says: age of the cluster probe's latest metrics}
 groups:
   - name: kafka_invariants
@@ -75,23 +73,15 @@ groups:
         description: >-
           The probe for placement and skew last succeeded {{ $value | humanizeDuration }} ago or earlier, or no node_exporter serves its
           metrics.
-      - alert: KafkaCertificateExpiresSoon
+      - alert: KafkaNodeNotInInventory
         profile: full
         severity: warning
         since: "3.9"
-        dashboard: kafka-hosts
-        expr: (kafka_tls_certificate_expiry_timestamp_seconds - time()) / 86400 < [[ certificate_days ]]
-        for: 1h
-        summary: "A certificate on {{ $labels.instance }} expires soon"
+        dashboard: kafka-kraft
+        expr: >-
+          max by (cluster, kind, node_id) (label_replace(last_over_time(kafka_cluster_member[5m]), "node_id", "$1", "member_id", "(.*)"))
+          unless on (cluster, node_id) up{job="kafka"}
+        for: 30m
+        summary: "{{ $labels.cluster }} has a {{ $labels.kind }} that is not in the inventory"
         description: >-
-          {{ $labels.path }} on {{ $labels.instance }} expires in {{ $value | humanize }} days.
-      - alert: KafkaCertificateExpiresVerySoon
-        profile: full
-        severity: critical
-        since: "3.9"
-        dashboard: kafka-hosts
-        expr: (kafka_tls_certificate_expiry_timestamp_seconds - time()) / 86400 < [[ certificate_days_critical ]]
-        for: 10m
-        summary: "A certificate on {{ $labels.instance }} expires within days"
-        description: >-
-          {{ $labels.path }} on {{ $labels.instance }} expires in {{ $value | humanize }} days. After that, no client can connect.
+          Node {{ $labels.node_id }} is a {{ $labels.kind }} of {{ $labels.cluster }}, but no host of the inventory has this id.

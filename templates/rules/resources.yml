@@ -8,7 +8,6 @@ thresholds:
   request_queue: {default: 250, unit: requests, says: requests waiting for a handler; Kafka's limit is 500}
   produce_latency_ms: {default: 1000, unit: milliseconds, says: "time to answer a produce request (99th percentile)"}
   request_errors: {default: 0.05, unit: ratio, says: share of requests that fail}
-  authentication_failures: {default: 50, unit: failures in 10 minutes, says: failed logins on one listener of a node}
   throttle_ms: {default: 100, unit: milliseconds, says: "how long a quota delays a request (99th percentile)"}
   open_files: {default: 0.8, unit: ratio, says: share of the file descriptors in use}
   flush_ms: {default: 1000, unit: milliseconds, says: "time to flush a log to disk (99th percentile)"}
@@ -115,18 +114,6 @@ groups:
         summary: "Produce requests fail on {{ $labels.instance }}"
         description: >-
           {{ $value | humanize }} produce requests per second fail on {{ $labels.instance }}.
-      - alert: KafkaAuthenticationFailures
-        profile: full
-        severity: warning
-        since: "3.9"
-        dashboard: kafka-brokers
-        expr: >-
-          sum by (cluster, instance, listener) (increase(kafka_server_socketservermetrics_failed_authentication_total[10m]))
-          > [[ authentication_failures ]]
-        for: 10m
-        summary: "Many logins to {{ $labels.instance }} fail"
-        description: >-
-          {{ $value | humanize }} logins failed on listener {{ $labels.listener }} of {{ $labels.instance }} within 10 minutes.
       - alert: KafkaClientsThrottled
         profile: full
         severity: info

@@ -119,7 +119,7 @@ SATURATION = at_width(
 )
 
 CONNECTIONS = at_width(
-    6,
+    12,
     graph(
         "Connections",
         "Open connections by listener. Normal: steady. If it keeps climbing, a client does not close its connections.",
@@ -131,22 +131,5 @@ CONNECTIONS = at_width(
         "Connections opened per second. Normal: few. Hundreds: a client opens a connection for each message.",
         each(f"kafka_server_socketservermetrics_connection_creation_rate{{{BROKER}}}", "instance, listener", "sum"),
         unit="cps",
-    ),
-    graph(
-        "Failed logins per minute",
-        "Connections rejected because of an invalid password or certificate. Normal: 0. The broker's log names the "
-        "address.",
-        Query(
-            f"sum by (instance, listener) "
-            f"(rate(kafka_server_socketservermetrics_failed_authentication_total{{{BROKER}}}[{RATE}])) * 60",
-            "{{instance}} · {{listener}}",
-        ),
-        unit="cpm",
-    ),
-    graph(
-        "Expired connections",
-        "Sessions that were not renewed in time (connections.max.reauth.ms), since the broker started. Normal: 0.",
-        each(f"kafka_network_socketserver_expiredconnectionskilledcount{{{BROKER}}}"),
-        unit="none",
     ),
 )

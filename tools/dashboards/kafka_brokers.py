@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from tools.dashboards.broker_requests import BROKER, CONNECTIONS, REQUESTS, SATURATION, each
+from tools.dashboards.broker_security import SECURITY
 from tools.dashboards.panels import (
     BROKERS,
     CLUSTER,
@@ -203,6 +204,7 @@ DASHBOARD = Dashboard(
         Row("Requests", REQUESTS),
         Row("Saturation", SATURATION),
         Row("Connections", CONNECTIONS),
+        Row("Security", SECURITY),
         Row("Replication and logs on disk", REPLICATION),
         Row("JVM and process", JVM),
     ),

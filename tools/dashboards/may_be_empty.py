@@ -10,6 +10,7 @@ from collections.abc import Mapping
 CONSUMERS, OVERVIEW, BROKERS, LOGS = "kafka-consumers", "kafka-overview", "kafka-brokers", "kafka-logs"
 _NO_YESTERDAY = "Prometheus has no data from yesterday"
 _NO_ALERT = "No alert is pending or firing"
+_NO_TLS = "No node reports a certificate"
 _NONE_DRAINS = "No group is catching up with a lag"
 MAY_BE_EMPTY: Mapping[tuple[str, str], str] = {
     (OVERVIEW, "Alerts"): _NO_ALERT,
@@ -23,6 +24,10 @@ MAY_BE_EMPTY: Mapping[tuple[str, str], str] = {
         BROKERS,
         "Errors by code",
     ): "No request has failed: Kafka creates an error's series when the error first occurs",
+    (BROKERS, "Certificates: time left"): _NO_TLS,
+    (BROKERS, "Served certificates: time left"): _NO_TLS,
+    (BROKERS, "Outdated listeners"): _NO_TLS,
+    (BROKERS, "Connections without TLS"): "The cluster is not on its way to TLS",
     (CONSUMERS, "Partitions 15 min behind"): "not known yet",
     (CONSUMERS, "Nearest to data loss"): "no risk known",
     (CONSUMERS, "Distance from data loss"): "Not known, or retention has not deleted anything yet",
@@ -102,6 +107,9 @@ _STEADY: Mapping[tuple[str, str], tuple[str, ...]] = {
     (BROKERS, _HEALTHY): (
         "Failed logins per minute",
         "Expired connections",
+        "Failed login renewals per minute",
+        "Failed logins to controllers",
+        "Outdated listeners",
         "Replicas out of sync",
         "ISR changes in a minute",
         "Lag of followers",

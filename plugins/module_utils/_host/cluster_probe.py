@@ -43,6 +43,7 @@ class View:
     """Throttles of replica moves set on brokers, by config key."""
     adding: Mapping[tuple[str, int], tuple[int, ...]] = field(default_factory=dict)
     """Replicas that are being added to partitions, by topic and number; needed only for topics that have lost a replica from an ISR."""
+    voters: tuple[int, ...] = ()
 
 
 def is_elected(lower: Iterable[str]) -> bool:
@@ -82,7 +83,16 @@ def cluster_metrics(view: View) -> list[Gauge]:
         *_per_broker(view),
         *_per_topic(view),
         *_throttles(view),
+        _members(view),
     ]
+
+
+def _members(view: View) -> Gauge:
+    gauge = Gauge("kafka_cluster_member", "Registered brokers, and voters of the quorum.")
+    for kind, members in (("broker", view.racks), ("voter", view.voters)):
+        for member in sorted(members):
+            gauge.add(1, kind=kind, member_id=str(member))
+    return gauge
 
 
 def _features(view: View) -> list[Gauge]:

@@ -43,16 +43,13 @@ KafkaProbeStale:
   # Its numbers are from the very beginning of the test.
   fires: [{a: 0, b: 0}]
   quiet: [{a: 0+60, b: 540}]
-KafkaCertificateExpiresSoon:
-  labels: {cluster: a, instance: b1, path: /etc/kafka/node.pem}
+KafkaNodeNotInInventory:
+  labels: {cluster: a, kind: voter, node_id: "4"}
   series:
-    kafka_tls_certificate_expiry_timestamp_seconds{cluster="a", instance="b1", path="/etc/kafka/node.pem"}: $expires
-  # 29.9 and 30.2 days; the test takes an hour.
-  fires: [{expires: 2583360}]
-  quiet: [{expires: 2609280}]
-KafkaCertificateExpiresVerySoon:
-  labels: {cluster: a, instance: b1, path: /etc/kafka/node.pem}
-  series:
-    kafka_tls_certificate_expiry_timestamp_seconds{cluster="a", instance="b1", path="/etc/kafka/node.pem"}: $expires
-  fires: [{expires: 596160}]
-  quiet: [{expires: 613440}]
+    kafka_cluster_member{job="node", cluster="a", instance="b1", node_id="11", kind="voter", member_id="4"}: 1
+    kafka_cluster_member{job="node", cluster="a", instance="b1", node_id="11", kind="broker", member_id="11"}: 1
+    up{job="kafka", cluster="a", instance="b1", node_id="11"}: 1
+    up{job="kafka", cluster="b", instance="n4", node_id="4"}: 1
+    up{job="kafka", cluster="a", instance="c4", node_id="4"}: $target
+  fires: [{target: null}]
+  quiet: [{target: 0}, {target: 1}]

@@ -54,15 +54,6 @@ KafkaFailedProduceRequests:
   series: {'kafka_server_brokertopicmetrics_failedproducerequests_total{cluster="a", instance="b1"}': $count}
   fires: [{count: 0+1}]
   quiet: [{count: 8}]
-KafkaAuthenticationFailures:
-  labels: {cluster: a, instance: b1, listener: CLIENT}
-  from: 8m
-  settles: 10m
-  series:
-    kafka_server_socketservermetrics_failed_authentication_total{cluster="a", instance="b1", listener="CLIENT", networkProcessor="0"}: $count
-    kafka_server_socketservermetrics_failed_authentication_total{cluster="a", instance="b1", listener="CLIENT", networkProcessor="1"}: 0
-  fires: [{count: 0+5.1}]
-  quiet: [{count: 0+4.9}]
 KafkaClientsThrottled:
   labels: {cluster: a, instance: b1, request: Produce, quantile: "0.99"}
   series:
