@@ -39,6 +39,10 @@ options:
     description: Whether the run also sets up other components, such as exporters; the plan then has their differences.
     type: bool
     default: true
+  old_clients:
+    description: The cluster whose upgrade may cut off clients that are too old for the new version.
+    type: str
+    default: ""
   upgrade:
     description: Whether the run may change the release line of Kafka, or go back to an older patch.
     type: bool

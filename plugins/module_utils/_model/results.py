@@ -54,6 +54,7 @@ class HostResults:
     data = Registered()
     health = Registered()
     features = Registered()
+    clients = Registered()
     # Decisions, the same on all hosts.
     preflight = Registered()
     plan = Registered()

@@ -41,7 +41,9 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
     }
     health = find_health(results, results)
     state = _cluster_state(model, name, desired, facts, health)
-    upgrade = plan_upgrade(model, name, state.nodes, results) if options.upgrade and not options.settle else Upgrade()
+    upgrade = Upgrade()
+    if options.upgrade and not options.settle:
+        upgrade = plan_upgrade(model, name, state.nodes, results, confirmed=options.old_clients == name)
     obstacles = (
         *upgrade.obstacles,
         *find_unsafe_starts(model, name, results),

@@ -21,6 +21,7 @@ class Options:
     settle: bool = False
     set_up: bool = True
     upgrade: bool = False
+    old_clients: str = ""
 
 
 def read_options(given: Mapping[str, Any]) -> Options:
@@ -34,4 +35,5 @@ def read_options(given: Mapping[str, Any]) -> Options:
         settle=boolean(given.get("settle", False), strict=False),
         set_up=boolean(given.get("set_up", True), strict=False),
         upgrade=boolean(given.get("upgrade", False), strict=False),
+        old_clients=str(given.get("old_clients") or ""),
     )

@@ -10,7 +10,7 @@ from typing import Any
 
 from .._base.text import shorten_names
 from .._base.values import BadValueError
-from .._base.versions import describe_hop, find_barrier, is_newer_patch, to_stay_on
+from .._base.versions import describe_hop, find_barrier, is_newer_patch, minor_of, to_stay_on
 from .._config.property_check import check_value
 from .._config.property_types import TOPIC, find_definition
 from .._model.model import Model
@@ -60,15 +60,45 @@ class Upgrade:
     lines: tuple[str, ...] = ()
 
 
-def plan_upgrade(model: Model, name: str, nodes: Iterable[NodeState], results: RunResults) -> Upgrade:
-    """Return the upgrade of a cluster; empty if every node runs the declared version, or lacks only a newer patch."""
+def plan_upgrade(model: Model, name: str, nodes: Iterable[NodeState], results: RunResults, confirmed: bool) -> Upgrade:
+    """Return the upgrade of a cluster; empty if every node runs the declared version, or lacks only a newer patch.
+
+    `confirmed` is whether it may cut off old clients.
+    """
     others = {str(node.loaded_version) for node in nodes if node.loaded_version not in (None, node.version)}
     before = sorted(version for version in others if not is_newer_patch(version, model.clusters[name].version))
     if not before:
         return Upgrade()
     found = next((result.features for result in results.values() if "registered" in result.features), {})
     obstacles = _find_obstacles(model, name, find_decision(results, "preflight"), found)
-    return Upgrade(tuple(obstacles), tuple(_describe_upgrade(model, name, before, found)))
+    answers = {item["item"]: item for result in results.values() for item in result.clients.get("results", [])}
+    clients = Upgrade() if confirmed else check_clients(name, before, model.clusters[name].version, answers)
+    return Upgrade((*obstacles, *clients.obstacles), (*_describe_upgrade(model, name, before, found), *clients.lines))
+
+
+def check_clients(name: str, before: Iterable[str], version: str, answers: Mapping[str, Mapping[str, Any]]) -> Upgrade:
+    """Refuse a new major release if it does not serve some clients (KIP-896). `answers` are those of kafka_client_info, by broker."""
+    if all(minor_of(old)[0] >= minor_of(version)[0] for old in before):
+        return Upgrade()
+    seen: dict[str, set[str]] = {}
+    for host, answer in answers.items():
+        for item in answer["deprecated"]:
+            software = "" if item["software"].startswith("unknown") else f" of {item['software']}"
+            seen.setdefault(f"{item['request']} version {item['version']}{software}", set()).add(host)
+    fix = f"Upgrade these clients, then confirm: -e kafka_confirm_old_clients={name}"
+    obstacles = [
+        _refuse(
+            name,
+            what,
+            "served",
+            "rejected",
+            f"old clients have sent this to {shorten_names(sorted(hosts))} since the last restart. {fix}",
+        )
+        for what, hosts in sorted(seen.items())
+    ]
+    silent = sorted(host for host, answer in answers.items() if not answer["answered"])
+    lines = [f"{host}: not checked for clients older than 2.1: its JMX exporter did not answer." for host in silent]
+    return Upgrade(tuple(obstacles), tuple(lines))
 
 
 def _find_obstacles(model: Model, name: str, decision: Mapping[str, Any], found: Mapping[str, Any]) -> list[Difference]:

@@ -2,6 +2,9 @@
 # What to do about unmanaged dynamic properties, which were set outside the inventory: report or remove.
 kafka_foreign_overrides: report
 
+# Name of the cluster that playbooks/upgrade.yml may upgrade although its brokers have seen clients that are too old.
+kafka_confirm_old_clients: ""
+
 # Restart every node, one at a time, even without pending changes. playbooks/rolling_restart.yml sets it.
 kafka_restart_all: false
 

@@ -12,6 +12,10 @@ argument_specs:
         choices:
           - report
           - remove
+      kafka_confirm_old_clients:
+        description: Name of the cluster that playbooks/upgrade.yml may upgrade although its brokers have seen clients that are too old.
+        type: str
+        default: ''
       kafka_restart_all:
         description: Restart every node, one at a time, even without pending changes. playbooks/rolling_restart.yml sets it.
         type: bool

@@ -8,6 +8,7 @@
            everything=kafka_restart_all | bool,
            set_up=__kafka_set_up | default(true),
            upgrade=__kafka_upgrade | default(false),
+           old_clients=kafka_confirm_old_clients,
            digest_key=lookup('kraftops.kafka.digest_key')) }}
   run_once: true
 
