@@ -14,11 +14,24 @@
         quiet: true
       run_once: true
 
+- name: Check the inventory
+  ansible.builtin.import_playbook: validate.yml
+
+- name: Check which nodes take part
+  hosts: kafka:monitoring
+  gather_facts: false
+  become: false
+  any_errors_fatal: true
+  tags: [always]
+  vars:
+    __kafka_members: "{{ __kafka_model.clusters[__kafka_model.nodes[kafka_replace].cluster].nodes }}"
+  tasks:
     - name: Replace | Check that the other nodes take part
       ansible.builtin.assert:
-        that: ansible_limit is not defined
+        that: __kafka_members | difference(ansible_play_hosts_all) | length == 0
         fail_msg: >-
-          Only the other nodes know whether their copies are complete. Run again without --limit. Nothing was changed.
+          Only the other nodes know whether their copies are complete. Run again without --limit, or with the whole cluster in it.
+          Nothing was changed.
         quiet: true
       run_once: true
 

@@ -53,6 +53,7 @@ def inventory_check(
     options = _variable_types.options_of(specs)
     known = {*READERS, *_log_levels_input.READERS, *(str(name) for name in defaults), *options}
     _unread_variables.refuse_play_variables(known.intersection(play_variables), run)
+    _unread_variables.refuse_cluster_choice({host: node.cluster for host, node in model.nodes.items()}, readers, run)
     _check_variables(groups, readers, options, known, other)
     refused = {(host, name) for host, reader in readers.items() for name in reader.refused}
     log_levels = _log_levels_input.read_run_options(groups, hostvars, run)

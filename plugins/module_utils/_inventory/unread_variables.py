@@ -140,6 +140,7 @@ _RECEIVER = re.compile(r"mail|notif|opsgenie|pagerduty|receiver|route|slack|team
 SHARED = ("", "host_")
 CLOSE, ALIKE, ALMOST = 0.85, 0.72, 0.9
 NAMED = 3
+CHOICE = "kafka_cluster"
 RENAME = "Rename it, or use another prefix"
 # What an ignored variable breaks silently.
 MEANS = {"alertmanager_receivers": "so alerts reach no one"}
@@ -203,6 +204,16 @@ def refuse_play_variables(names: Collection[str], findings: Findings) -> None:
     for name in sorted(names):
         why = "set by a playbook (vars or vars_files), where it would be ignored"
         findings.problem(("", name), None, why, "Set it in the inventory, or with -e")
+
+
+def refuse_cluster_choice(clusters: Mapping[str, str], readers: Mapping[str, HostReader], findings: Findings) -> None:
+    """Refuse `-e kafka_cluster=orders`, which looks as if it kept a run away from other clusters. `clusters` has that of each node."""
+    names = set(clusters.values())
+    for host, cluster in clusters.items() if len(names) > 1 else ():
+        if readers[host].has(CHOICE) and (chosen := str(readers[host].given(CHOICE))) != cluster:
+            why = "does not choose a cluster: the run would work on all of them"
+            findings.problem(("", CHOICE), chosen, why, "Use --limit with the group of the cluster")
+            return
 
 
 def warn_unread(readers: Mapping[str, HostReader], known: Collection[str], findings: Findings) -> None:
