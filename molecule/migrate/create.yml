@@ -1,7 +1,7 @@
 ---
-- name: Start three nodes and a monitoring host
+- name: Start the nodes and a monitoring host
   ansible.builtin.import_playbook: ../shared/create.yml
   vars:
     containers_name: migrate
-    containers_inventory: secured
+    containers_inventory: "{{ lookup('ansible.builtin.env', 'KRAFTOPS_INVENTORY') or 'secured' }}"
     containers_debian: "12"

@@ -12,7 +12,7 @@ from types import TracebackType
 from typing import Any
 
 from tests.lab.live import Live
-from tests.lab.traffic import DELIVERY_MS, SENDER
+from tests.lab.traffic import DELIVERY_MS, SENDER, find_longest_gap
 
 CLIENTS, NODES, CONTROLLERS = 9094, 9096, 9095
 AUTHORITY = "/root/ca.crt"
@@ -20,10 +20,10 @@ AUTHORITY = "/root/ca.crt"
 GIVE_UP_MS = 5000
 
 
-def write(live: Live, path: str, text: str) -> None:
-    """Write a file on the monitoring host; nothing in it is special to a shell."""
+def write(live: Live, path: str, text: str, host: str = "") -> None:
+    """Write a file on the monitoring host, or another; nothing in it is special to a shell."""
     code = base64.b64encode(text.encode()).decode()
-    live.run(live.monitors[0], f"sh -c 'umask 077; echo {code} | base64 -d > {path}'")
+    live.run(host or live.monitors[0], f"sh -c 'umask 077; echo {code} | base64 -d > {path}'")
 
 
 @dataclass(frozen=True)
@@ -35,12 +35,16 @@ class Client:
     settings: Mapping[str, str] = field(default_factory=dict)
 
     @property
+    def servers(self) -> str:
+        """Its bootstrap servers."""
+        return ",".join(f"{node.name}:{self.port}" for node in self.live.brokers)
+
+    @property
     def command(self) -> str:
         """kcat with its connection."""
-        servers = ",".join(f"{name}:{self.port}" for name in self.live.nodes)
         settings = {"ssl.ca.location": AUTHORITY, "message.timeout.ms": str(GIVE_UP_MS), **self.settings}
         return " ".join(
-            ["kcat", "-b", servers, *(f"-X {shlex.quote(f'{key}={value}')}" for key, value in settings.items())]
+            ["kcat", "-b", self.servers, *(f"-X {shlex.quote(f'{key}={value}')}" for key, value in settings.items())]
         )
 
     def produce(self, topic: str, text: str = "hello") -> str:
@@ -49,6 +53,11 @@ class Client:
         script = f"echo {shlex.quote(text)} | timeout 30 {self.command} -X acks=all -P -t {topic} 2>&1"
         done = host.run(f"bash -o pipefail -c {shlex.quote(script)}")
         return "" if done.rc == 0 else str(done.stdout) or f"exit code {done.rc}"
+
+    def read_numbers(self, topic: str) -> list[int]:
+        """Return the committed messages of a topic, sorted."""
+        command = f"timeout 300 {self.command} -C -q -e -t {topic} -o beginning"
+        return sorted(map(int, self.live.run(self.live.monitors[0], command).split()))
 
     def consume(self, topic: str, group: str, count: int) -> list[str]:
         """Read lines of a topic as a member of a group."""
@@ -99,8 +108,7 @@ class Stream:
         assert (self.result["code"], len(self.result["acks"])) == (0, self.result["sent"]), self.result["said"][-9:]
         return int(self.result["sent"])
 
-    def read_back(self, reader: Client) -> int:
-        """Return the same, if the topic was new and has each message once."""
-        read = self._run(f"timeout 300 {reader.command} -C -q -e -t {self.topic} -o beginning").split()
-        assert sorted(map(int, read)) == list(range(self.count()))
-        return self.count()
+    @property
+    def longest_gap(self) -> int:
+        """The longest time without an acknowledgement, in ms."""
+        return find_longest_gap(self.result["acks"])

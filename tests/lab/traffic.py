@@ -49,6 +49,11 @@ print(json.dumps({"sent": sent, "code": code, "acks": acks, "said": said}))
 """
 
 
+def find_longest_gap(acks: list[list[int]]) -> int:
+    """Return the longest time between two of the sender's acknowledgements, in ms."""
+    return max(later[2] - earlier[2] for earlier, later in zip(acks, acks[1:]))
+
+
 class Traffic:
     """Runs on the monitoring host, or another, while the context lasts; `check` compares what was sent, acknowledged and read."""
 
@@ -121,7 +126,8 @@ class Traffic:
         waits = sorted(moment - lies[where][1] for where, moment in acked.items())
         p99, worst = waits[len(waits) * 99 // 100], waits[-1]
         figure(f"{what}: {self.result['sent']} messages sent, {len(ids)} acknowledged, {len(read)} read back")
-        figure(f"{what}: acknowledged within {p99} ms (p99), {worst} ms (worst)")
+        gap = find_longest_gap(self.result["acks"])
+        figure(f"{what}: acknowledged within {p99} ms (p99), {worst} ms (worst); longest gap {gap} ms")
         assert worst <= worst_ms, f"{what}: a message waited {worst} ms, more than {worst_ms:.0f} ms"
 
     def remove(self) -> None:

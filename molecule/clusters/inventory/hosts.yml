@@ -20,4 +20,7 @@ orders:
   vars: { kafka_cluster_name: orders }
 payments:
   hosts: { payments-1: }
-  vars: { kafka_cluster_name: payments }
+  vars:
+    kafka_cluster_name: payments
+    kafka_security: tls
+    kafka_users: { CN=partner: { produce: [payments] } }

@@ -5,12 +5,14 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 import testinfra
 
+from tests.lab.certificates import issue_certificate
 from tests.lab.change import READ_ONLY, docker, words
-from tests.lab.live import Play, figure, playbook
+from tests.lab.live import ROOT, Play, figure, playbook
 
 HOSTS = {name: testinfra.get_host(f"ansible://{name}-1") for name in ("orders", "payments")}
 # Those that change nothing here.
@@ -48,6 +50,30 @@ def test_one_run_has_set_up_two_clusters() -> None:
     again = playbook("site.yml")
     assert (again.code, again.total("changed")) == (0, 0), again.output
     figure(f"a second run over two clusters: {again.wall:.0f} s")
+
+
+def test_clients_of_the_cluster_with_tls_alone_log_in_with_certificates(tmp_path: Path) -> None:
+    host, authority = HOSTS["payments"], ROOT / "molecule/clusters/inventory/.kafka_tls/payments"
+    host.check_output("printf %%s %s > /root/partner.pem", issue_certificate(authority, tmp_path, "/CN=partner"))
+    host.check_output("kafka-topics --create --if-not-exists --topic payments")
+    send = (
+        "echo hello | kcat -b payments-1:9094 -P -X security.protocol=SSL -X ssl.ca.location=/etc/kafka/tls/trust.pem"
+    )
+    own = "-X ssl.certificate.location=/root/partner.pem -X ssl.key.location=/root/partner.pem"
+    host.check_output(f"{send} {own} -t payments")
+    assert "authorization failed" in host.run(f"{send} {own} -t orders").stderr
+    assert host.run(f"{send} -X message.timeout.ms=5000 -t payments").rc != 0
+    refused = playbook("site.yml", "-e", '{"kafka_security": "tls+scram", "kafka_users": {}}')
+    assert refused.code != 0
+    assert "this cluster runs with tls, and the change would cut off all its clients" in words(refused.output)
+
+
+def test_only_the_limit_chooses_a_cluster() -> None:
+    refused = playbook("playbooks/rolling_restart.yml", "-e", "kafka_cluster=orders")
+    assert refused.code != 0
+    assert "kafka_cluster = orders: does not choose a cluster" in words(refused.output), refused.output
+    run = playbook("playbooks/replace.yml", "-e", "kafka_replace=orders-1", "--limit", "orders", "--check")
+    assert (run.code, list(run.recap)) == (0, ["orders-1"]), run.output
 
 
 @pytest.mark.parametrize("name", BOOKS)

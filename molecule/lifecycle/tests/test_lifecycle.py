@@ -20,6 +20,7 @@ from tests.lab.wire import Wire, library
 
 MORE = {"ANSIBLE_INVENTORY": f"{os.environ['ANSIBLE_INVENTORY']},{ROOT}/molecule/lifecycle/more"}
 JOIN = "Join | Make the controller a voter once it has caught up"
+STOP = "Remove | Stop Kafka, and disable its unit"
 TOPIC, DATA = "last-in-sync", "/var/lib/kafka/data"
 WIPE = "systemctl kill --signal=KILL kafka.service; systemctl stop kafka.service; rm -rf /var/lib/kafka/*/*"
 
@@ -29,6 +30,13 @@ def run(book: str, *arguments: str) -> Play:
     play = playbook(book, *arguments, env=MORE)
     assert play.code == 0, play.output
     return play
+
+
+def kill_at(task: str, book: str, *arguments: str) -> None:
+    """Start a playbook on the same inventory, and kill it when a task begins."""
+    killed = Background(*arguments, book=book, tags="all", env=MORE)
+    killed.until(task)
+    killed.kill()
 
 
 def recorded(live: Live) -> dict[int, set[str]]:
@@ -62,9 +70,7 @@ def test_two_nodes_join_and_nobody_restarts(live: Live, traffic: Traffic) -> Non
     """The run is killed while the first one joins, and the next run goes on."""
     before = Processes(live)
     with traffic:
-        first = Background(tags="all", env=MORE)
-        first.until(JOIN)
-        first.kill()
+        kill_at(JOIN, "site.yml")
         play = run("site.yml")
     assert set(voters(live)) == {1, 2, 3, 4, 5}
     assert registered(live) == {1, 2, 3, 4, 5}
@@ -81,12 +87,13 @@ def test_a_node_with_a_lost_disk_is_replaced(live: Live, traffic: Traffic) -> No
         refused = playbook("site.yml", "--tags", "kafka", env=MORE)
         assert refused.code != 0
         assert f"{lost.name}: kafka_metadata_log_dir" in words(refused.output), refused.output
+        kill_at(JOIN, "playbooks/replace.yml", "-e", f"kafka_replace={lost.name}")
         play = run("playbooks/replace.yml", "-e", f"kafka_replace={lost.name}")
     new = voters(live)
     assert {node_id for node_id in old if old[node_id] != new[node_id]} == {lost.node_id}
     assert registered(live) == {1, 2, 3, 4, 5}
     traffic.check("a lost disk is replaced")
-    figure(f"a lost disk is replaced: {play.wall:.0f} s")
+    figure(f"a lost disk is replaced, the rest of a killed run: {play.wall:.0f} s")
 
 
 def test_the_last_broker_in_sync_does_not_start_empty(live: Live) -> None:
@@ -124,32 +131,59 @@ def in_sync(asked: Node) -> set[int]:
         }
 
 
+def depose_leader(live: Live) -> bool:
+    """Freeze the leader until another one is elected, if it is one of the first three nodes; return whether it is none of them."""
+    leader = read_leader(live.brokers[0])
+    for node in (node for node in live.brokers if node.node_id == leader):
+        other = next(other for other in live.brokers if other != node)
+        live.run(node.name, "systemctl kill --signal=STOP kafka.service")
+        try:
+            wait_for("another leader", 60, lambda asked=other: read_leader(asked) not in (None, leader))
+        finally:
+            live.run(node.name, "systemctl kill --signal=CONT kafka.service")
+    return leader in (4, 5) and registered(live) == {1, 2, 3, 4, 5}
+
+
+def read_leader(asked: Node) -> int | None:
+    """The id of the active controller; none during an election."""
+    try:
+        with VoterNode(asked.endpoint, library(), timeout_ms=1000) as node:
+            return node.quorum().leader_id
+    except AdminError:
+        return None
+
+
 def test_two_nodes_leave(live: Live, traffic: Traffic) -> None:
+    """One of them leads the quorum. The run is killed before it stops them, and the next run goes on."""
     refused = playbook("playbooks/remove.yml", "-e", "kafka_remove=node-5", env=MORE)
     assert refused.code != 0
     assert "node-5 cannot be removed: 4 controllers would stay. Keep an odd number: 3 or 5" in words(refused.output)
+    wait_for("a leader among those that leave", 120, partial(depose_leader, live))
     before = Processes(live)
     with traffic:
+        kill_at(STOP, "playbooks/remove.yml", "-e", "kafka_remove=node-4,node-5")
         play = run("playbooks/remove.yml", "-e", "kafka_remove=node-4,node-5")
     assert set(voters(live)) == {1, 2, 3}
     assert registered(live) == {1, 2, 3}
     assert before.restarted(Processes(live)) == {}
     traffic.check("two nodes leave")
-    figure(f"two nodes leave: {play.wall:.0f} s")
+    figure(f"two nodes leave, the rest of a killed run: {play.wall:.0f} s")
     again = run("site.yml", "--tags", "kafka")
     assert "node-5: kafka_replace: skipped" in words(again.output), again.output
     assert registered(live) == {1, 2, 3}
     wait_until_whole(live)
 
 
+def use_addresses(live: Live, folder: Path, *names: str) -> dict[str, str]:
+    """Return the environment of a run in which these nodes are reached by their IP addresses."""
+    hosts = {name: {"kafka_address": live.run(name, "hostname -I").split()[0]} for name in names}
+    (folder / "moved.yml").write_text(json.dumps({"all": {"hosts": hosts}}))
+    return {"ANSIBLE_INVENTORY": f"{os.environ['ANSIBLE_INVENTORY']},{folder}/moved.yml"}
+
+
 def test_one_controller_at_a_time_moves_to_another_address(live: Live, traffic: Traffic, tmp_path: Path) -> None:
     """Kafka 3.9 does not record the new address by itself. If two moved at once, the quorum would be lost."""
-
-    def move(*names: str) -> dict[str, str]:
-        hosts = {name: {"kafka_address": live.run(name, "hostname -I").split()[0]} for name in names}
-        (tmp_path / "moved.yml").write_text(json.dumps({"all": {"hosts": hosts}}))
-        return {"ANSIBLE_INVENTORY": f"{os.environ['ANSIBLE_INVENTORY']},{tmp_path}/moved.yml"}
-
+    move = partial(use_addresses, live, tmp_path)
     refused = playbook("site.yml", "--tags", "kafka", env=move("node-2", "node-3"))
     assert refused.code != 0
     assert "several controllers changed their addresses at once (node-2, node-3)" in words(refused.output), (
@@ -164,3 +198,15 @@ def test_one_controller_at_a_time_moves_to_another_address(live: Live, traffic: 
     again = playbook("site.yml", "--tags", "kafka", env=env)
     assert (again.code, again.total("changed")) == (0, 0), again.output
     wait_until_whole(live)
+
+
+def test_a_removed_node_is_added_again(live: Live, traffic: Traffic, tmp_path: Path) -> None:
+    inventory = f"{use_addresses(live, tmp_path, 'node-2')['ANSIBLE_INVENTORY']},{ROOT}/molecule/lifecycle/more"
+    before = Processes(live)
+    with traffic:
+        play = playbook("playbooks/replace.yml", "-e", "kafka_replace=node-4", env={"ANSIBLE_INVENTORY": inventory})
+    assert play.code == 0, play.output
+    assert set(voters(live)) == registered(live) == {1, 2, 3, 4}
+    assert before.restarted(Processes(live)) == {}
+    traffic.check("a removed node is added again")
+    figure(f"a removed node is added again: {play.wall:.0f} s")

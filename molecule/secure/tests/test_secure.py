@@ -6,42 +6,37 @@ import json
 import os
 import re
 import shlex
-import subprocess
 import time
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from tests.lab.change import docker
+from tests.lab.certificates import issue_certificate, probe_metric, read_serials
+from tests.lab.change import Processes, docker, wait_until_whole, words
 from tests.lab.clients import CLIENTS, CONTROLLERS, NODES, Client, Stream, log_in, write
-from tests.lab.live import Live, figure, playbook, wait_for
+from tests.lab.live import Live, Play, figure, playbook, wait_for
 
 OTHER_PASSWORD, NEXT_PASSWORD = "9x8c7v6b5n4m3k2j", "q1w2e3r4t5z6u7i8"
 STRANGER, PARTNER = "/root/stranger.pem", "/root/partner.pem"
 PARTNERS = 9097
+CERTIFICATES = "playbooks/certificates.yml"
+EXPIRY = 'kafka_tls_certificate_expiry_timestamp_seconds{path="/etc/kafka/tls/node.pem"'
+OUTDATED = "kafka_tls_listener_outdated"
 MONITOR = "/etc/kafka_exporter/payments.pem"
 
 
-def words(output: str) -> str:
-    """Return an output without its line breaks."""
-    return " ".join(output.split())
-
-
-def failed_logins(live: Live) -> float:
+def failed_logins(live: Live, kind: str = "authentication") -> float:
     """Count all refused connections since the start of the nodes."""
     text = "".join(live.everywhere("curl -s http://127.0.0.1:9404/metrics", live.nodes).values())
-    name = "kafka_server_socketservermetrics_failed_authentication_total"
+    name = f"kafka_server_socketservermetrics_failed_{kind}_total"
     return sum(float(value) for value in re.findall(rf"^{name}\{{[^}}]+\}} (\S+)$", text, re.MULTILINE))
 
 
 def served_serials(live: Live) -> dict[tuple[str, int], str]:
     """Return the serial number of the certificate on each TLS port."""
-    script = "openssl s_client -connect {}:{} </dev/null 2>/dev/null | openssl x509 -noout -serial"
-    places = [(name, port) for name in live.nodes for port in (CLIENTS, NODES, CONTROLLERS)]
-    monitor = live.monitors[0]
-    return {place: live.run(monitor, f"sh -c {shlex.quote(script.format(*place))}").strip() for place in places}
+    return read_serials(live, live.nodes, (CLIENTS, NODES, CONTROLLERS, PARTNERS))
 
 
 def test_a_second_run_changes_nothing(live: Live) -> None:
@@ -95,18 +90,17 @@ def test_a_user_may_do_what_is_declared_and_nothing_else(live: Live, shop: Clien
 
 def test_a_client_may_log_in_with_a_certificate(live: Live, authority: Path, tmp_path: Path) -> None:
     """On the listener for it; the certificate is issued as docs/security.md says."""
-    key, request, certificate = (tmp_path / name for name in ("key", "csr", "crt"))
-    for command in (
-        f"req -newkey rsa:3072 -nodes -keyout {key} -out {request} -subj /CN=partner",
-        f"x509 -req -in {request} -CA {authority}/ca.crt -CAkey {authority}/ca.key -days 1 -out {certificate}",
-    ):
-        subprocess.run(["openssl", *command.split()], check=True, capture_output=True)
-    write(live, PARTNER, key.read_text(encoding="utf-8") + certificate.read_text(encoding="utf-8"))
+    expired = issue_certificate(authority, tmp_path, "/CN=partner", days=0)
+    write(live, PARTNER, issue_certificate(authority, tmp_path, "/CN=partner"))
     own = {"ssl.certificate.location": PARTNER, "ssl.key.location": PARTNER}
     partner = Client(live, PARTNERS, {"security.protocol": "SSL", **own})
     assert partner.produce("orders") == ""
     assert "authorization failed" in partner.produce("payments")
     assert Client(live, PARTNERS, {"security.protocol": "SSL"}).produce("orders")
+    write(live, PARTNER, expired)
+    before = failed_logins(live)
+    assert partner.produce("orders")
+    assert failed_logins(live) > before
 
 
 def test_lag_is_measured_with_a_certificate(live: Live) -> None:
@@ -132,7 +126,9 @@ def test_users_change_and_no_password_is_shown(live: Live, users: Path, password
     assert "change the password of shop" in run({"shop": shop, "bulk": bulk})
     assert log_in(live, "shop", password).produce("orders")
     assert log_in(live, "shop", NEXT_PASSWORD).produce("orders") == ""
-    assert log_in(live, "bulk", OTHER_PASSWORD).produce("orders", "x" * 100_000) == ""
+    limited, free = time_burst(log_in(live, "bulk", OTHER_PASSWORD)), time_burst(log_in(live, "shop", NEXT_PASSWORD))
+    figure(f"1 MB with a quota of 50 kB/s: {limited:.1f} s; without: {free:.1f} s")
+    assert limited > 5  # Kafka lets the bytes of ten seconds pass at once; a busy machine only adds to the rest
     assert "bulk" not in run({"shop": shop, "bulk": bulk}).partition("PLAY [Manage")[2].partition("invocation")[0]
     assert "delete user bulk" in run({"bulk": {"state": "absent"}})
     assert log_in(live, "bulk", OTHER_PASSWORD).produce("orders")
@@ -141,6 +137,78 @@ def test_users_change_and_no_password_is_shown(live: Live, users: Path, password
     secrets = (password, OTHER_PASSWORD, NEXT_PASSWORD)
     assert [secret for secret in secrets for output in outputs if secret in output] == []
     assert find_secrets(live, secrets) == {}
+
+
+@pytest.fixture
+def short_logins(live: Live) -> Iterator[None]:
+    """Let logins to node-1 last five seconds instead of an hour."""
+
+    def restart(old: int, new: int) -> None:
+        live.run(
+            "node-1", f"sed -i '/max.reauth.ms/s/{old}$/{new}/' /etc/kafka/server.properties; systemctl restart kafka"
+        )
+        wait_until_whole(live)
+
+    restart(3_600_000, 5000)
+    yield
+    restart(5000, 3_600_000)
+
+
+@pytest.mark.usefixtures("short_logins")
+def test_a_changed_password_ends_open_connections(live: Live, users: Path) -> None:
+    def declare(**user: Any) -> None:
+        users.write_text(json.dumps({"kafka_users": {"reader": user}}), encoding="utf-8")
+        done = playbook("playbooks/users.yml", "-e", f"@{users}")
+        assert done.code == 0, done.output
+
+    monitor, consume = live.monitors[0], {"topics": ["on-one"], "groups": ["reader"]}
+    live.run("node-1", "kafka-topics --create --if-not-exists --topic on-one --replica-assignment 1:2:3")
+    declare(password=OTHER_PASSWORD, consume=consume)
+    reader = f"{log_in(live, 'reader', OTHER_PASSWORD).command} -C -t on-one"
+    live.run(monitor, f"systemd-run --collect --unit=reader -p StandardError=truncate:/run/reader {reader}")
+    try:
+        wait_for("a connected client", 30, lambda: "Reached end" in live.run(monitor, "cat /run/reader || true"))
+        assert failed_logins(live, "reauthentication") == 0
+        declare(password=NEXT_PASSWORD, consume=consume)
+        wait_for("the end of its connection", 30, lambda: failed_logins(live, "reauthentication") > 0)
+    finally:
+        live.run(monitor, "systemctl stop reader || true")
+        live.run("node-1", "kafka-topics --delete --topic on-one")
+        declare(state="absent")
+
+
+def time_burst(client: Client) -> float:
+    """Return the seconds that it takes to send 1 MB to one broker, in ten requests."""
+    options = "-X message.timeout.ms=120000 -X batch.num.messages=1 -X max.in.flight=1 -P -t orders -p 0"
+    began = time.monotonic()
+    client.live.run(client.live.monitors[0], f"seq -f %0100000.0f 10 | {client.command} {options}")
+    return time.monotonic() - began
+
+
+def test_many_users_and_all_kinds_of_quotas(live: Live, users: Path) -> None:
+    """200 users with 1,000 ACLs. Kafka's own tool sees the quotas, and the second run changes nothing."""
+    names = [f"app-{number}" for number in range(200)]
+    entities = [{"user": "*"}, {"user": "app-1", "client_id": "export"}, {"ip": "192.0.2.7"}]
+    limits = [{"producer_byte_rate": 104857601}, {"consumer_byte_rate": 1048577}, {"connection_creation_rate": 21}]
+
+    def run(declared: dict[str, Any], quotas: list[dict[str, Any]]) -> Play:
+        users.write_text(json.dumps({"kafka_users": declared, "kafka_quotas": quotas}), encoding="utf-8")
+        done = playbook("playbooks/users.yml", "-e", f"@{users}")
+        assert done.code == 0, done.output
+        return done
+
+    many = {
+        name: {"password": OTHER_PASSWORD + name, "produce": [f"{name}.{end}" for end in "abcde"]} for name in names
+    }
+    quotas = [{**entity, "quota": limit} for entity, limit in zip(entities, limits)]
+    first, describe = run(many, quotas), "kafka-configs --describe --entity-type ips"
+    assert "connection_creation_rate=21" in live.run("node-1", describe)
+    assert "producer_byte_rate=1.04857601E8" in live.run("node-1", "kafka-configs --describe --user-defaults")
+    again = run(many, quotas)
+    assert again.total("changed") == 0, again.output
+    run({name: {"state": "absent"} for name in names}, [{**entity, "state": "absent"} for entity in entities])
+    assert "connection_creation_rate" not in live.run("node-1", describe)
+    figure(f"200 users with 1,000 ACLs, whole runs: created in {first.wall:.0f} s, unchanged in {again.wall:.1f} s")
 
 
 def find_secrets(live: Live, secrets: Iterable[str]) -> dict[str, str]:
@@ -158,18 +226,44 @@ def find_secrets(live: Live, secrets: Iterable[str]) -> dict[str, str]:
 
 
 def test_certificates_are_renewed_while_messages_flow(live: Live, shop: Client) -> None:
-    """A new name needs a new certificate, and a certificate a restart: one node at a time, nothing lost."""
-    name = f"kafka-{time.time():.0f}.example.com"
-    before = served_serials(live)
+    """A new name needs a new certificate. All listeners serve it without a restart; the restart for the raft client follows."""
+    renew = ("-e", json.dumps({"kafka_tls_names": [f"kafka-{time.time():.0f}.example.com"]}))
+    before, processes, expiry = served_serials(live), Processes(live), probe_metric(live, "node-1", EXPIRY)
     with Stream(shop, "orders") as stream:
-        run = playbook("site.yml", "-e", json.dumps({"kafka_tls_names": [name]}))
+        look = playbook(CERTIFICATES, *renew, "--check")
+        assert (look.code, served_serials(live)) == (0, before), look.output
+        run = playbook(CERTIFICATES, *renew)
+        assert run.code == 0, run.output
+        after = served_serials(live)
+        assert [place for place in before if before[place] == after[place]] == []
+        assert [
+            serial for serial in after.values() if f"serial {serial}, as in the file" not in words(run.output)
+        ] == []
+        assert words(run.output).count("restart pending (certificate)") == len(live.nodes)
+        assert processes.restarted(Processes(live)) == {}
+        assert probe_metric(live, "node-1", EXPIRY) == expiry
+        assert probe_metric(live, "node-1", OUTDATED) == [0] * 4
+        a_dropped_name_waits_for_the_restart(live, after)
+        roll = playbook("site.yml")
+    assert roll.code == 0, roll.output
+    assert "restart pending (certificate)" in words(roll.output)
+    assert processes.restarted(Processes(live)) == dict.fromkeys(live.nodes, 1)
+    assert probe_metric(live, "node-1", EXPIRY) > expiry
+    assert probe_metric(live, "node-1", OUTDATED) == [0] * 4
+    assert "nothing to do" in playbook("playbooks/plan.yml").output
+    figure(f"certificates of {len(live.nodes)} nodes renewed live in {run.wall:.0f} s, the roll took {roll.wall:.0f} s")
+    figure(f"renewal: {stream.count()} messages sent, 0 lost")
+
+
+def a_dropped_name_waits_for_the_restart(live: Live, served: dict[tuple[str, int], str]) -> None:
+    """Kafka would report success, keep the previous certificate, and count an error of its metadata."""
+    run = playbook(CERTIFICATES, "--limit", "node-1", "-e", json.dumps({"kafka_tls_names": ["other.example.com"]}))
     assert run.code == 0, run.output
-    assert f"does not cover {name}" in words(run.output)
-    sent = stream.count()
-    after = served_serials(live)
-    assert [place for place in before if before[place] == after[place]] == []
-    assert playbook("playbooks/plan.yml").total("changed") == 0
-    figure(f"certificates renewed on {len(live.nodes)} nodes in {run.wall:.0f} s; {sent} messages sent, 0 lost")
+    assert "node-1: cannot reload the new certificate: it no longer covers kafka-" in words(run.output)
+    assert served_serials(live) == served
+    failures = failed_logins(live)
+    assert probe_metric(live, "node-1", OUTDATED) == [1] * 4
+    assert failed_logins(live) == failures
 
 
 def test_hosts_are_rebooted_while_messages_flow(live: Live, shop: Client) -> None:
@@ -183,7 +277,7 @@ def test_hosts_are_rebooted_while_messages_flow(live: Live, shop: Client) -> Non
     sent = stream.count()
     after = live.everywhere(boot, live.nodes)
     assert [name for name in live.nodes if before[name] == after[name]] == []
-    assert playbook("playbooks/plan.yml").total("changed") == 0
+    assert "nothing to do" in playbook("playbooks/plan.yml").output
     figure(f"{len(live.nodes)} hosts rebooted in {run.wall:.0f} s; {sent} messages sent, 0 lost")
 
 

@@ -8,6 +8,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import SUPPORTED, release_features
+from tests.lab.certificates import probe_metric
 from tests.lab.change import (
     STARTED,
     Background,
@@ -20,7 +21,7 @@ from tests.lab.change import (
 from tests.lab.levels import alike, effective
 from tests.lab.live import Live, Play, figure, playbook, wait_for
 from tests.lab.traffic import Traffic
-from tests.lab.wire import library
+from tests.lab.wire import Wire, library
 
 OLD, NEW = SUPPORTED[0], SUPPORTED[-1]
 RELEASE = NEW.rpartition(".")[0]
@@ -45,9 +46,9 @@ def run(book: str, version: str, *arguments: str) -> Play:
     return playbook(f"playbooks/{book}.yml", "-e", f"kafka_version={version}", *arguments)
 
 
-def roll(version: str) -> Play:
+def roll(version: str, *arguments: str) -> Play:
     """Roll out a version, without a look at the exporters."""
-    return run("upgrade", version, "--tags", "kafka")
+    return run("upgrade", version, "--tags", "kafka", *arguments)
 
 
 def versions(live: Live) -> dict[str, str]:
@@ -79,9 +80,25 @@ def test_the_plan_shows_the_path_and_changes_nothing(live: Live) -> None:
     assert before.restarted(Processes(live)) == {}
 
 
+def test_an_old_client_stops_the_upgrade_until_that_is_confirmed(live: Live) -> None:
+    """librdkafka is told to speak like a client of Kafka 0.9. The next test confirms it."""
+    broker, before = live.brokers[0].name, Processes(live)
+    with Wire(live.brokers[0].endpoint) as wire:
+        wire.create_topic("ancient", 1)
+    old = "-X api.version.request=false -X broker.version.fallback=0.9.0"
+    live.run(broker, f"echo hello | {live.kcat} {old} -P -t ancient")
+    refused = roll(NEW)
+    assert refused.code != 0, refused.output
+    assert "Produce version 1: served → rejected [forbidden, refused] old clients" in words(refused.output), (
+        refused.output
+    )
+    assert before.restarted(Processes(live)) == {}
+
+
 def test_an_upgrade_that_is_killed_in_the_middle_goes_on_and_loses_nothing(live: Live, traffic: Traffic) -> None:
+    confirmed = ("-e", f"kafka_confirm_old_clients={live.cluster}")
     with traffic:
-        background = Background("-e", f"kafka_version={NEW}", book="playbooks/upgrade.yml")
+        background = Background("-e", f"kafka_version={NEW}", *confirmed, book="playbooks/upgrade.yml")
         first = background.until(STARTED)
         background.kill()
         wait_until_whole(live)
@@ -89,7 +106,7 @@ def test_an_upgrade_that_is_killed_in_the_middle_goes_on_and_loses_nothing(live:
         assert versions(live) == {first: NEW, **others}
         everything_else_copes_with_two_versions(live)
         a_killed_leader_comes_back(live)
-        before, play = Processes(live), roll(NEW)
+        before, play = Processes(live), roll(NEW, *confirmed)
         assert play.code == 0, play.output
         assert before.restarted(Processes(live)) == dict.fromkeys(others, 1)
     assert versions(live) == dict.fromkeys(live.nodes, NEW)
@@ -134,6 +151,8 @@ def test_a_forgotten_broker_blocks_the_features_until_it_is_removed(live: Live) 
         live.run(broker.name, f"cluster={node.cluster().cluster_id}; {START_BROKER}")
         wait_for("the registration of one more broker", 60, lambda: FORGOTTEN in node.cluster().nodes)
     live.run(broker.name, "systemctl kill --signal=SIGKILL forgotten.service; rm -r /srv/forgotten")
+    assert probe_metric(live, broker.name, f'kafka_cluster_member{{kind="broker",member_id="{FORGOTTEN}"') == [1]
+    assert probe_metric(live, broker.name, 'kafka_cluster_member{kind="voter"') == [1] * len(live.nodes)
     before, refused = features(live), run("finalize", NEW, "-e", f"kafka_finalize={RELEASE}")
     assert refused.code != 0, refused.output
     assert f"broker {FORGOTTEN} is registered but not in the inventory." in words(refused.output), refused.output

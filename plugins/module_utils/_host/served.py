@@ -22,12 +22,19 @@ def read_served(host: str, ports: Mapping[str, int], context: ssl.SSLContext) ->
     """Return the certificate of each listener, by its name; without listeners that do not answer, or whose certificate is not valid."""
     found = {}
     for listener, port in ports.items():
-        with suppress(OSError), socket.create_connection((host, port), HANDSHAKE_SECONDS) as plain:
-            with context.wrap_socket(plain, server_hostname=host) as connection:
-                found[listener] = parse_certificate(connection.getpeercert())
-                # Without a proper goodbye, Kafka may count a failed login.
-                connection.unwrap()
+        with suppress(OSError):
+            found[listener] = _ask(host, port, context)
     return found
+
+
+def _ask(host: str, port: int, context: ssl.SSLContext) -> Certificate:
+    plain = socket.create_connection((host, port), HANDSHAKE_SECONDS)
+    with context.wrap_socket(plain, server_hostname=host) as connection:
+        certificate = parse_certificate(connection.getpeercert())
+        # Let Kafka finish its part of the handshake, or it may count a failed login.
+        with suppress(OSError):
+            connection.unwrap()
+    return certificate
 
 
 def read_loaded_expiry(path: str, folder: str = FOLDER) -> Optional[float]:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
+
 PASSWORD = "weak-secret"
 SIX = "controller-1, controller-2, controller-3 and 3 more"
 
@@ -35,3 +37,38 @@ def test_a_certificate_needs_a_listener_that_accepts_it(inventory: Any) -> None:
         "Add one: kafka_listeners: {partners: {port: 9097, protocol: SSL}}."
     ]
     assert inventory.set("brokers", kafka_listeners={"partners": {"port": 9097, "protocol": "SSL"}}).problems() == []
+
+
+def test_with_tls_alone_a_password_needs_a_listener_that_accepts_it(inventory: Any) -> None:
+    users = {"CN=shop": {"produce": ["orders"]}, "gone": {"state": "absent"}, "bulk": {"password": "9x8c7v6b5n4m3k2j"}}
+    assert inventory.set("all", kafka_security="tls", kafka_users=users).problems() == [
+        "broker-1, broker-2, broker-3: kafka_users: bulk: no listener accepts passwords of clients. "
+        "Add one: kafka_listeners: {partners: {port: 9097, protocol: SASL_SSL}}."
+    ]
+    assert inventory.set("brokers", kafka_listeners={"partners": {"port": 9097}}).problems() == []
+    assert inventory.check()["model"]["clusters"]["orders"]["login_servers"][0] == "broker-1:9097"
+
+
+RATE = {"producer_byte_rate": 1000}
+
+
+@pytest.mark.parametrize(
+    ("quota", "why"),
+    [
+        ({"quota": RATE}, "does not say whom it limits"),
+        ({"user": "a", "ip": "*", "state": "absent"}, "does not say whom it limits"),
+        ({"client_id": "export-*", "quota": RATE}, "needs names as text, and Kafka has no patterns for them"),
+        ({"user": None, "quota": RATE}, "needs names as text"),
+        ({"ip": "192.0.2.0/24", "state": "absent"}, "ip 192.0.2.0/24 is not an IP address"),
+        ({"ip": "*", "quota": RATE}, "unknown key producer_byte_rate. Use connection_creation_rate"),
+        ({"user": "*", "quota": RATE}, "each user is declared already"),
+        ({"user": "shop", "quota": RATE}, "shop is declared already"),
+        ({"user": "a"}, "needs either a quota or state: absent"),
+        ({"user": "a", "quota": RATE, "state": "absent"}, "needs either a quota or state: absent"),
+        ({"user": "a", "quota": {"producer_byte_rate": 1.5}}, "quota producer_byte_rate must be a whole number"),
+    ],
+)
+def test_a_quota_that_is_not_valid(inventory: Any, quota: dict[str, Any], why: str) -> None:
+    inventory.set("all", kafka_security="tls+scram", kafka_users={"shop": {"password": "9x8c7v6b5n4m3k2j"}})
+    [problem] = inventory.set("all", kafka_quotas=[{"user": "*", "quota": RATE}, quota]).problems()
+    assert problem.startswith(f"{SIX}: kafka_quotas: kafka_quotas[2]: {why}")

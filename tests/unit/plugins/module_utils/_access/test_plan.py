@@ -6,6 +6,7 @@ from typing import Any
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._access.declared import Acl, parse_access
 from ansible_collections.kraftops.kafka.plugins.module_utils._access.plan import AccessPlan, Seen, plan_access
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.access import QuotaEntity
 
 SHOP = {"password": "9x8c7v6b5n4m3k2j", "produce": ["orders"]}
 WRITE = Acl("User:shop", "topic", "literal", "orders", "write")
@@ -28,7 +29,9 @@ def test_a_user_with_a_certificate_has_only_permissions_and_quotas() -> None:
     users = {"CN=shop": {"produce": ["orders"], "quota": {"request_percentage": 50}}}
     first = plan(users, Seen(frozenset(), frozenset(), frozenset()))
     assert first.lines == ["grant: User:CN=shop may write topic orders", "CN=shop: request_percentage = 50"]
-    seen = Seen(frozenset(), frozenset(), frozenset(first.grant), {"CN=shop": {"request_percentage": 50.0}})
+    seen = Seen(
+        frozenset(), frozenset(), frozenset(first.grant), {QuotaEntity("CN=shop"): {"request_percentage": 50.0}}
+    )
     assert plan(users, seen).lines == []
 
 
@@ -45,7 +48,12 @@ def test_an_undeclared_acl_stays_until_somebody_asks() -> None:
 
 
 def test_a_user_that_goes_takes_its_acls_and_quotas_along() -> None:
-    seen = Seen(frozenset({"shop"}), frozenset(), frozenset({WRITE, FOREIGN}), {"shop": {"consumer_byte_rate": 5.0}})
+    seen = Seen(
+        frozenset({"shop"}),
+        frozenset(),
+        frozenset({WRITE, FOREIGN}),
+        {QuotaEntity("shop"): {"consumer_byte_rate": 5.0}},
+    )
     assert plan({"shop": {"state": "absent"}}, seen).lines == [
         "shop: consumer_byte_rate = no limit",
         "revoke: User:shop may write topic orders",
@@ -55,10 +63,14 @@ def test_a_user_that_goes_takes_its_acls_and_quotas_along() -> None:
 
 def test_quotas() -> None:
     """Those that somebody set by hand stay unless the user has declared ones."""
-    seen = Seen(frozenset({"shop"}), frozenset({"shop"}), frozenset({WRITE}), {"shop": {"consumer_byte_rate": 5.0}})
+    seen = Seen(
+        frozenset({"shop"}), frozenset({"shop"}), frozenset({WRITE}), {QuotaEntity("shop"): {"consumer_byte_rate": 5.0}}
+    )
     assert plan({"shop": SHOP}, seen).quotas == {}
     wanted = {**SHOP, "quota": {"producer_byte_rate": 7}}
-    assert plan({"shop": wanted}, seen).quotas == {"shop": {"producer_byte_rate": 7.0, "consumer_byte_rate": None}}
+    assert plan({"shop": wanted}, seen).quotas == {
+        QuotaEntity("shop"): {"producer_byte_rate": 7.0, "consumer_byte_rate": None}
+    }
 
 
 def test_denials_come_first_and_go_last() -> None:
@@ -68,3 +80,21 @@ def test_denials_come_first_and_go_last() -> None:
     assert granted[0].permission == "deny"
     seen = Seen(frozenset({"shop"}), frozenset(), frozenset(granted))
     assert plan({"shop": {"state": "absent"}}, seen).revoke[-1].permission == "deny"
+
+
+def test_only_declared_quotas_of_clients_and_addresses_change() -> None:
+    rate = {"producer_byte_rate": 10485761.0}
+    declared: list[dict[str, Any]] = [
+        {"user": "*", "quota": rate},
+        {"user": "shop", "client_id": "export", "quota": rate},
+        {"ip": "192.0.2.7", "state": "absent"},
+    ]
+    quotas = {
+        QuotaEntity("shop", "export"): rate,
+        QuotaEntity(client_id="by-hand"): rate,
+        QuotaEntity(ip="192.0.2.7"): {"connection_creation_rate": 5.0},
+    }
+    assert plan_access(parse_access({}, [], declared), Seen(frozenset(), frozenset(), frozenset(), quotas)).lines == [
+        "each user: producer_byte_rate = 10485761",
+        "ip 192.0.2.7: connection_creation_rate = no limit",
+    ]

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import ssl
+from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -12,6 +14,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._host.certificate i
     Certificate,
     find_expiry,
     find_flaw,
+    find_reload_obstacle,
     read_certificate,
 )
 from ansible_collections.kraftops.kafka.plugins.plugin_utils import _authority
@@ -83,3 +86,17 @@ VALID = Certificate(OWNER, frozenset({"broker-1", "fd00::1"}), 0, 300 * DAY)
 )
 def test_when_it_is_renewed(owner: str, names: list[str], day: int, flaw: str) -> None:
     assert find_flaw(VALID, owner, names, day * DAY) == flaw
+
+
+@pytest.mark.parametrize(
+    ("change", "why"),
+    [
+        ({"names": frozenset("abc")}, ""),
+        ({"names": frozenset("ac")}, "it no longer covers b"),
+        ({"principal": "CN=other"}, f"its subject changes from {OWNER} to CN=other"),
+        ({"issuer": "CN=next"}, "another authority has signed it: CN=next"),
+    ],
+)
+def test_what_a_running_listener_cannot_change(change: dict[str, Any], why: str) -> None:
+    served = Certificate(OWNER, frozenset("ab"), 0, DAY, "CN=ca", "01")
+    assert find_reload_obstacle(served, replace(served, ends=2 * DAY, serial="02", **change)) == why

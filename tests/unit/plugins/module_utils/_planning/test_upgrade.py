@@ -7,7 +7,11 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import SUPPORTED
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.difference import Difference
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.node_input import Cluster, read_node_state
-from ansible_collections.kraftops.kafka.plugins.module_utils._planning.upgrade import compare_versions
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.upgrade import (
+    Upgrade,
+    check_clients,
+    compare_versions,
+)
 from tests.unit.plugins.running_kafka import node
 
 SITE, UPGRADE, ROLL = Cluster(), Cluster(upgrade=True), Cluster(installs=False)
@@ -94,3 +98,15 @@ def test_a_node_that_did_not_come_back_may_start_with_the_other_version() -> Non
     for declared, found in (("4.4.0", "3.9.2"), ("3.9.2", "4.4.0")):
         stopped = read_node_state(node(version=declared, loaded_version=found, running=False))
         assert [one.refused for one in compare_versions(stopped, Cluster(upgrade=True, upgrade_begun=True))] == [False]
+
+
+def test_old_clients_stop_only_a_new_major_release() -> None:
+    old = {"answered": True, "deprecated": [{"request": "Fetch", "version": "3", "software": "sarama 1.19"}]}
+    answers = {"broker-1": old, "broker-2": old, "broker-3": {"answered": False, "deprecated": []}}
+    found = check_clients("orders", ["3.9.2"], "4.3.2", answers)
+    [refusal] = found.obstacles
+    assert (refusal.what, refusal.refused) == ("Fetch version 3 of sarama 1.19", True)
+    assert "sent this to broker-1, broker-2 since" in refusal.reason
+    assert found.lines == ("broker-3: not checked for clients older than 2.1: its JMX exporter did not answer.",)
+    assert check_clients("orders", ["4.3.2"], "4.4.0", answers) == Upgrade()
+    assert check_clients("orders", ["4.3.2"], "3.9.2", answers) == Upgrade()

@@ -168,3 +168,20 @@ def test_each_cluster_has_its_own_step(make_fleet: Any) -> None:
     both.reports["payments-1"].update(network=PLAIN, clients=["10.0.0.9"])
     assert steps(both, secure=True) == {3: ["node-1", "node-2", "node-3"], 0: ["payments-1"]}
     assert both.problems() == []
+
+
+WITH_CERTIFICATES = {**SECURED, "listener.security.protocol.map": "CLIENT_TLS:SSL,INTERNAL:SSL,CONTROLLER_TLS:SSL"}
+
+
+def test_clients_are_not_cut_off_by_another_kind_of_login(running: Any) -> None:
+    assert put(running, WITH_CERTIFICATES, "tls").problems() == []
+    assert put(running, WITH_CERTIFICATES, "tls+scram").problems() == [
+        "orders: kafka_security = tls+scram: this cluster runs with tls, and the change would cut off all its clients. "
+        "Set tls. For other clients, use kafka_listeners with protocol: SASL_SSL."
+    ]
+
+
+def test_clients_keep_their_kind_of_login_on_the_way_back(running: Any) -> None:
+    fleet = put(running, WITH_CERTIFICATES, "plaintext")
+    hostvars = {name: {"__kafka_report": {"report": report}} for name, report in fleet.reports.items()}
+    assert current_model(fleet.whole_model(), hostvars, True)["clusters"]["orders"]["client_protocol"] == "SSL"

@@ -7,7 +7,7 @@ from typing import Any
 import yaml
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._access.declared import find_problems, parse_access
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.access import AclEntry
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.access import AclEntry, QuotaEntity
 from ansible_collections.kraftops.kafka.plugins.module_utils._recovery.description import (
     Access,
     format_inventory,
@@ -40,7 +40,7 @@ def test_topics_are_declared_as_they_are() -> None:
 
 
 def test_acls_and_quotas_are_declared_as_they_are_but_passwords_are_not_known() -> None:
-    access = Access({"shop-1"}, ACLS, {"shop-1": {"producer_byte_rate": 1000.0}})
+    access = Access({"shop-1"}, ACLS, {QuotaEntity("shop-1"): {"producer_byte_rate": 1000.0}})
     found = describe(access=access)
     assert found["kafka_users"]["shop-1"]["password"] == "{{ vault_shop_1_password }}"
     found["kafka_users"]["shop-1"]["password"] = "a-password-of-its-own"
@@ -50,8 +50,15 @@ def test_acls_and_quotas_are_declared_as_they_are_but_passwords_are_not_known() 
     assert parsed.users[0].quotas == {"producer_byte_rate": 1000.0}
 
 
+def test_quotas_of_all_others_than_users_with_passwords_are_declared_too() -> None:
+    quotas = {QuotaEntity(*parts): {"request_percentage": 5.0} for parts in (("*",), ("CN=partner",), ("", "export"))}
+    found = describe(access=Access(quotas=quotas))["kafka_quotas"]
+    assert find_problems({}, [], found) == []
+    assert parse_access({}, [], found).quotas == quotas
+
+
 def test_an_empty_cluster_has_empty_variables() -> None:
-    assert describe() == {"kafka_topics": [], "kafka_users": {}, "kafka_acls": []}
+    assert describe() == {"kafka_topics": [], "kafka_users": {}, "kafka_acls": [], "kafka_quotas": []}
 
 
 def test_the_replicas_of_each_partition_are_listed() -> None:
