@@ -23,7 +23,7 @@ options:
     type: int
     required: true
   timeout:
-    description: Seconds to wait for Kafka's answer, and again for the listeners.
+    description: Seconds to wait for each of Kafka's answers, and for the node to apply each change.
     type: int
     default: 60
 author: The kraftops.kafka maintainers (@kraftops)
@@ -62,6 +62,7 @@ from ..module_utils._base.errors import InputError
 from ..module_utils._base.identity import NODE_FILE, TRUST_FILE
 from ..module_utils._base.units import format_duration
 from ..module_utils._config.listeners import parse_ports
+from ..module_utils._config.synonyms import FROM_NODE
 from ..module_utils._config.update_mode import node_scope_works
 from ..module_utils._host.certificate import Certificate, find_reload_obstacle, read_certificate
 from ..module_utils._host.process_state import find_changed, kafka_version, read_network
@@ -83,6 +84,7 @@ class Listeners:
             raise InputError(f"node_id = {self.node_id}: no such node in nodes")
         self.name, self.role = node["name"], "broker" if node["broker"] else "controller"
         self.endpoint = module.read_listeners(self.role)[self.node_id]
+        self.timeout_ms = 1000 * module.params["timeout"]
         self.ports = parse_ports(read_network(running=True), with_tls=True)
 
     def read(self) -> dict[str, Certificate]:
@@ -97,19 +99,20 @@ class Listeners:
             return "the trusted authorities have changed too"
         return next(filter(None, (find_reload_obstacle(old, new) for old in served)), "")
 
-    def reload(self, names: Collection[str], new: Certificate) -> str:
+    def reload(self, names: Collection[str]) -> str:
         """Reload some of them; return why Kafka rejects the certificate, or an empty string. In check mode, only ask."""
         keys, resource = [f"listener.name.{name.lower()}.ssl.keystore.location" for name in names], str(self.node_id)
-        with ConfigsNode(self._find_receiver(), timeout_ms=1000 * self.module.params["timeout"]) as node:
+        with ConfigsNode(self._find_receiver(), timeout_ms=self.timeout_ms) as node:
             try:
                 node.alter(resource, [(key, CANDIDATE) for key in keys], validate_only=True)
             except RefusedError as refusal:
                 return f"Kafka rejects it: {refusal.said}"
             if not self.module.check_mode:
                 node.alter(resource, [(key, NODE_FILE) for key in keys], validate_only=False)
-                self._wait_for(names, new)
+                self._wait_for(keys, dynamic=True)
                 # The dynamic value was only the trigger; it would hide the one in server.properties.
                 node.alter(resource, [(key, None) for key in keys], validate_only=False)
+                self._wait_for(keys, dynamic=False)
         return ""
 
     def _find_receiver(self) -> Endpoint:
@@ -119,9 +122,20 @@ class Listeners:
         with find_active(self.module.read_listeners("controller").values()) as active:
             return active.endpoint
 
-    def _wait_for(self, names: Collection[str], new: Certificate) -> None:
+    def _wait_for(self, keys: Collection[str], dynamic: bool) -> None:
+        """Wait until the node has these dynamic values, or no longer has them.
+
+        Each network thread reloads by itself, so one handshake says nothing about the others. But a node applies changes in order: once
+        the values are gone again, all threads are done.
+        """
         limit = time.monotonic() + self.module.params["timeout"]
-        while find_behind(names, self.read(), new) and time.monotonic() < limit:
+        while time.monotonic() < limit:
+            with ConfigsNode(self.endpoint, timeout_ms=self.timeout_ms) as node:
+                if (
+                    any(entry["source"] == FROM_NODE for entry in node.configs(str(self.node_id), keys).values())
+                    == dynamic
+                ):
+                    return
             time.sleep(POLL_SECONDS)
 
 
@@ -162,7 +176,7 @@ def serve_certificate(module: KafkaModule) -> dict[str, Any]:
             raise InputError(f"{NODE_FILE} is not valid: {problem}. Run site.yml") from problem
         return {"changed": False, "served": {}, "lines": [f"{listeners.name}: {NODE_FILE} is not valid: {problem}."]}
     behind = find_behind(before, before, new)
-    obstacle = (listeners.find_obstacle(before.values(), new) or listeners.reload(behind, new)) if behind else ""
+    obstacle = (listeners.find_obstacle(before.values(), new) or listeners.reload(behind)) if behind else ""
     reloaded = [] if obstacle else behind
     served = listeners.read() if reloaded else before
     if not module.check_mode and (kept := find_behind(reloaded, served, new)):
