@@ -22,10 +22,6 @@ options:
     description: The id of this host's node, one of O(nodes).
     type: int
     required: true
-  timeout:
-    description: Seconds to wait for each of Kafka's answers, and for the node to apply each change.
-    type: int
-    default: 60
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -69,6 +65,8 @@ from ..module_utils._host.process_state import find_changed, kafka_version, read
 from ..module_utils._host.served import read_loaded_expiry, read_served
 
 POLL_SECONDS = 0.3
+# For each answer, and for each change to apply. A broker tests a key store with a handshake for each of its threads.
+TIMEOUT_MS = 60_000
 # A broker tests a key store only if the path differs from the present one, so this is another spelling of it.
 CANDIDATE = os.path.join(os.path.dirname(NODE_FILE), ".", os.path.basename(NODE_FILE))
 
@@ -84,7 +82,6 @@ class Listeners:
             raise InputError(f"node_id = {self.node_id}: no such node in nodes")
         self.name, self.role = node["name"], "broker" if node["broker"] else "controller"
         self.endpoint = module.read_listeners(self.role)[self.node_id]
-        self.timeout_ms = 1000 * module.params["timeout"]
         self.ports = parse_ports(read_network(running=True), with_tls=True)
 
     def read(self) -> dict[str, Certificate]:
@@ -102,7 +99,7 @@ class Listeners:
     def reload(self, names: Collection[str]) -> str:
         """Reload some of them; return why Kafka rejects the certificate, or an empty string. In check mode, only ask."""
         keys, resource = [f"listener.name.{name.lower()}.ssl.keystore.location" for name in names], str(self.node_id)
-        with ConfigsNode(self._find_receiver(), timeout_ms=self.timeout_ms) as node:
+        with ConfigsNode(self._find_receiver(), timeout_ms=TIMEOUT_MS) as node:
             try:
                 node.alter(resource, [(key, CANDIDATE) for key in keys], validate_only=True)
             except RefusedError as refusal:
@@ -128,9 +125,9 @@ class Listeners:
         Each network thread reloads by itself, so one handshake says nothing about the others. But a node applies changes in order: once
         the values are gone again, all threads are done.
         """
-        limit = time.monotonic() + self.module.params["timeout"]
+        limit = time.monotonic() + TIMEOUT_MS / 1000
         while time.monotonic() < limit:
-            with ConfigsNode(self.endpoint, timeout_ms=self.timeout_ms) as node:
+            with ConfigsNode(self.endpoint, timeout_ms=TIMEOUT_MS) as node:
                 if (
                     any(entry["source"] == FROM_NODE for entry in node.configs(str(self.node_id), keys).values())
                     == dynamic
@@ -199,8 +196,7 @@ def serve_certificate(module: KafkaModule) -> dict[str, Any]:
 
 def main() -> None:
     """Run the module."""
-    options = {"node_id": {"type": "int", "required": True}, "timeout": {"type": "int", "default": 60}}
-    KafkaModule({**NODES, **options}).run_action(serve_certificate)
+    KafkaModule({**NODES, "node_id": {"type": "int", "required": True}}).run_action(serve_certificate)
 
 
 if __name__ == "__main__":

@@ -22,7 +22,7 @@ ANSIBLE_PLAYBOOK = str(Path(sys.executable).parent / "ansible-playbook")
 NODES = ["controller-1", "controller-2", "controller-3", "broker-1", "broker-2", "broker-3"]
 CONTROLLERS = NODES[:3]
 FRONT_DOORS = sorted(path.stem for path in PLAYBOOKS.glob("*.yml"))
-READING = {"validate", "plan", "status", "certificates", "log_report", "logs", "backup", "adopt"}
+READING = {"validate", "plan", "status", "log_report", "logs", "backup", "adopt"}
 WORKING = {
     *(
         "plan_changes",
@@ -421,7 +421,7 @@ def test_a_group_that_a_run_makes_has_one_meaning() -> None:
             if not name.startswith("kafka_look"):
                 places.setdefault(name, set()).add(path.name)
     assert {name: sorted(files) for name, files in places.items() if not name.startswith("__")} == {
-        "kafka_checked": ["preflight.yml"],
+        "kafka_checked": ["accept_hosts.yml"],
         "kafka_seen": ["status.yml"],
         "kafka_found": ["backup.yml"],
         "kafka_reached": ["reach.yml"],

@@ -137,6 +137,8 @@ CLUSTERS = {
         "secured": False,
         "listener_names": {},
         "quorum_voters": "",
+        "client_protocol": "SASL_SSL",
+        "login_servers": [],
     }
 }
 BROKER = {

@@ -91,8 +91,7 @@ REFUSED: list[tuple[str, dict[str, Any], list[str]]] = [
         "all",
         {"kafka_security": "ssl"},
         [
-            "kafka_security = ssl: unknown. Use tls+scram, and a listener with protocol: SSL in kafka_listeners for clients with "
-            "certificates."
+            "kafka_security = ssl: unknown. Use tls+scram (clients have passwords), tls (clients have certificates) or plaintext."
         ],
     ),
     (
