@@ -76,6 +76,8 @@ def _read_at_start(prop: Property) -> Lines:
         return lines
     old = prop.loaded if node.loaded is not None or prop.live is None else prop.live
     reason = "Kafka reads it only when it starts"
+    if prop.key == "broker.rack" and node.role != "controller":
+        reason += ". Its replicas stay where they are: run balance.yml afterwards, which shows the moves that the new rack needs"
     if prop.secret and find_scope(prop.key, node.known_version):
         reason = "a secret cannot be read back, so it is changed with a restart"
     return [*lines, prop.difference(old, desired, RESTART, reason)]
