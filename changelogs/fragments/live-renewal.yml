@@ -6,3 +6,4 @@ minor_changes:
     connections without TLS during a migration. An alert names nodes that are in no inventory.
 bugfixes:
   - monitoring - the alerts for expiring certificates are in the default profile, and go on until Kafka has restarted with the new one.
+  - certificates - an expired authority is refused before anything changes, and the cluster's own authority may have an RSA key.

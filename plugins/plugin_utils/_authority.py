@@ -121,7 +121,7 @@ def sign_request(
     signer, *others = x509.load_pem_x509_certificates(authority.encode())
     found = [serialization.load_pem_private_key(key.encode(), None) for key in keys]
     secret: Any = next((key for key in found if key.public_key() == signer.public_key()), None)
-    if not isinstance(secret, ec.EllipticCurvePrivateKey):
+    if secret is None:
         raise ValueError("the key of the certificate authority does not belong to its certificate")
     public = x509.load_pem_x509_csr(request.encode()).public_key()
     builder = _begin_certificate(_format_subject(*subject), signer.subject, public, days)

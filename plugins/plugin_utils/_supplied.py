@@ -105,7 +105,7 @@ def inspect_certificate(owner: Mapping[str, Any], read: Read, now: datetime.date
     found: dict[str, Any] = {"findings": [], "key": "", "subject": "", "root": "", "authorities": []}
     try:
         if owner["mode"] == "own":
-            return {**found, **_inspect_authority(Path(owner["folder"]), read)}
+            return {**found, **_inspect_authority(Path(owner["folder"]), read, now)}
         trusted = _load_chain(Path(owner["folder"], CERTIFICATE), read)
         found["authorities"] = [describe_certificate(item) for item in trusted]
         path, beside = find_files(owner)
@@ -123,7 +123,7 @@ def inspect_certificate(owner: Mapping[str, Any], read: Read, now: datetime.date
     return found
 
 
-def _inspect_authority(folder: Path, read: Read) -> dict[str, Any]:
+def _inspect_authority(folder: Path, read: Read, now: datetime.datetime) -> dict[str, Any]:
     """Return the same for a certificate that the cluster's own authority will issue. One that `waits` is trusted, and does not sign yet."""
     path = folder / CERTIFICATE
     chain = _load_chain(path, read) if path.exists() else []
@@ -134,6 +134,8 @@ def _inspect_authority(folder: Path, read: Read) -> dict[str, Any]:
         for item in chain
     ]
     findings = [finding for name in (KEY, NEXT_KEY) for finding in check_access(folder / name)]
+    signers = [chain[0], find_last(chain[0], chain)] if chain else []
+    findings += [(str(path), why, fix) for why, fix in _check_signers(signers, now)]
     return {"findings": findings, "root": root, "authorities": authorities}
 
 
@@ -209,6 +211,7 @@ def _check_certificate(
         yield f"has an RSA key of only {key.key_size} bits", f"Use {SHORTEST_KEY} or more"
     yield from _check_dates(leaf, now, again)
     yield from _check_issuers(chain, trusted)
+    yield from _check_signers([*chain[1:], *{find_last(leaf, [*chain[1:], *trusted])} - {leaf}], now)
     missing = find_uncovered(_find_names(leaf), owner["names"])
     if missing:
         wanted = ", ".join(f"{'DNS' if ip_of(name) is None else 'IP'}:{name}" for name in missing)
@@ -235,6 +238,15 @@ def _check_dates(leaf: x509.Certificate, now: datetime.datetime, again: str) -> 
         yield f"expires in {format_duration((ends - now).total_seconds())}", again
     if begins > now:
         yield f"is not valid before {begins:%Y-%m-%d %H:%M} UTC", "Wait until then, or correct the clock"
+
+
+def _check_signers(signers: list[x509.Certificate], now: datetime.datetime) -> Iterator[tuple[str, str]]:
+    """Yield which of the authorities above a certificate have expired."""
+    for signer in dict.fromkeys(signers):
+        ends = find_dates(signer)[1]
+        if ends <= now:
+            why = f"the authority {format_subject(signer.subject)} expired on {ends:%Y-%m-%d}"
+            yield why, 'Follow "An authority that has expired" in docs/security.md'
 
 
 def _check_issuers(chain: list[x509.Certificate], trusted: list[x509.Certificate]) -> Iterator[tuple[str, str]]:

@@ -27,7 +27,7 @@ def find_fault(path: str, trust: str, host: str) -> str:
     try:
         read_certificate(path, trust, host)
     except ssl.SSLError as problem:
-        return f"not valid: {problem.reason or problem}"
+        return f"not valid: {getattr(problem, 'verify_message', '') or problem.reason or problem}"
     return ""
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import subprocess
 from collections.abc import Callable
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
@@ -263,3 +264,15 @@ def test_an_authority_that_does_not_sign_yet(tmp_path: Path) -> None:
     (tmp_path / "ca/ca.key").chmod(0o644)
     (finding,) = inspect_certificate(own, read, NOW)["findings"]
     assert finding[1] == "other users of this machine can read this private key"
+
+
+@pytest.mark.parametrize("mode", ["own", "files"])
+def test_an_expired_authority_is_refused(tmp_path: Path, mode: str) -> None:
+    folder = tmp_path / "orders"
+    create_authority(str(folder), "orders", 397)
+    if mode == "files":
+        COMPANY.supply(folder, "broker-1", new_key())
+    assert inspect(folder, mode=mode) == []
+    _path, why, fix = inspect_certificate(owner_in(folder, mode), read, NOW + timedelta(days=9999))["findings"][-1]
+    assert why.startswith("the authority CN=")
+    assert fix == 'Follow "An authority that has expired" in docs/security.md'

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ssl
+import subprocess
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
@@ -40,6 +41,7 @@ def test_a_valid_certificate(tmp_path: Path) -> None:
         ("ca", "broker-2", 0, "Hostname mismatch"),
         ("ca", "10.0.0.2", 0, "IP address mismatch"),
         ("ca", "broker-1", 9, "certificate has expired"),
+        ("ca", "broker-1", -1, "certificate is not yet valid"),
     ],
 )
 def test_what_a_peer_would_refuse(
@@ -51,6 +53,15 @@ def test_what_a_peer_would_refuse(
     path = authority.issue(tmp_path / "node.pem", days=8)
     with pytest.raises(ssl.SSLError, match=reason):
         read_certificate(str(path), str(tmp_path / trusted / "ca.crt"), host)
+
+
+def test_an_authority_may_have_an_rsa_key(tmp_path: Path) -> None:
+    """As most have that a company issues."""
+    authority = Authority(tmp_path / "ca")
+    make = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=company -keyout ca.key -out ca.crt"
+    subprocess.run(make.split(), cwd=authority.folder, check=True, capture_output=True)
+    path = authority.issue(tmp_path / "node.pem")
+    assert read_certificate(str(path), str(authority.folder / "ca.crt"), "broker-1").issuer == "CN=company"
 
 
 def test_a_key_of_another_certificate(tmp_path: Path) -> None:
