@@ -21,7 +21,8 @@ from tests.lab.wire import Wire
 PARTITIONS = 12
 DELIVERY_MS = 120000  # librdkafka and Kafka give a message up after so long unless they are told otherwise
 # Writes ids until the file of its last argument is gone; prints how many, kcat's exit code, its acknowledgements
-# (partition, offset, moment in ms) and whatever else it said.
+# (partition, offset, moment in ms) and whatever else it said. kcat reads 1,024 bytes at a time and skips empty lines; without the
+# padding, it would send only every three seconds.
 SENDER = """
 import json, os, re, subprocess, sys, threading, time
 *command, go_on = sys.argv[1:]
@@ -38,7 +39,7 @@ ear = threading.Thread(target=listen)
 ear.start()
 sent = 0
 while os.path.exists(go_on) and kcat.poll() is None:
-    kcat.stdin.write(f"{sent}\\n")
+    kcat.stdin.write(str(sent).ljust(128, "\\n"))
     kcat.stdin.flush()
     sent += 1
     time.sleep(0.01)
