@@ -7,3 +7,4 @@ minor_changes:
 bugfixes:
   - monitoring - the alerts for expiring certificates are in the default profile, and go on until Kafka has restarted with the new one.
   - certificates - an expired authority is refused before anything changes, and the cluster's own authority may have an RSA key.
+  - kafka_users - ``state=absent`` replaces the password instead of deleting it, after which a node could lose all users at its next start.

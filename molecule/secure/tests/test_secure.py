@@ -130,7 +130,7 @@ def test_users_change_and_no_password_is_shown(live: Live, users: Path, password
     figure(f"1 MB with a quota of 50 kB/s: {limited:.1f} s; without: {free:.1f} s")
     assert limited > 5  # Kafka lets the bytes of ten seconds pass at once; a busy machine only adds to the rest
     assert "bulk" not in run({"shop": shop, "bulk": bulk}).partition("PLAY [Manage")[2].partition("invocation")[0]
-    assert "delete user bulk" in run({"bulk": {"state": "absent"}})
+    assert "lock out user bulk" in run({"bulk": {"state": "absent"}})
     assert log_in(live, "bulk", OTHER_PASSWORD).produce("orders")
     assert "change the password of shop" in words(playbook("playbooks/users.yml").output)
     assert log_in(live, "shop", password).produce("orders") == ""
@@ -185,7 +185,7 @@ def time_burst(client: Client) -> float:
     return time.monotonic() - began
 
 
-def test_many_users_and_all_kinds_of_quotas(live: Live, users: Path) -> None:
+def test_many_users_and_all_kinds_of_quotas(live: Live, users: Path, shop: Client) -> None:
     """200 users with 1,000 ACLs. Kafka's own tool sees the quotas, and the second run changes nothing."""
     names = [f"app-{number}" for number in range(200)]
     entities = [{"user": "*"}, {"user": "app-1", "client_id": "export"}, {"ip": "192.0.2.7"}]
@@ -206,7 +206,12 @@ def test_many_users_and_all_kinds_of_quotas(live: Live, users: Path) -> None:
     assert "producer_byte_rate=1.04857601E8" in live.run("node-1", "kafka-configs --describe --user-defaults")
     again = run(many, quotas)
     assert again.total("changed") == 0, again.output
-    run({name: {"state": "absent"} for name in names}, [{**entity, "state": "absent"} for entity in entities])
+    gone = {name: {"state": "absent"} for name in names}, [{**entity, "state": "absent"} for entity in entities]
+    assert [run(*gone).total("changed") for _time in range(2)] == [1, 0]
+    # Had their passwords been deleted, a node of so young a cluster would come back without any user.
+    live.run("node-1", "systemctl restart kafka.service")
+    wait_until_whole(live)
+    live.run(live.monitors[0], f"{shop.command.replace(shop.servers, f'node-1:{CLIENTS}')} -L -m 60")
     assert "connection_creation_rate" not in live.run("node-1", describe)
     figure(f"200 users with 1,000 ACLs, whole runs: created in {first.wall:.0f} s, unchanged in {again.wall:.1f} s")
 

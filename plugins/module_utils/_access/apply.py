@@ -45,4 +45,4 @@ def apply_access(node: AccessNode, plan: AccessPlan) -> None:
     node.create_acls(map(_write_acl, plan.grant))
     node.set_quotas(plan.quotas)
     node.delete_acls(map(_write_acl, plan.revoke))
-    node.delete_users(plan.delete)
+    node.lock_out(plan.lock_out)

@@ -38,7 +38,7 @@ class AccessPlan:
     quotas: Mapping[QuotaEntity, Mapping[str, Optional[float]]] = field(default_factory=dict)
     """New values by entity; none for a quota to remove."""
     revoke: tuple[Acl, ...] = ()
-    delete: tuple[str, ...] = ()
+    lock_out: tuple[str, ...] = ()
     extra: tuple[Acl, ...] = ()
     """Undeclared ACLs of declared users that stay."""
 
@@ -51,7 +51,7 @@ class AccessPlan:
             *(f"grant: {acl}" for acl in self.grant),
             *(f"{name}: {key} = {_show(value)}" for name, keys in self.quotas.items() for key, value in keys.items()),
             *(f"revoke: {acl}" for acl in self.revoke),
-            *(f"delete user {name}" for name in self.delete),
+            *(f"lock out user {name}" for name in self.lock_out),
         ]
 
 
@@ -74,7 +74,7 @@ def plan_access(declared: Access, seen: Seen, remove_acls: bool = False) -> Acce
         quotas=_plan_quotas(declared, seen.quotas),
         # Permissions first, for the same reason.
         revoke=tuple(sorted(revoked, key=lambda acl: (acl.permission == DENY, acl))),
-        delete=tuple(name for name in gone if name in seen.users),
+        lock_out=tuple(name for name in gone if name in seen.users),
         extra=() if remove_acls else tuple(sorted(extra)),
     )
 

@@ -13,6 +13,8 @@ from .node import AdminNode
 
 SCRAM_SHA_512 = 2
 ITERATIONS = 4096
+# Marks a user who is locked out: the number of iterations is all that Kafka tells about a password.
+LOCKED_OUT = 4099
 # ResourceType, PatternType, AclOperation and AclPermissionType of org.apache.kafka.common.
 ANY = 1
 RESOURCES = {"topic": 2, "group": 3, "cluster": 4, "transactional_id": 5}
@@ -71,35 +73,37 @@ class AccessNode(AdminNode):
     """A connection to one broker that reads and changes who may do what."""
 
     def scram_users(self) -> set[str]:
-        """Return the users with a password."""
+        """Return the users with a password, without those who are locked out."""
         from kafka.protocol.admin import DescribeUserScramCredentialsRequest
 
         answer = self._ask(DescribeUserScramCredentialsRequest(users=None))
         self._check(answer.error_code, answer.error_message)
-        return {result.user for result in answer.results}
+        return {
+            result.user
+            for result in answer.results
+            if all(item.iterations != LOCKED_OUT for item in result.credential_infos)
+        }
 
-    def set_passwords(self, passwords: Mapping[str, str]) -> None:
+    def set_passwords(self, passwords: Mapping[str, str], iterations: int = ITERATIONS) -> None:
         """Set the passwords of users, new or not. Kafka stores no password, only what proves that a client knows it."""
         from kafka.protocol.admin import AlterUserScramCredentialsRequest
 
         upsertions = []
         for name, password in passwords.items():
             salt = os.urandom(32)
-            salted = hashlib.pbkdf2_hmac("sha512", password.encode(), salt, ITERATIONS)
-            upsertions.append((name, SCRAM_SHA_512, ITERATIONS, salt, salted))
-        self._alter_users(AlterUserScramCredentialsRequest(deletions=[], upsertions=upsertions))
-
-    def delete_users(self, names: Iterable[str]) -> None:
-        """Delete the passwords of users."""
-        from kafka.protocol.admin import AlterUserScramCredentialsRequest
-
-        deletions = [(name, SCRAM_SHA_512) for name in names]
-        self._alter_users(AlterUserScramCredentialsRequest(deletions=deletions, upsertions=[]))
-
-    def _alter_users(self, request: Any) -> None:
-        if request.deletions or request.upsertions:
-            for result in self._ask(request).results:
+            salted = hashlib.pbkdf2_hmac("sha512", password.encode(), salt, iterations)
+            upsertions.append((name, SCRAM_SHA_512, iterations, salt, salted))
+        if upsertions:
+            for result in self._ask(AlterUserScramCredentialsRequest(deletions=[], upsertions=upsertions)).results:
                 self._check(result.error_code, result.error_message and f"{result.user}: {result.error_message}")
+
+    def lock_out(self, names: Iterable[str]) -> None:
+        """Replace the passwords of users by random ones that are stored nowhere.
+
+        Deleting one is not safe. A node that starts applies all records since its last snapshot at once, in no particular order. If a
+        deletion leaves no user at that moment, the node drops all others too (ScramDelta.apply, Kafka 3.9 to 4.4).
+        """
+        self.set_passwords({name: os.urandom(32).hex() for name in names}, LOCKED_OUT)
 
     def acls(self) -> set[AclEntry]:
         """Return all ACLs, without those of kinds that the collection does not manage (delegation tokens)."""

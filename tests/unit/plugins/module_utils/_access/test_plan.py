@@ -57,7 +57,7 @@ def test_a_user_that_goes_takes_its_acls_and_quotas_along() -> None:
     assert plan({"shop": {"state": "absent"}}, seen).lines == [
         "shop: consumer_byte_rate = no limit",
         "revoke: User:shop may write topic orders",
-        "delete user shop",
+        "lock out user shop",
     ]
 
 
