@@ -22,7 +22,7 @@ PARTITIONS = 12
 DELIVERY_MS = 120000  # librdkafka and Kafka give a message up after so long unless they are told otherwise
 # Writes ids until the file of its last argument is gone; prints how many, kcat's exit code, its acknowledgements
 # (partition, offset, moment in ms) and whatever else it said. kcat reads 1,024 bytes at a time and skips empty lines; without the
-# padding, it would send only every three seconds.
+# padding, it would send every 3 s instead of every 0.3 s.
 SENDER = """
 import json, os, re, subprocess, sys, threading, time
 *command, go_on = sys.argv[1:]
@@ -39,7 +39,7 @@ ear = threading.Thread(target=listen)
 ear.start()
 sent = 0
 while os.path.exists(go_on) and kcat.poll() is None:
-    kcat.stdin.write(str(sent).ljust(128, "\\n"))
+    kcat.stdin.write(str(sent).ljust(32, "\\n"))
     kcat.stdin.flush()
     sent += 1
     time.sleep(0.01)
