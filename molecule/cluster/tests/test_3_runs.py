@@ -88,6 +88,29 @@ def test_only_what_differs_is_set_up_and_the_plan_names_it(live: Live) -> None:
         assert f"\n{name}: {component}: " in play.output, play.output
 
 
+@pytest.mark.long
+def test_plan_check_mode_and_run_agree(live: Live) -> None:
+    for name, (command, _component) in BY_HAND.items():
+        live.run(name, command)
+    expected = {(name, component) for name, (_command, component) in BY_HAND.items()}
+    for arguments in (["playbooks/plan.yml"], ["site.yml", "--check"], ["site.yml"]):
+        play = playbook(*arguments)
+        assert play.code == 0, play.output
+        assert set(re.findall(r"^([a-z]+-\d): (\w+): ", play.output, re.MULTILINE)) == expected, play.output
+        changed = {(name, role) for role, names in changed_by_role(play.output).items() for name in names}
+        assert changed == (expected if "site.yml" in arguments else set()), play.output
+
+
+@pytest.mark.long
+def test_another_port_touches_only_its_exporter_and_the_targets(live: Live) -> None:
+    there, back = playbook("site.yml", "-e", "node_exporter_port=9101"), playbook("site.yml")
+    for play in (there, back):
+        assert play.code == 0, play.output
+        changed = {role: set(names) for role, names in changed_by_role(play.output).items()}
+        assert changed == {"node_exporter": set(live.names), "prometheus": set(live.monitors)}, play.output
+        assert not re.search(r"TASK \[kraftops.kafka.(host|kafka|jmx_exporter|mtail) :", play.output)
+
+
 def changed_by_role(output: str) -> dict[str, list[str]]:
     """Return by role the hosts that it has changed."""
     role, found = "", dict[str, list[str]]()
