@@ -36,10 +36,10 @@ package: ## documentation, changelog, the built tarball, ansible-test sanity, ol
 molecule: ## claims on real clusters; one alone: tools/molecule test -s <claim>
 	@tools/test molecule
 
-long: ## all claims and tests marked long, of which `make test` runs a sixth each time
+long: ## all claims and tests marked long, of which `make test` runs a ninth each time
 	@tools/test long
 
-test: ## everything above, with a sixth of the long tests and a time table
+test: ## everything above, with a ninth of the long tests and a time table
 	@tools/test
 
 clean: ## remove caches in the checkout and all containers of the tests; the cache outside stays

@@ -4,7 +4,7 @@
 #
 #   cluster   where it runs; claims with the same cluster share its containers
 #   minutes   what the tests that are not marked `long` take on two cores with nothing else to do; without it, the whole claim is long
-#   long      minutes: what the tests marked `long` add; turn: in which of six runs in a row `make test` shows them
+#   long      minutes: what the tests marked `long` add; turn: in which of nine runs in a row `make test` shows them
 #   limit     minutes after which the claim is stopped
 #   converge  true: the claim adds hosts to the shared cluster, so it sets the cluster up again
 #   fresh     true: the claim is about a first start, so each repetition needs new containers
@@ -31,15 +31,17 @@ claims:
   cluster:
     cluster: K1
     minutes: 4
+    long: {minutes: 4, turn: 3}
     limit: 20
     shows: >-
       check mode works on bare hosts; `site.yml` gives a healthy, hardened, monitored cluster; a second run changes nothing, nor does
       each playbook alone; a monitoring host that fails ends no run; what a run must put back, list or refuse; three nodes with IPv6
-      addresses serve beside a broker; the five graphs show a known load
+      addresses serve beside a broker; the five graphs show a known load; *long:* plan, check mode and run agree on what differs; another
+      port touches only its exporter
   log_levels:
     cluster: K1
     minutes: 6
-    long: {minutes: 2, turn: 2}
+    long: {minutes: 2, turn: 4}
     limit: 30
     shows: >-
       levels change live on all nodes step by step, are seen in the logs, and are back when removed; drift made with Kafka's own tool is
@@ -59,7 +61,7 @@ claims:
   monitoring:
     cluster: K1
     minutes: 10
-    long: {minutes: 2, turn: 2}
+    long: {minutes: 2, turn: 8}
     limit: 35
     shows: >-
       at twenty times the usual pace: rules count right, with two lag exporters too; every query of every panel has data of this cluster
@@ -75,7 +77,7 @@ claims:
       itself says, or nothing
   logs:
     cluster: K1
-    long: {minutes: 9, turn: 4}
+    long: {minutes: 9, turn: 6}
     limit: 35
     converge: true
     shows: >-
@@ -83,7 +85,7 @@ claims:
       and rotation in a storm lose and double nothing; password, TLS, refusals in words; switched off it is gone
   balance:
     cluster: K1
-    long: {minutes: 10, turn: 6}
+    long: {minutes: 10, turn: 4}
     limit: 35
     converge: true
     shows: >-
@@ -92,7 +94,7 @@ claims:
       execution is named, put back, seen through; a drain to zero replicas; a new broker is filled; no throttle is left
   kafka39:
     cluster: K3
-    long: {minutes: 6, turn: 5}
+    long: {minutes: 6, turn: 6}
     limit: 25
     shows: >-
       Kafka 3.9.2, 1 + 1 on Java 17: tools, metrics, second run; levels are set and read back live, pending ones named, a stopped broker
@@ -101,7 +103,7 @@ claims:
       loses its disk for good, and gets its metadata back from the broker, which serves all the time
   combined:
     cluster: K2
-    long: {minutes: 8, turn: 6}
+    long: {minutes: 8, turn: 2}
     limit: 30
     fresh: true
     shows: >-
@@ -110,13 +112,14 @@ claims:
       two cluster ids are refused; a replaced disk is formatted once confirmed; one new broker joins by `--limit`
   secure:
     cluster: K5
-    long: {minutes: 19, turn: 5}
+    long: {minutes: 22, turn: 5}
     limit: 45
     shows: >-
       TLS, logins and ACLs from the first start: a second run changes nothing; strangers stay out and are counted; monitoring programs answer
       only each other; a user may do what is declared and nothing else; users, passwords and quotas change live; no password is in an output, a
-      log or a process list; clients log in with certificates too; certificates are renewed by a roll, the certificate authority is replaced in three
-      rolls, and hosts are rebooted, all while messages flow, and none is lost
+      log or a process list; clients log in with certificates too; a removed user takes no other one along; certificates are renewed
+      without a restart, the certificate authority is replaced in three rolls, one of them killed,
+      and hosts are rebooted, all while messages flow, and none is lost
   five_controllers:
     cluster: K4
     long: {minutes: 7, turn: 4}
@@ -125,30 +128,33 @@ claims:
       five controllers, the host of one is frozen: the roll of the others goes on, and the run ends with an error
   upgrade:
     cluster: K6
-    long: {minutes: 13, turn: 2}
+    long: {minutes: 13, turn: 7}
     limit: 45
     shows: >-
+      an old client stops the upgrade;
       three nodes go from the oldest Kafka to the newest while messages flow, and none is lost: killed in the middle, log levels and status
       work with both versions, the quorum's leader may die, and the next run goes on; back and forth again; a forgotten broker blocks the new
       features until it is removed; they are finalized when told, and then the way back is refused
   migrate:
     cluster: K7
-    long: {minutes: 14, turn: 3}
+    long: {minutes: 17, turn: 8}
     limit: 60
     shows: >-
-      a running cluster of Kafka 3.9.2 gets TLS, logins and ACLs in three rolls, one of them killed, and loses them again, while clients
+      a running cluster of Kafka 3.9.2 gets TLS, logins and ACLs in three rolls, two of them killed, and loses them again, while librdkafka,
+      Java with transactions and Python with a consumer group
       send with and without TLS: no message is lost, and connected clients are not cut off unasked
   lifecycle:
     cluster: K8
-    long: {minutes: 8, turn: 4}
+    long: {minutes: 11, turn: 9}
     limit: 45
     shows: >-
       on Kafka 3.9.2, while messages flow and none is lost: two nodes join a running cluster, and no other node restarts; the next run
-      finishes a killed one; a node with lost disks is replaced; a broker with the last copy in sync never starts empty; two nodes leave;
+      finishes a killed one; a node with lost disks is replaced; a broker with the last copy in sync never starts empty; two nodes leave,
+      the leader among them, and one is added again;
       a controller moves to another address, two at once are refused
   recover:
     cluster: K9
-    long: {minutes: 8, turn: 1}
+    long: {minutes: 8, turn: 9}
     limit: 45
     shows: >-
       a backup, which only root can read, makes deleted topics and users again; two of three controllers lose their disks for good while
@@ -164,8 +170,9 @@ claims:
       is lost; one combined node of Kafka 4.x with a dynamic quorum, and a dedicated controller and broker of 3.9.2, are taken over too
   clusters:
     cluster: K11
-    long: {minutes: 8, turn: 6}
+    long: {minutes: 8, turn: 7}
     limit: 25
     shows: >-
-      one run sets up two clusters, and every playbook copes with both; a change that the first one cannot start with is rolled back there,
+      one run sets up two clusters, and every playbook copes with both; clients of one log in with certificates;
+      a change that the first one cannot start with is rolled back there,
       and does not reach the second; a cluster is changed while the other one cannot be reached

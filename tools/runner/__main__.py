@@ -1,6 +1,6 @@
 """Run the checks of the project and end with the time of each step and the line `N passed, N failed`.
 
-`make test` runs all groups but `long`. With the claims that every run shows comes a sixth of the long tests, so that six runs in a
+`make test` runs all groups but `long`. With the claims that every run shows comes a ninth of the long tests, so that nine runs in a
 row have them all. A failed step does not hide the others, but no cluster is set up once one of the cheap steps has failed. What a step
 prints is kept in a file; of a failed one all is shown, of the others what they measured (lines `figure: …`).
 """

@@ -13,7 +13,7 @@ import yaml
 ROOT = Path(__file__).resolve().parents[2]
 FILE = ROOT / "molecule/claims.yml"
 README = ROOT / "molecule/README.md"
-TURNS = 6
+TURNS = 9
 HEADINGS = "| cluster | claim | shows | minutes |\n| --- | --- | --- | --- |\n"
 TABLE = re.compile(re.escape(HEADINGS) + r"(?:\|.*\n)*")
 

@@ -1,4 +1,4 @@
-"""Whose turn it is: each run of `make test` has a part of the long tests, and six runs in a row have them all."""
+"""Whose turn it is: each run of `make test` has a part of the long tests, and nine runs in a row have them all."""
 
 from __future__ import annotations
 

@@ -60,12 +60,12 @@ def test_only_the_table_of_a_page_is_replaced() -> None:
 
 
 def test_a_run_fits_its_time() -> None:
-    """What every run shows takes at most 40 minutes, a run with its turn of the long tests 60; lint and unit tests come on top.
+    """What every run shows takes at most 40 minutes, a run with its turn of the long tests 55; lint and unit tests come on top.
 
     CI kills a run at 90 minutes, on a machine that may be half as fast.
     """
     assert count_minutes(turn=0) <= 40
-    assert max(count_minutes(turn) for turn in range(1, TURNS + 1)) <= 60
+    assert max(count_minutes(turn) for turn in range(1, TURNS + 1)) <= 55
     assert PLAN.budget < 90
 
 
