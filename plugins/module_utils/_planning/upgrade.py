@@ -150,6 +150,9 @@ def _describe_upgrade(model: Model, name: str, before: list[str], found: Mapping
         f"{name}: checked: Java of each host, properties, topics, registered brokers, and metadata.version {level}.",
         f"{name}: the way back is upgrade.yml with the old kafka_version, until finalize.yml has been run.",
     ]
+    # It sends its nonce twice (librdkafka, pull request 4895), which Kafka 3.9 accepts and does not count.
+    if model.clusters[name].login_servers and minor_of(before[0])[0] < 4 <= minor_of(version)[0]:
+        lines.append(f"{name}: check your clients: librdkafka before 2.6.1 cannot log in to Kafka 4 with a password.")
     known = {node.node_id for node in model.nodes_of(name)}
     ghosts = sorted(set(found.get("registered", {}).get("controllers", [])) - known)
     lines += [

@@ -6,6 +6,10 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.node_input import NodeState
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.upgrade import plan_upgrade
+
 PASSWORD = "weak-secret"
 SIX = "controller-1, controller-2, controller-3 and 3 more"
 
@@ -72,3 +76,17 @@ def test_a_quota_that_is_not_valid(inventory: Any, quota: dict[str, Any], why: s
     inventory.set("all", kafka_security="tls+scram", kafka_users={"shop": {"password": "9x8c7v6b5n4m3k2j"}})
     [problem] = inventory.set("all", kafka_quotas=[{"user": "*", "quota": RATE}, quota]).problems()
     assert problem.startswith(f"{SIX}: kafka_quotas: kafka_quotas[2]: {why}")
+
+
+@pytest.mark.parametrize(
+    ("security", "running", "warned"),
+    [("tls+scram", "3.9.2", True), ("tls", "3.9.2", False), ("tls+scram", "4.1.2", False)],
+)
+def test_an_upgrade_to_kafka_4_warns_users_with_passwords(
+    inventory: Any, security: str, running: str, warned: bool
+) -> None:
+    model = from_plain(inventory.set("all", kafka_security=security).check()["model"])
+    node = NodeState("broker-1", "broker", "4.3.1", {}, loaded_version=running)
+    assert (
+        "librdkafka before 2.6.1" in str(plan_upgrade(model, "orders", [node], {}, confirmed=False).lines)
+    ) == warned
