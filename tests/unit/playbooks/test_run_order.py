@@ -36,6 +36,7 @@ WORKING = {
     "settle",
 }
 CHANGING = {
+    "certificates",
     *("site", "kafka", "security", "replace_authority", "upgrade", "finalize", "rolling_restart", "monitoring"),
     *("log_levels", "topics", "users", "balance", "replace", "remove", "reboot", "uninstall", "recover_quorum"),
 }
@@ -153,7 +154,8 @@ def test_what_changes_something_takes_the_lock_before_it_plans_and_gives_it_back
     assert order.count("lock") == (2 if name == "replace_authority" else 1)
     assert "unlock" in order
     work = [stage for stage in order if stage in WORKING]
-    assert work or name in ("topics", "users", "balance", "finalize", "remove", "uninstall", "recover_quorum")
+    own_plays = ("certificates", "topics", "users", "balance", "finalize", "remove", "uninstall", "recover_quorum")
+    assert work or name in own_plays
     assert all(
         order.index("lock") < order.index(stage) < len(order) - 1 - order[::-1].index("unlock") for stage in work
     )
