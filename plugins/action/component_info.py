@@ -7,7 +7,6 @@ from __future__ import annotations
 import json
 from typing import Any
 
-import yaml
 from ansible.plugins.action import ActionBase
 
 from ..module_utils._artifact.catalogue import ArtifactError
@@ -15,6 +14,7 @@ from ..module_utils._steps.artifact_install import ARGUMENTS
 from ..plugin_utils._artifact_plan import plan_artifact
 from ..plugin_utils._supplied import Read, read_public
 from ..plugin_utils._vault import make_reader
+from ..plugin_utils._yaml import load_yaml
 
 DEFAULTS = {name: option["default"] for name, option in ARGUMENTS.items() if "default" in option}
 
@@ -41,7 +41,7 @@ def complete_step(step: dict[str, dict[str, Any]], read: Read) -> None:
     if "kafka_certificates" in step:
         step["kafka_certificates"].update(read_public(step["kafka_certificates"], read))
     if "jmx_rules" in step:
-        step["jmx_rules"]["rules"] = yaml.safe_load(step["jmx_rules"]["content"])
+        step["jmx_rules"]["rules"] = load_yaml(step["jmx_rules"]["content"])
 
 
 def find_plan(artifact: dict[str, Any]) -> dict[str, Any]:

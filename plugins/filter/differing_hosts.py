@@ -50,8 +50,7 @@ def differing_hosts(hosts: Any, hostvars: Any, *components: str) -> list[str]:
 
 def _differs(results: HostResults, component: str) -> bool:
     """Return whether a component differs; true for a host that was not compared, so that nothing is left out."""
-    found: dict[str, Any] = results.compared.get("components", {}).get(component, {"changed": True})
-    return bool(found["changed"])
+    return results.read_part("compared", "components", component, "changed") is not False
 
 
 class FilterModule:

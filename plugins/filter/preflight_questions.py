@@ -41,7 +41,7 @@ from typing import Any
 
 from ..module_utils._config.certificate_owners import EXPORTER, find_owners
 from ..module_utils._config.listeners import CLIENT
-from ..module_utils._model.model import read_plain, read_tree
+from ..module_utils._model.model import from_plain
 from ..module_utils._preflight.cluster_identity import directories_of
 from ..module_utils._preflight.monitoring import monitor_names
 from ..module_utils._preflight.services import find_installed, port_owners
@@ -49,8 +49,7 @@ from ..module_utils._preflight.services import find_installed, port_owners
 
 def preflight_questions(model: Any, host: str, part: str = "kafka") -> dict[str, Any]:
     """Return the options for one host; see DOCUMENTATION."""
-    tree = read_plain(model)
-    typed = read_tree(tree)
+    typed = from_plain(model)
     services = find_installed(typed, str(host), monitoring=part == "monitoring")
     questions = {
         "ports": list(port_owners(services)),
@@ -68,7 +67,7 @@ def preflight_questions(model: Any, host: str, part: str = "kafka") -> dict[str,
             "units": [f"{service.unit}.service" for service in services],
             "names": monitor_names(typed),
         }
-    node = tree["nodes"][str(host)]
+    node = asdict(typed.nodes[str(host)])
     return {
         **questions,
         "directories": directories_of(node),

@@ -1,22 +1,23 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Filter: sort hosts with a running Kafka before the others."""
+"""Filter: put the first host with a running Kafka before the others."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: running_first
-short_description: Sort hosts with a running Kafka before the others
+short_description: Put the first host with a running Kafka before the others
 version_added: 0.1.0
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Reads the result of M(kraftops.kafka.kafka_process_info), registered as C(__kafka_loaded) on each host. Hosts without a result count
     as not running.
   - Otherwise keeps the order of the hosts.
-positional: hostvars
+positional: hostvars, among
 options:
   _input: {description: Names of hosts., type: list, elements: str, required: true}
   hostvars: {description: The variables of all hosts by name., type: dict, required: true}
+  among: {description: Keep only these hosts; by default all., type: list, elements: str}
 """
 
 EXAMPLES = r"""
@@ -27,7 +28,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The same hosts.
+  description: The hosts.
   type: list
   elements: str
 """
@@ -38,11 +39,17 @@ from ..module_utils._base.untag import untag_value
 from ..module_utils._model.results import read_results
 
 
-def running_first(hosts: Any, hostvars: Any) -> list[str]:
+def running_first(hosts: Any, hostvars: Any, among: Any = None) -> list[str]:
     """Return the hosts; see DOCUMENTATION."""
-    results = read_results(hostvars, hosts)
-    running = {host for host, result in results.items() if (result.loaded.get("state") or {}).get("running")}
-    return sorted((str(host) for host in untag_value(hosts)), key=lambda host: host not in running)
+    kept = set(untag_value(hosts if among is None else among))
+    names = [host for host in untag_value(hosts) if host in kept]
+    # Every host asks this, so reading the variables of all hosts would take quadratic time.
+    first = next((host for host in names if _is_running(host, hostvars)), None)
+    return sorted(names, key=lambda host: host != first)
+
+
+def _is_running(host: str, hostvars: Any) -> bool:
+    return any(result.read_part("loaded", "state", "running") for result in read_results(hostvars, [host]).values())
 
 
 class FilterModule:

@@ -31,17 +31,18 @@ _value:
   type: dict
 """
 
+from dataclasses import asdict
 from typing import Any
 
-from ..module_utils._model.model import read_plain
+from ..module_utils._model.model import from_plain
 from ..module_utils._run.tools import FOLDER, MARK, tool_files
 
 
 def tools(model: Any, host: str, java: str) -> dict[str, Any]:
     """Return the tool scripts of one node; see DOCUMENTATION."""
-    model = read_plain(model)
-    node = model["nodes"][str(host)]
-    files = tool_files(node, model["clusters"][node["cluster"]], str(java))
+    typed = from_plain(model)
+    node = typed.nodes[str(host)]
+    files = tool_files(asdict(node), asdict(typed.clusters[node.cluster]), str(java))
     return {"problems": [], "warnings": [], "files": files, "stale": {f"{FOLDER}/kafka-*": MARK}}
 
 

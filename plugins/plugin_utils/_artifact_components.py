@@ -8,9 +8,8 @@ import os
 from functools import lru_cache
 from typing import Any
 
-import yaml
-
 from ..module_utils._artifact.catalogue import merge_entries
+from ._yaml import load_yaml
 
 CATALOGUE = os.path.join(os.path.dirname(__file__), "..", "..", "packaging", "catalogue.yml")
 
@@ -24,5 +23,5 @@ def components(extra: dict[str, Any]) -> dict[str, Any]:
 @lru_cache(maxsize=1)
 def _shipped() -> dict[str, Any]:
     with open(CATALOGUE, encoding="utf-8") as file:
-        data = yaml.load(file, getattr(yaml, "CSafeLoader", yaml.SafeLoader))  # noqa: S506 (both are safe loaders)
+        data = load_yaml(file.read())
     return dict(data["components"])

@@ -8,17 +8,16 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
-import yaml
+from ._yaml import load_yaml
 
 ROLES = Path(__file__).resolve().parents[2] / "roles"
-LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
 
 @lru_cache(maxsize=1)
 def read_role_specs() -> list[dict[str, Any]]:
     """Return what the meta/argument_specs.yml of each role says."""
     files = sorted(ROLES.glob("*/meta/argument_specs.yml"))
-    return [yaml.load(path.read_text(encoding="utf-8"), LOADER) for path in files]  # noqa: S506 (both are safe loaders)
+    return [load_yaml(path.read_text(encoding="utf-8")) for path in files]
 
 
 def read_role_defaults() -> dict[str, Any]:

@@ -18,10 +18,9 @@ from ..module_utils._base.problems import Findings
 from ..module_utils._model.model import Model, Node
 from ..module_utils._monitoring import rule_text as text
 from ..module_utils._monitoring.rule_settings import Settings
+from ._yaml import load_yaml
 
 CORE, FULL = "core", "full"
-# Several times as fast where PyYAML has it; written is always by the other, so that files are the same everywhere.
-LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 OURS = ("profile", "severity", "since", "dashboard", "summary", "description", "each", "needs")
 
 
@@ -38,7 +37,7 @@ def parse(sources: Mapping[str, str]) -> list[Source]:
     """Read the sources; a file that is no YAML raises yaml.YAMLError."""
     parsed = []
     for name, content in sorted(sources.items()):
-        data = yaml.load(content, Loader=LOADER) or {}  # noqa: S506 it is a safe one
+        data = load_yaml(content) or {}
         parsed.append(Source(name, data.get("thresholds") or {}, data.get("groups") or []))
     return parsed
 
@@ -60,6 +59,7 @@ def rule_files(sources: list[Source], model: Model, settings: Settings, findings
             if rules:
                 groups.append({**_scaled_group(group, settings.scale), "rules": rules})
         if groups:
+            # Not with libyaml, which folds lines differently: the files must be the same from every control node.
             files[source.name] = yaml.safe_dump({"groups": groups}, sort_keys=False, width=140, allow_unicode=True)
     return files
 

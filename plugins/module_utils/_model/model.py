@@ -6,6 +6,7 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field
+from functools import lru_cache
 from typing import Any
 
 from .service import Service
@@ -198,8 +199,14 @@ def read_plain(data: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def from_plain(data: Mapping[str, Any]) -> Model:
-    """Return the model that to_plain has written."""
-    return read_tree(read_plain(data))
+    """Return the model that to_plain has written. Callers share it, and must not change its lists and dictionaries."""
+    return _parse_model(str.__str__(data["text"]))
+
+
+@lru_cache(maxsize=1)
+def _parse_model(text: str) -> Model:
+    """Parse once for all filters of a task: each host has many calls, and the text grows with the number of hosts."""
+    return read_tree(json.loads(text))
 
 
 def read_tree(tree: Mapping[str, Any]) -> Model:

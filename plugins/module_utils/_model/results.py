@@ -101,6 +101,13 @@ class HostResults:
             self._read[name] = dict(untag_value(self._variables.get(PREFIX + name) or {}, templated=False))
         return self._read[name]
 
+    def read_part(self, name: str, *keys: str) -> Any:
+        """Return one value inside a large result without copying the rest; None if it is not there."""
+        value = self._variables.get(PREFIX + name)
+        for key in keys:
+            value = value.get(key) if value else None
+        return untag_value(value, templated=False)
+
     def failure(self, stage: str) -> str:
         """Return why a stage other than Kafka's failed on this host, in one line, or an empty string."""
         return " ".join(str(untag_value(self._variables.get(f"{PREFIX}{stage}_undone") or "")).split())
@@ -113,7 +120,7 @@ class HostResults:
         """
         if self.turn_ready.get("cluster_id") or self.started.get("changed"):
             return ""
-        return str(self.levels_read.get("version") or self.report.get("report", {}).get("kafka_version") or "")
+        return str(self.levels_read.get("version") or self.read_part("report", "report", "kafka_version") or "")
 
     @property
     def connection(self) -> dict[str, Any]:

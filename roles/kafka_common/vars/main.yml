@@ -17,8 +17,7 @@ __kafka_digest_key: "{{ lookup('kraftops.kafka.digest_key') }}"
 __kafka_log_config: "{{ __kafka_model | kraftops.kafka.log_config(inventory_hostname) }}"
 # The node that is asked about the whole cluster: the first one that answered and is running as far as known, preferably a broker.
 __kafka_observer: >-
-  {{ (__kafka_cluster.brokers + __kafka_cluster.controllers) | select('in', ansible_play_hosts_all)
-     | kraftops.kafka.running_first(hostvars) | first }}
+  {{ (__kafka_cluster.brokers + __kafka_cluster.controllers) | kraftops.kafka.running_first(hostvars, ansible_play_hosts_all) | first }}
 # The node that it is asked through. With --limit, all running nodes may be outside the run; and another installation's nodes lack our library.
 __kafka_informant: >-
   {{ inventory_hostname if __kafka_loaded.state.running and not __kafka_predecessor

@@ -15,7 +15,7 @@ def variables(running: Any) -> dict[str, Any]:
 
 CASES: list[tuple[list[Any], list[str]]] = [
     ([variables(True), variables(True), variables(True)], ["c", "a", "b"]),
-    ([variables(False), variables(True), variables(True)], ["a", "b", "c"]),
+    ([variables(False), variables(True), variables(True)], ["a", "c", "b"]),
     ([variables(False), variables(False), variables(True)], ["b", "c", "a"]),
     ([variables(False), variables(False), variables(False)], ["c", "a", "b"]),
     ([{}, {"__kafka_loaded": {"unreachable": True}}, variables(True)], ["b", "c", "a"]),
@@ -26,6 +26,15 @@ CASES: list[tuple[list[Any], list[str]]] = [
 @pytest.mark.parametrize(("each", "expected"), CASES)
 def test_running_first(each: list[Any], expected: list[str]) -> None:
     assert running_first(["c", "a", "b"], dict(zip(["c", "a", "b"], each))) == expected
+
+
+def test_hosts_outside_the_play_are_left_out() -> None:
+    assert running_first(["c", "a", "b"], {"c": variables(True), "b": variables(True)}, ["b", "a"]) == ["b", "a"]
+
+
+def test_hosts_after_the_first_running_one_are_not_read() -> None:
+    """Reading None would raise an error."""
+    assert running_first(["a", "b"], {"a": variables(True), "b": None}) == ["a", "b"]
 
 
 def test_of_groups_nothing_is_known() -> None:
