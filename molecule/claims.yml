@@ -112,14 +112,14 @@ claims:
       two cluster ids are refused; a replaced disk is formatted once confirmed; one new broker joins by `--limit`
   secure:
     cluster: K5
-    long: {minutes: 22, turn: 5}
+    long: {minutes: 26, turn: 5}
     limit: 45
     shows: >-
-      TLS, logins and ACLs from the first start: a second run changes nothing; strangers stay out and are counted; monitoring programs answer
-      only each other; a user may do what is declared and nothing else; users, passwords and quotas change live; no password is in an output, a
+      TLS, logins and ACLs from the first start: a second run changes nothing; strangers stay out and are counted; monitoring programs and
+      the JMX exporter answer only each other; a user may do what is declared and nothing else; users, passwords and quotas change live; no password is in an output, a
       log or a process list; clients log in with certificates too; a removed user takes no other one along; certificates are renewed
       without a restart, the certificate authority is replaced in three rolls, one of them killed,
-      and hosts are rebooted, all while messages flow, and none is lost
+      and hosts are rebooted, all while messages flow, and none is lost; the way out of an expired authority keeps messages and users
   five_controllers:
     cluster: K4
     long: {minutes: 7, turn: 4}

@@ -16,6 +16,8 @@ kafka:
         node-3:
   vars:
     kafka_cluster_name: payments
+    monitoring_tls_jmx: true
+    jmx_exporter_bind_address: 127.0.0.1
     kafka_listeners: { partners: { port: 9097, protocol: SSL } }
     kafka_users:
       CN=partner: { produce: [orders], quota: { producer_byte_rate: 10485760 } }

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 import shlex
+import shutil
+import subprocess
+import uuid
 from pathlib import Path
 
-from tests.lab.change import STARTED, Background, words
+from tests.lab.change import STARTED, Background, wait_until_whole, words
 from tests.lab.clients import AUTHORITY, CONTROLLERS, NODES, Client, Stream, write
 from tests.lab.live import Live, figure, playbook
 
@@ -48,3 +51,23 @@ def test_the_authority_is_replaced_while_messages_flow(live: Live, authority: Pa
     assert live.run("node-1", "grep -c BEGIN /etc/kafka/tls/trust.pem").strip() == "1"
     assert "nothing to do" in playbook("playbooks/plan.yml").output
     figure(f"authority replaced on {len(live.nodes)} nodes in {seconds:.0f} s; {sent} messages sent, 0 lost")
+
+
+def test_the_way_out_of_an_expired_authority(live: Live, authority: Path, shop: Client, tmp_path: Path) -> None:
+    """The steps of docs/security.md. Messages, users and ACLs stay."""
+    monitor, certificate, mark = live.monitors[0], authority / "ca.crt", uuid.uuid4().hex
+    live.run(monitor, f"echo {mark} | {shop.command} -P -t orders")
+    before = find_issuers(live)
+    expire = f"openssl x509 -in {certificate} -signkey {authority}/ca.key -days 0"
+    certificate.write_bytes(subprocess.run(expire.split(), check=True, capture_output=True).stdout)
+    refused = playbook("site.yml")
+    live.everywhere("systemctl stop kafka.service; rm -r /etc/kafka/tls", live.nodes)
+    live.run(monitor, f"rm /etc/kafka_exporter/{live.cluster}*.pem")
+    shutil.move(authority, tmp_path)
+    run = playbook("site.yml")
+    assert run.code == 0, run.output
+    write(live, AUTHORITY, certificate.read_text(encoding="utf-8"))
+    assert (bool(refused.code), "expired" in refused.output) == (True, True), refused.output
+    wait_until_whole(live)
+    assert find_issuers(live).isdisjoint(before)
+    assert mark in live.run(monitor, f"{shop.command} -C -t orders -o -5 -e -q")

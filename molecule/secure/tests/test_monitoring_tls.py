@@ -7,7 +7,9 @@ import shlex
 
 import pytest
 
-from tests.lab.live import Live, wait_for
+from tests.lab.certificates import read_serials
+from tests.lab.change import Processes
+from tests.lab.live import Live, playbook, wait_for
 
 CERTIFICATE = "--cacert /etc/monitoring_tls/trust.pem --cert /etc/monitoring_tls/host.pem https://"
 # Of the lag exporter, for Kafka.
@@ -39,3 +41,35 @@ def test_only_monitoring_hosts_are_answered(live: Live, client: str, status: str
     requests = [f"curl -s -o /dev/null -w '%{{http_code}} ' {client}{place}/metrics" for place in places]
     answers = live.run(monitor, f"sh -c {shlex.quote('; '.join([*requests, 'true']))}").split()
     assert dict(zip(places, answers)) == dict.fromkeys(places, status)
+
+
+@pytest.mark.parametrize(
+    ("client", "port", "answered"),
+    [
+        (CERTIFICATE, 9405, True),
+        ("http://", 9405, False),
+        ("--insecure https://", 9405, False),
+        (OTHER_CERTIFICATE, 9405, False),
+        ("http://", 9404, False),
+    ],
+    ids=["certificate", "no TLS", "no certificate", "another certificate", "around the proxy"],
+)
+def test_kafkas_metrics_need_a_certificate(live: Live, client: str, port: int, answered: bool) -> None:
+    for name in live.nodes:
+        text = live.run(live.monitors[0], f"curl -s {client}{name}:{port}/metrics || true")
+        assert ("kafka_server_" in text) == answered, name
+
+
+def test_the_proxy_is_renewed_and_removed_without_a_restart_of_kafka(live: Live) -> None:
+    before = Processes(live)
+    served = read_serials(live, ["node-1"], [9405])
+    live.run("node-1", "rm /etc/monitoring_tls/host.pem")
+    renewed = playbook("site.yml", "--tags=exporters", "--limit=node-1")
+    assert renewed.code == 0, renewed.output
+    assert read_serials(live, ["node-1"], [9405]) != served
+    for wanted in (False, True):
+        run = playbook("site.yml", "--tags=exporters", "--limit=node-2", "-e", f"monitoring_tls_jmx={wanted}")
+        assert run.code == 0, run.output
+        assert live.hosts["node-2"].service("kafka_jmx_proxy").is_running == wanted
+    wait_for("every target", 60, lambda: not find_down(live))
+    assert before.restarted(Processes(live)) == {}

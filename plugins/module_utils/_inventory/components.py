@@ -16,6 +16,7 @@ from .._model.model import Cluster
 from .._model.service import Service
 
 KAFKA, CONTROLLERS, BROKERS, MONITORING = "kafka", "kafka_controllers", "kafka_brokers", "monitoring"
+JMX_PROXY = "monitoring_tls_jmx"
 Settings = Callable[[str, str], Any]
 """The value of a variable on a host."""
 
@@ -40,6 +41,8 @@ class Component:
     """Whether Prometheus also scrapes an existing instance that the collection did not install."""
     tls: bool = False
     """Whether it serves TLS with monitoring_tls."""
+    proxy: str = ""
+    """The variable that puts a proxy in front of it, which Prometheus then scrapes instead."""
     peer_port: str = ""
     """The port for its peers, open only if it has any."""
     unit: str = ""
@@ -73,7 +76,17 @@ COMPONENTS = (
         scrape_existing=True,
         tls=True,
     ),
-    Component("jmx_exporter", (KAFKA,), ports=("jmx_exporter_port",), job="kafka", unit="kafka"),
+    Component("jmx_exporter", (KAFKA,), ports=("jmx_exporter_port",), job="kafka", unit="kafka", proxy=JMX_PROXY),
+    Component(
+        "monitoring",
+        (KAFKA,),
+        ports=("monitoring_tls_jmx_port",),
+        job="kafka",
+        switch=JMX_PROXY,
+        tls=True,
+        unit="kafka_jmx_proxy",
+        user="stunnel4",
+    ),
     # Debian's package creates the user; the collection provides the unit.
     Component(
         "mtail", (KAFKA,), ports=("mtail_port",), job="mtail", switch="mtail_enabled", unit="kafka_mtail", user="mtail"
@@ -142,7 +155,6 @@ def find_services(
         peers = sum(installed.values()) > 1
         for host in hosts:
             ports = (*component.ports, *filter(None, [component.peer_port]))
-            scraped = bool(component.job) and (installed[host] or component.scrape_existing)
             services[host].append(
                 Service(
                     component.name,
@@ -154,13 +166,19 @@ def find_services(
                     {name: settings(host, name) for name in ports} | _named_ports(component, host, settings),
                     {name: settings(host, name) for name in component.directories},
                     component.job,
-                    scraped,
+                    _is_scraped(component, host, installed[host], settings),
                     "",
                     [] if peers else list(ports[len(component.ports) :]),
                     component.tls and installed[host] and bool(settings(host, "monitoring_tls")),
                 )
             )
     return services
+
+
+def _is_scraped(component: Component, host: str, installed: bool, settings: Settings) -> bool:
+    if component.proxy and settings(host, component.proxy):
+        return False
+    return bool(component.job) and (installed or component.scrape_existing)
 
 
 def _named_ports(component: Component, host: str, settings: Settings) -> dict[str, int]:

@@ -7,13 +7,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Optional
 
+from .._base.addresses import is_loopback
 from .._base.monitoring_tls import GROUP, HOST_FILE, TRUST_FILE, WEB_FILE
 from .._base.problems import Findings, list_hosts
 from .._model.model import MonitoringTls
+from .components import JMX_PROXY
 from .reader import HostReader
 
 SWITCH = "monitoring_tls"
 ARGUMENTS = ("alertmanager_arguments", "node_exporter_arguments", "prometheus_arguments")
+AGENT_ADDRESS = "jmx_exporter_bind_address"
 OPTION = "--web.config.file"
 
 
@@ -29,6 +32,20 @@ def read_monitoring_tls(readers: Mapping[str, HostReader], findings: Findings) -
     for host in secured:
         _check_arguments(readers[host], findings)
     return MonitoringTls(_find_folder(readers[secured[0]]), HOST_FILE, TRUST_FILE, WEB_FILE, GROUP)
+
+
+def check_jmx_proxy(reader: HostReader, findings: Findings) -> None:
+    """Report a Kafka host whose proxy would have no certificate, or could be bypassed."""
+    if not reader.get(JMX_PROXY):
+        return
+    if not reader.get(SWITCH):
+        why = f"the proxy needs the certificate that {SWITCH} creates"
+        findings.problem((reader.host, JMX_PROXY), True, why, f"Set {SWITCH}: true for all hosts")
+    elif not is_loopback(address := reader.get(AGENT_ADDRESS)):
+        why = "Kafka's metrics are still served without TLS too"
+        findings.warning(
+            (reader.host, AGENT_ADDRESS), address, why, "Set it to 127.0.0.1; that takes a rolling restart"
+        )
 
 
 def _check_arguments(reader: HostReader, findings: Findings) -> None:

@@ -30,6 +30,7 @@ ADDRESSES: Readable = {
     "kafka_artifacts": (values.parse_source, "official"),
     # klag-exporter accepts no host name.
     "kafka_exporter_bind_address": (values.bind_ip, ""),
+    "monitoring_tls_jmx_bind_address": (values.bind_ip, ""),
     "mtail_bind_address": (values.bind_address, ""),
     "node_exporter_bind_address": (values.bind_address, ""),
     "prometheus_bind_address": (values.bind_address, ""),
@@ -82,6 +83,7 @@ READERS: Readable = {
     "kafka_tls_mode": (values.one_of("own", "csr", "files"), "own"),
     "kafka_version": (values.parse_version, ""),
     "monitoring_tls": (values.yes_or_no, False),
+    "monitoring_tls_jmx": (values.yes_or_no, False),
     "prometheus_retention_size": (values.prometheus_size, "0"),
 }
 # Variables without a default: REQUIRED must be set, OPTIONAL may be omitted.

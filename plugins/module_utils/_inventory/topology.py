@@ -22,7 +22,7 @@ from .._config.synonyms import head_of
 from .._model.model import UNKNOWN_ID, Cluster, Model, MonitoringNode, Node
 from . import conflicts
 from .components import BROKERS, COMPONENTS, CONTROLLERS, KAFKA, Settings, find_services
-from .monitoring_tls import read_monitoring_tls
+from .monitoring_tls import check_jmx_proxy, read_monitoring_tls
 from .reader import READERS, HostReader
 
 # Must be the same on all nodes of a cluster.
@@ -66,6 +66,8 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
     addresses = _addresses(clusters, nodes, members, readers)
     services = find_services(members, clusters, addresses, _settings(readers))
     tls = read_monitoring_tls(readers, findings)
+    for host in nodes:
+        check_jmx_proxy(readers[host], findings)
     existing = _existing_alertmanagers(readers)
     model = _connect(
         Model(

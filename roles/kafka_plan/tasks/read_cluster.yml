@@ -17,7 +17,9 @@
 
 - name: Plan | Read which clients are too old for the new version
   kraftops.kafka.kafka_client_info:
-    url: "http://{{ __kafka_model.nodes[item].address | kraftops.kafka.endpoint(__kafka_model.nodes[item].jmx_exporter_port) }}/metrics"
+    url: >-
+      http://{{ hostvars[item].jmx_exporter_bind_address | default(__kafka_defaults.jmx_exporter_bind_address)
+                | kraftops.kafka.endpoint(__kafka_model.nodes[item].jmx_exporter_port, local=true) }}/metrics
   delegate_to: "{{ item }}"
   loop: "{{ __kafka_cluster.brokers | difference(__kafka_absent) if __kafka_features is not skipped else [] }}"
   register: __kafka_clients

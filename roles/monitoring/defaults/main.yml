@@ -1,3 +1,9 @@
 ---
 # TLS for node_exporter, Prometheus and Alertmanager, which then accept only clients with a certificate (docs/security.md). Set it for all hosts.
 monitoring_tls: false
+# TLS for Kafka's own metrics too, through a proxy in front of the JMX exporter. Needs monitoring_tls.
+monitoring_tls_jmx: false
+# Port of that proxy.
+monitoring_tls_jmx_port: 9405
+# IP address that the proxy is bound to.
+monitoring_tls_jmx_bind_address: 0.0.0.0

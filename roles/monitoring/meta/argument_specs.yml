@@ -4,6 +4,7 @@ argument_specs:
     short_description: Certificates of monitoring programs
     description:
       - Issues the certificate with which the monitoring programs of a host serve TLS and connect to each other, and renews it in time.
+      - On request, serves the metrics of the JMX exporter with that certificate.
       - Prometheus, Alertmanager, node_exporter and Grafana are set up by roles of their own.
     options:
       monitoring_tls:
@@ -11,3 +12,15 @@ argument_specs:
           Set it for all hosts.
         type: bool
         default: false
+      monitoring_tls_jmx:
+        description: TLS for Kafka's own metrics too, through a proxy in front of the JMX exporter. Needs monitoring_tls.
+        type: bool
+        default: false
+      monitoring_tls_jmx_port:
+        description: Port of that proxy.
+        type: int
+        default: 9405
+      monitoring_tls_jmx_bind_address:
+        description: IP address that the proxy is bound to.
+        type: str
+        default: 0.0.0.0

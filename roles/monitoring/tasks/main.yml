@@ -5,3 +5,6 @@
 
 - name: Issue the certificate
   ansible.builtin.import_tasks: configure.yml
+
+- name: Serve Kafka's metrics with TLS
+  ansible.builtin.import_tasks: service.yml

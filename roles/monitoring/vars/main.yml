@@ -15,8 +15,31 @@ __monitoring_files:
   - path: "{{ __kafka_model.monitoring_tls.web }}"
     content: "{{ lookup('kraftops.kafka.template_text', __monitoring_templates ~ '/web.yml.j2') }}"
 
+# The JMX exporter reads a key store only when Kafka starts, so with TLS of its own each renewal would take a rolling restart.
+__monitoring_has_proxy: "{{ monitoring_tls_jmx | bool and inventory_hostname in __kafka_model.nodes }}"
+__monitoring_proxy_unit: kafka_jmx_proxy.service
+__monitoring_proxy_config: /etc/monitoring_tls/jmx_proxy.conf
+__monitoring_agent: >-
+  {{ jmx_exporter_bind_address | default(__kafka_defaults.jmx_exporter_bind_address)
+     | kraftops.kafka.endpoint(__kafka_model.nodes[inventory_hostname].jmx_exporter_port, local=true) }}
+__monitoring_proxy_files:
+  - path: "{{ __monitoring_proxy_config }}"
+    content: "{{ lookup('kraftops.kafka.template_text', __monitoring_templates ~ '/jmx_proxy.conf.j2') }}"
+  - path: "/etc/systemd/system/{{ __monitoring_proxy_unit }}"
+    content: "{{ lookup('kraftops.kafka.template_text', __monitoring_templates ~ '/kafka_jmx_proxy.service.j2') }}"
+# No ready_url: before Kafka's first start, nothing is behind the proxy.
+__monitoring_proxy_units:
+  - name: "{{ __monitoring_proxy_unit }}"
+    files:
+      - /usr/bin/stunnel4
+      - "{{ __monitoring_proxy_config }}"
+      - "{{ __kafka_model.monitoring_tls.certificate }}"
+      - "{{ __kafka_model.monitoring_tls.trust }}"
+
 # What the tasks of this role set up, for component_info.
-__monitoring_steps: "{{ __monitoring_plain_steps if __kafka_model.monitoring_tls is none else __monitoring_tls_steps }}"
+__monitoring_steps: >-
+  {{ (__monitoring_plain_steps if __kafka_model.monitoring_tls is none else __monitoring_tls_steps)
+     + (__monitoring_proxy_steps if __monitoring_has_proxy else __monitoring_no_proxy_steps) }}
 __monitoring_plain_steps:
   - config_files: {absent_globs: ["{{ __monitoring_metrics }}"]}
 __monitoring_tls_steps:
@@ -24,3 +47,9 @@ __monitoring_tls_steps:
   - group: {name: "{{ __kafka_model.monitoring_tls.group }}"}
   - kafka_certificates: "{{ __monitoring_certificates }}"
   - config_files: {files: "{{ __monitoring_files }}"}
+__monitoring_proxy_steps:
+  - apt: {name: [stunnel4]}
+  - config_files: {files: "{{ __monitoring_proxy_files }}"}
+  - systemd_units: {units: "{{ __monitoring_proxy_units }}"}
+__monitoring_no_proxy_steps:
+  - systemd_units: {units: [], gone: "{{ __monitoring_proxy_unit }}"}

@@ -66,6 +66,8 @@ DEFAULTS: dict[str, Any] = {
     "kafka_version": "4.3.1",
     "log_shipper_enabled": False,
     "monitoring_tls": False,
+    "monitoring_tls_jmx": False,
+    "monitoring_tls_jmx_port": 9405,
     "mtail_enabled": True,
     "mtail_port": 3903,
     "node_exporter_install": True,

@@ -50,3 +50,24 @@ def test_a_web_configuration_of_ones_own(secured: Any) -> None:
     for host in secured.hostvars:
         secured.set(host, monitoring_tls=False)
     assert secured.problems() == []
+
+
+def test_the_proxy_needs_the_certificate(inventory: Any) -> None:
+    assert inventory.set("broker-1", monitoring_tls_jmx=True).problems() == [
+        "broker-1: monitoring_tls_jmx = true: the proxy needs the certificate that monitoring_tls creates. "
+        "Set monitoring_tls: true for all hosts."
+    ]
+
+
+def test_a_way_around_the_proxy_is_named(secured: Any) -> None:
+    assert secured.set("broker-1", monitoring_tls_jmx=True, jmx_exporter_bind_address="::").warnings() == [
+        "broker-1: jmx_exporter_bind_address = ::: Kafka's metrics are still served without TLS too. "
+        "Set it to 127.0.0.1; that takes a rolling restart."
+    ]
+    assert secured.set("broker-1", jmx_exporter_bind_address="::1").warnings() == []
+
+
+def test_the_proxy_needs_its_port_only_when_it_runs(secured: Any) -> None:
+    assert secured.set("broker-1", jmx_exporter_port=9405, jmx_exporter_bind_address="::1").problems() == []
+    [problem] = secured.set("broker-1", monitoring_tls_jmx=True).problems()
+    assert "monitoring_tls_jmx_port" in problem

@@ -101,6 +101,14 @@ def test_programs_with_tls(inventory: Any) -> None:
     assert list(found["kafka_exporter"]) == ["127.0.0.1:9308"]
 
 
+def test_the_proxy_is_scraped_instead_of_the_jmx_exporter(inventory: Any) -> None:
+    """With the same labels, so that no series begins anew."""
+    expected = jobs(secure(inventory))["kafka"]
+    expected["broker-1:9405"] = {**expected.pop("broker-1:9404"), "__scheme__": "https"}
+    inventory.set("broker-1", monitoring_tls_jmx=True, jmx_exporter_bind_address="127.0.0.1")
+    assert jobs(inventory)["kafka"] == expected
+
+
 def test_a_lag_exporter_that_others_need_stays_reachable(inventory: Any) -> None:
     inventory.groups["monitoring"].append("monitor-2")
     inventory.hostvars["monitor-2"] = {}
