@@ -32,6 +32,9 @@ _QUICK_CARGO = {
     "CARGO_PROFILE_RELEASE_STRIP": "symbols",
     "EXTRA_CFLAGS": "-g0",  # jemalloc, which compiles itself with all debug information otherwise
 }
+# The compiler collects garbage less often, within a bound.
+_QUICK_GO = {"GOGC": "400", "GOMEMLIMIT": "2GiB"}
+_NO_DEBUG = "-gcflags=all=-dwarf=false"  # the linker would drop it anyway
 _EXECUTABLE = 0o755
 _PLAIN = 0o644
 
@@ -84,13 +87,13 @@ def _go(wanted: Wanted, work: Path, tools: Tools) -> Made:
     module = f"{recipe['module']}@{recipe['module_version']}"
     # One binary must run on every supported release, so it must not link the C library of this one.
     cache = work.parent / GO_CACHE
-    env = {"CGO_ENABLED": "0", "GOWORK": "off", "GOCACHE": str(cache), "GOFLAGS": tools.go_flags()}
+    env = {"CGO_ENABLED": "0", "GOWORK": "off", "GOCACHE": str(cache), "GOFLAGS": tools.go_flags(), **_QUICK_GO}
     source = _go_source(module, recipe, work, tools, env)
     files: dict[str, Path] = {}
     for program, package in recipe["programs"].items():
         path = work / "bin" / program
         command = ["go", "build", "-p", "2", "-trimpath", "-o", str(path), "-ldflags", recipe.get("ldflags", "")]
-        tools.run([*command, "-tags", recipe.get("tags", ""), package], source, env)
+        tools.run([*command, _NO_DEBUG, "-tags", recipe.get("tags", ""), package], source, env)
         files[f"{recipe['folder']}/{program}"] = path
     return Made(pack(work / wanted.entry["file"], files, executable=True), f"Go module: {module}", sorted(files))
 

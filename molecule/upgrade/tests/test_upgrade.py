@@ -81,7 +81,7 @@ def test_the_plan_shows_the_path_and_changes_nothing(live: Live) -> None:
 
 
 def test_an_old_client_stops_the_upgrade_until_that_is_confirmed(live: Live) -> None:
-    """librdkafka is told to speak like a client of Kafka 0.9. The next test confirms it."""
+    """kcat uses the protocol of Kafka 0.9. The next test confirms the upgrade."""
     broker, before = live.brokers[0].name, Processes(live)
     with Wire(live.brokers[0].endpoint) as wire:
         wire.create_topic("ancient", 1)
