@@ -61,7 +61,9 @@ def test_the_way_out_of_an_expired_authority(live: Live, authority: Path, shop: 
     expire = f"openssl x509 -in {certificate} -signkey {authority}/ca.key -days 0"
     certificate.write_bytes(subprocess.run(expire.split(), check=True, capture_output=True).stdout)
     refused = playbook("site.yml")
-    live.everywhere("systemctl stop kafka.service; rm -r /etc/kafka/tls", live.nodes)
+    # Killed, because the last combined node would wait five minutes for a quorum.
+    live.everywhere("systemctl kill --signal=KILL kafka.service; systemctl stop kafka.service", live.nodes)
+    live.everywhere("rm -r /etc/kafka/tls", live.nodes)
     live.run(monitor, f"rm /etc/kafka_exporter/{live.cluster}*.pem")
     shutil.move(authority, tmp_path)
     run = playbook("site.yml")
