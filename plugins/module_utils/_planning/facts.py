@@ -31,7 +31,7 @@ def gather_facts(host: str, results: HostResults) -> Facts:
         "data": results.data,
         "differ": differing_files(find_files(results), bool(state["running"])),
         "renewed": find_renewed(results),
-        "decision": results.preflight["nodes"].get(host, {}),
+        "decision": results.read_part("preflight", "nodes", host) or {},
         "version": find_version(host, results),
         "predecessor": (find_predecessor(results.report["report"]) or {}).get("unit", ""),
     }
@@ -39,7 +39,7 @@ def gather_facts(host: str, results: HostResults) -> Facts:
 
 def find_version(host: str, results: HostResults) -> str:
     """Return the version that a node runs, or that its files would start if it is stopped; empty if it never ran."""
-    state, started = results.loaded["state"], results.preflight["nodes"].get(host, {}).get("started")
+    state, started = results.loaded["state"], results.read_part("preflight", "nodes", host, "started")
     if not state["running"] and not started:
         return ""
     return str((state["kafka"] or {}).get("version") or results.report.get("report", {}).get("kafka_version") or "")

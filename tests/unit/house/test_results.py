@@ -42,6 +42,16 @@ def test_what_failed_beside_kafka_is_reported() -> None:
     assert undone == {*BESIDE, "levels"}
 
 
+def test_a_part_of_a_result_is_read_without_the_rest() -> None:
+    """Each host has the decisions about all hosts, so copying them for each would take quadratic time."""
+    others = iter(["untouched"])
+    results = HostResults({"__kafka_preflight": {"nodes": {"a": {"started": False}, "b": others}}})
+    assert results.read_part("preflight", "nodes", "a", "started") is False
+    assert results.read_part("preflight", "nodes", "c", "started") is None
+    assert results.read_part("plan", "changed") is None
+    assert list(others) == ["untouched"]
+
+
 def reads_hostvars(path: Path) -> bool:
     """Tell whether code looks into `hostvars`, and does not only hand it on."""
     nodes = ast.walk(ast.parse(path.read_text(encoding="utf-8")))
