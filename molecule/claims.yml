@@ -7,7 +7,7 @@
 #   long      minutes: what the tests marked `long` add; turn: in which of nine runs in a row `make test` shows them
 #   limit     minutes after which the claim is stopped
 #   converge  true: the claim adds hosts to the shared cluster, so it sets the cluster up again
-#   fresh     true: the claim is about a first start, so each repetition needs new containers
+#   fresh     true: the claim is about a first start or a step with no way back, so each repetition needs new containers
 #   shows     what a person may rely on
 
 # Minutes after which a run ends by itself; CI kills it at 90. On a busy machine, a long claim that would not end in time is not begun, and named
@@ -112,12 +112,13 @@ claims:
       two cluster ids are refused; a replaced disk is formatted once confirmed; one new broker joins by `--limit`
   secure:
     cluster: K5
-    long: {minutes: 26, turn: 5}
+    long: {minutes: 23, turn: 5}
     limit: 45
     shows: >-
       TLS, logins and ACLs from the first start: a second run changes nothing; strangers stay out and are counted; monitoring programs and
-      the JMX exporter answer only each other; a user may do what is declared and nothing else; users, passwords and quotas change live; no password is in an output, a
-      log or a process list; clients log in with certificates too; a removed user takes no other one along; certificates are renewed
+      the JMX exporter answer only each other; a user may do what is declared and nothing else; users, passwords and quotas change live;
+      no password is in an output, a log or a process list; clients log in with certificates too;
+      a removed user takes no other one along; certificates are renewed
       without a restart, the certificate authority is replaced in three rolls, one of them killed,
       and hosts are rebooted, all while messages flow, and none is lost; the way out of an expired authority keeps messages and users
   five_controllers:
@@ -130,6 +131,7 @@ claims:
     cluster: K6
     long: {minutes: 13, turn: 7}
     limit: 45
+    fresh: true
     shows: >-
       an old client stops the upgrade;
       three nodes go from the oldest Kafka to the newest while messages flow, and none is lost: killed in the middle, log levels and status
@@ -147,6 +149,7 @@ claims:
     cluster: K8
     long: {minutes: 11, turn: 9}
     limit: 45
+    fresh: true
     shows: >-
       on Kafka 3.9.2, while messages flow and none is lost: two nodes join a running cluster, and no other node restarts; the next run
       finishes a killed one; a node with lost disks is replaced; a broker with the last copy in sync never starts empty; two nodes leave,
@@ -163,6 +166,7 @@ claims:
     cluster: K10
     long: {minutes: 14, turn: 3}
     limit: 45
+    fresh: true
     shows: >-
       three nodes of Kafka 3.9.2, set up by hand with their own units, user and paths: their inventory is written without their password, and
       the plan changes nothing; a node that does not start returns to its old unit; a killed run and the next one take over all nodes while

@@ -258,13 +258,19 @@ def set_lock(live: Live, name: str, **owner: object) -> None:
 
 def network(live: Live, name: str, verb: str, others: Iterable[str]) -> None:
     """Let what a host sends to others disappear (`add`), or not any more (`del`). Its own container may not do that."""
-    container = f"kraftops-{os.environ['KRAFTOPS_CLUSTER']}-{name}"
+    container = name_container(name)
     image = docker("inspect", "--format={{.Config.Image}}", container)
     for other in others:
         docker(
             *("run", "--rm", f"--network=container:{container}", "--cap-add=NET_ADMIN", "--entrypoint=ip", image),
             *("route", verb, "blackhole", live.ips[other]),
         )
+
+
+def name_container(host: str) -> str:
+    """Return the container of a host. The folder of the inventory's connection.yml has the name of the cluster's containers."""
+    [name] = re.findall(r"([^/]+)/connection\.yml", os.environ["ANSIBLE_INVENTORY"])
+    return f"kraftops-{name}-{host}"
 
 
 def docker(*words: str) -> str:

@@ -13,7 +13,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.voters import VoterNode
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import SUPPORTED
-from tests.lab.change import SECRET, Background, Processes, docker, wait_until_whole, words
+from tests.lab.change import SECRET, Background, Processes, docker, name_container, wait_until_whole, words
 from tests.lab.live import Live, figure, playbook
 from tests.lab.traffic import Traffic
 from tests.lab.wire import library
@@ -79,7 +79,7 @@ def test_small_clusters_of_other_kinds(tmp_path: Path, group: str, hosts: list[s
 
 def show_processes(hosts: list[str]) -> list[str]:
     """Return what identifies the old processes. Not through Live, because testinfra keeps the first inventory for all tests."""
-    containers = [f"kraftops-{os.environ['KRAFTOPS_CLUSTER']}-{host}" for host in hosts]
+    containers = [name_container(host) for host in hosts]
     return [docker("exec", name, *SHOW_PROCESS.split(), "message-bus.service") for name in containers]
 
 

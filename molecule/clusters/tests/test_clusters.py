@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -11,7 +10,7 @@ import pytest
 import testinfra
 
 from tests.lab.certificates import issue_certificate
-from tests.lab.change import READ_ONLY, docker, words
+from tests.lab.change import READ_ONLY, docker, name_container, words
 from tests.lab.live import ROOT, Play, figure, playbook
 
 HOSTS = {name: testinfra.get_host(f"ansible://{name}-1") for name in ("orders", "payments")}
@@ -96,7 +95,7 @@ def test_a_change_that_breaks_the_first_cluster_does_not_reach_the_second() -> N
 @pytest.mark.usefixtures("as_declared")
 def test_a_cluster_is_changed_while_the_other_one_cannot_be_reached() -> None:
     before = ask(START)
-    other = f"kraftops-{os.environ['KRAFTOPS_CLUSTER']}-orders-1"
+    other = name_container("orders-1")
     docker("pause", other)
     try:
         run = change({READ_ONLY: 600}, "--limit", "payments")

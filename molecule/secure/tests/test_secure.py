@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 import re
 import shlex
 import time
@@ -14,7 +13,7 @@ from typing import Any
 import pytest
 
 from tests.lab.certificates import issue_certificate, probe_metric, read_serials
-from tests.lab.change import Processes, docker, wait_until_whole, words
+from tests.lab.change import Processes, docker, name_container, wait_until_whole, words
 from tests.lab.clients import CLIENTS, CONTROLLERS, NODES, Client, Stream, log_in, write
 from tests.lab.live import Live, Play, figure, playbook, wait_for
 
@@ -273,7 +272,7 @@ def a_dropped_name_waits_for_the_restart(live: Live, served: dict[tuple[str, int
 
 def test_hosts_are_rebooted_while_messages_flow(live: Live, shop: Client) -> None:
     """One at a time, and nothing is lost. A container that reboots ends, and Docker has to start it again."""
-    docker("update", "--restart=always", *(f"kraftops-{os.environ['KRAFTOPS_CLUSTER']}-{name}" for name in live.nodes))
+    docker("update", "--restart=always", *(name_container(name) for name in live.nodes))
     boot = "cat /proc/sys/kernel/random/boot_id"
     before = live.everywhere(boot, live.nodes)
     with Stream(shop, "orders") as stream:

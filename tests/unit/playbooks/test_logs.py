@@ -10,6 +10,8 @@ from typing import Any
 
 import pytest
 
+from tools.docker_cli import CACHE
+
 ROOT = Path(__file__).resolve().parents[3]
 EXAMPLE = ROOT / "inventories" / "example"
 PLAYBOOK = str(ROOT / "playbooks" / "logs.yml")
@@ -18,9 +20,9 @@ LINE = "[2026-11-27T12:00:00,100Z] ERROR id {} lost (kafka.server.X)\njava.io.IO
 
 @pytest.fixture
 def logs() -> Iterator[Path]:
-    """Return a folder that lasts, as the inventory has to name one: nothing below /tmp is taken."""
-    (ROOT / "tests" / "output").mkdir(exist_ok=True)
-    with tempfile.TemporaryDirectory(dir=ROOT / "tests" / "output") as name:
+    """Return a folder outside /tmp, which the inventory refuses. The checkout may be there."""
+    CACHE.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=CACHE) as name:
         yield Path(name)
 
 

@@ -155,8 +155,6 @@ def blank_report(of: dict[str, Any], address: str = "10.0.0.1") -> dict[str, Any
         "clients": {},
         "trust": "",
         "monitoring_tls": False,
-        "monitoring_tls_jmx": False,
-        "monitoring_tls_jmx_port": 9405,
         "super_users": [],
         "certificates": [],
         "authority": "",
