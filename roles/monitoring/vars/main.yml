@@ -19,9 +19,10 @@ __monitoring_files:
 __monitoring_has_proxy: "{{ monitoring_tls_jmx | bool and inventory_hostname in __kafka_model.nodes }}"
 __monitoring_proxy_unit: kafka_jmx_proxy.service
 __monitoring_proxy_config: /etc/monitoring_tls/jmx_proxy.conf
+# Not from the model's nodes: ansible-core before 2.19 also evaluates the steps that a host does not get.
 __monitoring_agent: >-
   {{ jmx_exporter_bind_address | default(__kafka_defaults.jmx_exporter_bind_address)
-     | kraftops.kafka.endpoint(__kafka_model.nodes[inventory_hostname].jmx_exporter_port, local=true) }}
+     | kraftops.kafka.endpoint(jmx_exporter_port | default(__kafka_defaults.jmx_exporter_port), local=true) }}
 __monitoring_proxy_files:
   - path: "{{ __monitoring_proxy_config }}"
     content: "{{ lookup('kraftops.kafka.template_text', __monitoring_templates ~ '/jmx_proxy.conf.j2') }}"
