@@ -14,6 +14,7 @@ LONG = "long"
 SHARED = os.environ.get("KRAFTOPS_CLUSTER", "molecule")  # the name of the shared cluster's containers
 SHORT_ONLY, LONG_ONLY = "PYTEST_ADDOPTS=-m 'not long'", "PYTEST_ADDOPTS=-m long"
 CORES = {3: "newest", 6: "oldest"}  # by turn; every run has the unit tests on the version in between
+WAITING_CLAIM = "log_levels"  # the first claim that leaves a processor idle
 NICE = ("nice", "-n", "10")
 # Steps of a lane never run at the same time: of two claims that compute, each takes nearly three times as long on two cores.
 CLAIMS, BESIDE, DOCKER = "claims", "beside", "docker"
@@ -70,7 +71,6 @@ def _cheap_steps() -> list[Step]:
         Step("shellcheck", "lint", venv_command("shellcheck", *BASH_SCRIPTS)),
         Step("yamllint", "lint", venv_command("yamllint", "--strict", ".")),
         Step("unit tests", "unit", venv_command("pytest", "-n", "2", "tests/unit"), limit=25, needs=("artifacts",)),
-        Step("promtool", "unit", venv_command("python", "tools/promtool-check"), needs=("artifacts",)),
         Step("dashboards in Grafana", "unit", venv_command("pytest", "tests/grafana")),
         Step("ansible-doc", "package", venv_command("python", "tools/check_docs.py")),
         Step("changelog", "package", venv_command("antsibull-changelog", "lint")),
@@ -78,21 +78,25 @@ def _cheap_steps() -> list[Step]:
     ]
 
 
-def _slow_steps(turn: int, beside: str, every_core: bool) -> list[Step]:
-    """Return the checks of minutes; the unit tests run on these ends of the supported ansible-core.
+def _slow_steps(turn: int, set_up: str, every_core: bool) -> list[Step]:
+    """Return the checks of minutes; the unit tests run on the ends of the supported ansible-core at their turn.
 
-    They run while claims wait for Kafka, and are done before `monitoring`, which needs a steady pace.
+    They run while claims wait for Kafka, and are done before `monitoring`, which needs a steady pace. The ends of ansible-core
+    would not be, so they begin with the set-up.
     """
     cores = [core for at, core in CORES.items() if every_core or at == turn]
-    commands = {
-        ("ansible-lint", "lint"): ("ansible-lint", "--profile", "production", "--strict"),
-        ("ansible-test sanity", "package"): ("python", "tools/check_sanity.py"),
-    }
-    if cores:
-        commands["core versions", "package"] = ("python", "tools/check_core_versions.py", *cores)
+    ends = Step(
+        "core versions", "package", venv_command("python", "tools/check_core_versions.py", *cores), beside=set_up
+    )
+    steps = [
+        *([ends] if cores else []),
+        Step("ansible-lint", "lint", venv_command("ansible-lint", "--profile", "production", "--strict")),
+        Step("ansible-test sanity", "package", venv_command("python", "tools/check_sanity.py")),
+        Step("promtool", "unit", venv_command("python", "tools/promtool-check"), needs=("artifacts",)),
+    ]
     return [
-        Step(name, group, [*NICE, *venv_command(*command)], limit=30, lane=BESIDE, beside=beside)
-        for (name, group), command in commands.items()
+        replace(step, command=[*NICE, *step.command], limit=30, lane=BESIDE, beside=step.beside or WAITING_CLAIM)
+        for step in steps
     ]
 
 

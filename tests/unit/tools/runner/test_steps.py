@@ -41,8 +41,13 @@ def test_claims_begin_once_all_cheap_steps_have_passed(turn: int) -> None:
 
 def test_what_computes_runs_one_after_the_other_while_claims_wait() -> None:
     beside = {name: step for name, step in steps_of(*GROUPS, turn=6).items() if step.beside}
-    assert set(beside) == {"ansible-lint", "ansible-test sanity", "core versions"}
-    assert {step.beside for step in beside.values()} == {SET_UP}
+    assert [(name, step.beside) for name, step in beside.items()] == [
+        ("core versions", SET_UP),
+        ("ansible-lint", "log_levels"),
+        ("ansible-test sanity", "log_levels"),
+        ("promtool", "log_levels"),
+    ]
+    assert {step.beside for step in beside.values()} <= set(steps_of(*GROUPS))
     assert len({step.lane for step in beside.values()} - {CLAIMS}) == 1
 
 
