@@ -11,6 +11,7 @@ from typing import Any, Optional
 
 from .._base.endpoint import Endpoint
 from .._base.secrets import DIGEST
+from .._config.listeners import parse_protocols
 from .._config.property_types import split_list
 
 PLAINTEXT = "PLAINTEXT"
@@ -110,11 +111,9 @@ class FoundNode:
     @property
     def is_secured(self) -> bool:
         """Whether one of its listeners has TLS or logins."""
-        pairs = (item.partition(":") for item in split_list(self.properties.get("listener.security.protocol.map", "")))
-        protocols = {name: protocol for name, _colon, protocol in pairs}
         # Kafka's default gives each protocol's own name to a listener, and no security to those of controllers.
         standard = {name: name for name in ("SSL", "SASL_PLAINTEXT", "SASL_SSL")}
-        known = {**standard, **protocols}
+        known = {**standard, **parse_protocols(self.properties)}
         return any(known.get(listener.name, PLAINTEXT) != PLAINTEXT for listener in self.listeners)
 
     @property
