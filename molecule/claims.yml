@@ -8,6 +8,7 @@
 #   limit     minutes after which the claim is stopped
 #   converge  true: the claim adds hosts to the shared cluster, so it sets the cluster up again
 #   fresh     true: the claim is about a first start or a step with no way back, so each repetition needs new containers
+#   core      oldest or newest: the end of the supported ansible-core that runs the claim's playbooks
 #   shows     what a person may rely on
 
 # Minutes after which a run ends by itself; CI kills it at 90. On a busy machine, a long claim that would not end in time is not begun, and named
@@ -129,7 +130,7 @@ claims:
       five controllers, the host of one is frozen: the roll of the others goes on, and the run ends with an error
   upgrade:
     cluster: K6
-    long: {minutes: 13, turn: 7}
+    long: {minutes: 8, turn: 7}
     limit: 45
     fresh: true
     shows: >-
@@ -139,6 +140,7 @@ claims:
       features until it is removed; they are finalized when told, and then the way back is refused
   migrate:
     cluster: K7
+    core: newest
     long: {minutes: 17, turn: 8}
     limit: 60
     shows: >-
@@ -147,6 +149,7 @@ claims:
       send with and without TLS: no message is lost, and connected clients are not cut off unasked
   lifecycle:
     cluster: K8
+    core: oldest
     long: {minutes: 11, turn: 9}
     limit: 45
     fresh: true
@@ -174,7 +177,7 @@ claims:
       is lost; one combined node of Kafka 4.x with a dynamic quorum, and a dedicated controller and broker of 3.9.2, are taken over too
   clusters:
     cluster: K11
-    long: {minutes: 8, turn: 7}
+    long: {minutes: 5, turn: 7}
     limit: 25
     shows: >-
       one run sets up two clusters, and every playbook copes with both; clients of one log in with certificates;

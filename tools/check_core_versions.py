@@ -1,6 +1,7 @@
 """The oldest and the newest supported ansible-core: unit tests, syntax of all playbooks, the check of all inventories.
 
 python tools/check_core_versions.py [oldest|newest …]     # the unit tests, which take minutes, only on these; default: on both
+python tools/check_core_versions.py --path oldest         # print a folder for PATH with the ansible-playbook of that end
 
 Each runs on the first Python that this machine has and that ansible-core supports; where there is none, that is said and
 nothing fails. The environments lie in the cache, keyed by their pins.
@@ -118,8 +119,28 @@ def check(core: Core, tested: bool) -> bool:
     return not failures
 
 
+def link_ansible_playbook(core: Core) -> Path:
+    """Return a folder with only that ansible-core's ansible-playbook: Molecule and pytest stay those of the usual environment."""
+    python = interpreters.find_first(core.pythons)
+    if not python:
+        print(
+            f"No Python {', '.join(core.pythons)} for ansible-core {core.version}; using the usual one.",
+            file=sys.stderr,
+        )
+        return Path(sys.executable).parent
+    commands = environment(core, python[1])
+    link = commands.parent / "playbook/ansible-playbook"
+    link.parent.mkdir(exist_ok=True)
+    if not link.is_symlink():
+        link.symlink_to(commands / link.name)
+    return link.parent
+
+
 def main() -> int:
     """Run both ends, also when the first has failed."""
+    if sys.argv[1:2] == ["--path"]:
+        print(link_ansible_playbook({core.name: core for core in CORES}[sys.argv[2]]))
+        return 0
     names = sys.argv[1:] or [core.name for core in CORES]
     passed = [check(core, core.name in names) for core in CORES]
     return 0 if all(passed) else 1

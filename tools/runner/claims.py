@@ -41,6 +41,12 @@ class Claim:
     turn: int = 0
     converge: bool = False
     fresh: bool = False
+    core: str = ""
+
+    @property
+    def molecule(self) -> list[str]:
+        """The command that runs Molecule with the claim's ansible-core."""
+        return [*(["env", f"KRAFTOPS_CORE={self.core}"] if self.core else []), "tools/molecule"]
 
     @property
     def containers(self) -> str:

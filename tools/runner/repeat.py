@@ -33,7 +33,7 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
 def plan_repetitions(claim: Claim, times: int) -> list[Step]:
     """Return one step for each time. A claim that is marked `fresh` gets new containers each time."""
     keep = [] if claim.fresh else ["--destroy=never"]
-    command = ["tools/molecule", "test", "-s", claim.name, *keep]
+    command = [*claim.molecule, "test", "-s", claim.name, *keep]
     return [Step(f"{claim.name} {number} of {times}", "repeat", command, claim.limit) for number in range(1, times + 1)]
 
 

@@ -121,12 +121,12 @@ def _claim_steps(plan: Plan, parts: Sequence[Part], needs: tuple[str, ...]) -> l
 def _claim_step(part: Part, needs: tuple[str, ...]) -> Step:
     """Return the step of a part of a claim."""
     claim = part.claim
-    molecule = ["verify"] if claim.cluster.shared and not claim.converge else ["test"]
+    action = ["verify"] if claim.cluster.shared and not claim.converge else ["test"]
     keep = ["--destroy=never"] if claim.cluster.shared and claim.converge else []
     # Claims that run at the same time each have a folder of Molecule's own, which goes by the name of the containers.
     variables = [f"KRAFTOPS_CLUSTER={SHARED if claim.cluster.shared else claim.containers}"]
     if claim.minutes:
         variables.append(LONG_ONLY if part.long else SHORT_ONLY)
-    command = ["env", *variables, "tools/molecule", *molecule, "-s", claim.name, *keep]
+    command = ["env", *variables, *claim.molecule, *action, "-s", claim.name, *keep]
     group = LONG if part.long else "molecule"
     return Step(part.name, group, command, claim.limit, needs, CLAIMS, expected=part.minutes)

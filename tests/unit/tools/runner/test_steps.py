@@ -63,6 +63,11 @@ def test_both_ends_of_ansible_core_have_their_turn() -> None:
     assert steps_of(*GROUPS, LONG)["core versions"].command[-2:] == [*CORES.values()]
 
 
+@pytest.mark.parametrize("core", CORES.values())
+def test_both_ends_of_ansible_core_run_a_real_cluster(core: str) -> None:
+    assert any(f"KRAFTOPS_CORE={core}" in step.command for step in steps_of(LONG).values())
+
+
 def test_long_tests_run_at_their_turn_only_after_all_others() -> None:
     for turn in range(1, TURNS + 1):
         steps = steps_of(*GROUPS, turn=turn)
