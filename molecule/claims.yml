@@ -52,7 +52,7 @@ claims:
   change:
     cluster: K1
     minutes: 8
-    long: {minutes: 11, turn: 2}
+    long: {minutes: 15, turn: 2}
     limit: 45
     shows: >-
       a roll of 3 + 3 in order, under traffic, loses nothing and shows no secret; runs killed at three points are finished by the next;
@@ -104,7 +104,7 @@ claims:
       loses its disk for good, and gets its metadata back from the broker, which serves all the time
   combined:
     cluster: K2
-    long: {minutes: 8, turn: 2}
+    long: {minutes: 8, turn: 7}
     limit: 30
     fresh: true
     shows: >-
