@@ -33,3 +33,11 @@
     - name: Adoption
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_adoption
+
+    - name: Adopt | Say what was done
+      kraftops.kafka.show_text:
+        lines: >-
+          No host was changed.
+          {{ ('Would write' if ansible_check_mode else 'Wrote') ~ ' the inventory ' ~ kafka_adopt_inventory ~ '. Read it, then run plan.yml with it.'
+             if kafka_adopt_inventory else 'To write the inventory, add -e kafka_adopt_inventory=<new folder>.' }}
+      run_once: true

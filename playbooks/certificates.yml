@@ -2,7 +2,7 @@
 # Show when the certificates of secured clusters expire, and renew those of running nodes that are due. Restarts nothing; with --check it
 # only shows them. See docs/security.md.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Read the monitoring hosts
   ansible.builtin.import_playbook: stages/preflight_monitoring.yml

@@ -1,7 +1,7 @@
 ---
 # Set up only the Kafka nodes; site.yml adds the monitoring hosts.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Check the hosts
   ansible.builtin.import_playbook: stages/preflight.yml
@@ -37,6 +37,10 @@
 
 - name: Change running nodes
   ansible.builtin.import_playbook: stages/change.yml
+
+- name: Create the missing topics
+  ansible.builtin.import_playbook: stages/create_topics.yml
+  when: __kafka_backup_reason is not defined # an upgrade or a replacement does nothing else
 
 - name: Verify the log levels
   ansible.builtin.import_playbook: stages/verify_log_levels.yml

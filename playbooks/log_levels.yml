@@ -9,7 +9,7 @@
 #   kafka_log_levels_apply    live, or restart for a rolling restart afterwards; default: live
 #   kafka_log_levels_serial   how many nodes change together in each step, as numbers or percentages; default: [1, 25%, 100%]
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Find the listeners of the nodes
   ansible.builtin.import_playbook: stages/find_listeners.yml

@@ -2,7 +2,7 @@
 # Compare live log levels with the declared ones, for example to find nodes that were left at TRACE. Changes nothing on any host.
 # -e kafka_log_report_file=levels.json also writes the report as JSON on this machine.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Find the listeners of the nodes
   ansible.builtin.import_playbook: stages/find_listeners.yml

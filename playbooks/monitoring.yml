@@ -1,7 +1,7 @@
 ---
 # Set up only the monitoring hosts: the same as site.yml --tags monitoring, plus the exporters on them.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Read the monitoring hosts
   ansible.builtin.import_playbook: stages/preflight_monitoring.yml

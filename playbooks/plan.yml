@@ -2,7 +2,9 @@
 # Show what site.yml would change on running clusters, and how; or upgrade.yml, if kafka_version has changed. Reads every node, and changes
 # nothing.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
+  vars:
+    __kafka_show_tolerance: true
 
 - name: Check the hosts
   ansible.builtin.import_playbook: stages/preflight.yml
@@ -16,3 +18,14 @@
 
 - name: Compare the monitoring hosts
   ansible.builtin.import_playbook: stages/compare_monitoring.yml
+
+- name: Say that nothing was changed
+  hosts: kafka:monitoring
+  gather_facts: false
+  become: false
+  tags: [always]
+  tasks:
+    - name: Plan | Say that nothing was changed
+      kraftops.kafka.show_text:
+        lines: This was only the plan; no host was changed. Add --diff to see how files would change.
+      run_once: true

@@ -2,7 +2,7 @@
 # Replace the certificate authority of secured clusters in three steps, without downtime. Each run takes the next one, and then does what site.yml
 # does, which brings all hosts up to date.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Read the monitoring hosts
   ansible.builtin.import_playbook: stages/preflight_monitoring.yml

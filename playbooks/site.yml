@@ -1,6 +1,6 @@
 ---
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Read the monitoring hosts
   ansible.builtin.import_playbook: stages/preflight_monitoring.yml
@@ -44,6 +44,9 @@
 
 - name: Change running nodes
   ansible.builtin.import_playbook: stages/change.yml
+
+- name: Create the missing topics
+  ansible.builtin.import_playbook: stages/create_topics.yml
 
 - name: Verify the log levels
   ansible.builtin.import_playbook: stages/verify_log_levels.yml

@@ -1,7 +1,7 @@
 ---
 # Show the clusters on one screen. Changes nothing.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Read the hosts
   ansible.builtin.import_playbook: stages/read_hosts.yml

@@ -1,7 +1,7 @@
 ---
 # Manage the users, ACLs and quotas of kafka_users, kafka_acls and kafka_quotas. Undeclared ones are never changed. site.yml does this too.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Find the brokers that answer
   ansible.builtin.import_playbook: stages/reach.yml
@@ -20,3 +20,21 @@
 
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml
+
+- name: Say what was done
+  hosts: kafka_reached
+  gather_facts: false
+  tasks:
+    - name: Users | Say what was done
+      kraftops.kafka.show_text:
+        lines: >-
+          {{ __kafka_model.nodes[inventory_hostname].cluster }}: users, ACLs and quotas
+          {{ ('would be' if ansible_check_mode else 'were') ~ ' changed as listed above' if __kafka_users_done is changed
+             else 'are as declared; nothing was changed' }}.
+      when: __kafka_users_done is defined
+
+    - name: Users | Name the clusters without users
+      kraftops.kafka.show_text:
+        lines: "{{ item }}: has no TLS, and so no users; nothing was changed."
+      loop: "{{ __kafka_model.clusters.values() | rejectattr('secured') | map(attribute='name') | list }}"
+      run_once: true

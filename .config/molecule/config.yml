@@ -16,6 +16,7 @@ ansible:
         - --extra-vars=@${KRAFTOPS_ARTIFACTS}/vars.yml
   env:
     ANSIBLE_CONFIG: ${KRAFTOPS_ROOT}/ansible.cfg
+    ANSIBLE_STDOUT_CALLBACK: ansible.builtin.default # Molecule reads its recap to check idempotence
     ANSIBLE_INVENTORY: ${KRAFTOPS_ROOT}/inventories/example,${KRAFTOPS_RUN}/${KRAFTOPS_CLUSTER}/connection.yml
 scenario:
   test_sequence:

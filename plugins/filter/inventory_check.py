@@ -52,6 +52,7 @@ _value:
   description:
     - A dict of C(model), with references in place of secret properties; C(problems), C(warnings) and C(answers) for each cluster, and
       all of them as C(lines) for people; C(log_levels), the options for a change of log levels.
+    - C(findings), the lines without the answers.
     - C(defaults) of all roles, for tasks that need a variable of another role.
   type: dict
 """
@@ -69,7 +70,8 @@ def inventory_check(
     checked = _inventory_check.inventory_check(
         groups, hostvars, defaults, read_role_specs(), components, play_variables
     )
-    return {**checked, "defaults": defaults}
+    answers = {line for lines in checked["answers"].values() for line in lines}
+    return {**checked, "findings": [line for line in checked["lines"] if line not in answers], "defaults": defaults}
 
 
 class FilterModule:

@@ -15,7 +15,7 @@ description:
   - Checks everything first, itself and with Kafka (C(validate_only)). Reports all problems at once, and changes nothing if there is any.
   - Never changes undeclared topics. Undeclared configs are left unchanged, and reported in RV(undeclared).
   - Never removes partitions. A different replication factor means moving data; the module only reports it in RV(factors), and
-    C(playbooks/balance.yml) plans the change.
+    C(kraftops.kafka.balance) plans the change.
   - Runs on any host that can reach the brokers.
 extends_documentation_fragment: [kraftops.kafka.attributes.diff, kraftops.kafka.connection.bootstrap]
 options:
@@ -37,6 +37,10 @@ options:
         type: str
         choices: [present, absent]
         default: present
+  create_only:
+    description: Whether only missing topics are created. Existing ones that differ from their declaration are named in RV(lines).
+    type: bool
+    default: false
   allow_delete:
     description: Whether topics that are declared absent may be deleted with all their data.
     type: bool
@@ -53,7 +57,7 @@ author: The kraftops.kafka maintainers (@kraftops)
 EXAMPLES = r"""
 - name: Topics | Manage the declared topics
   kraftops.kafka.kafka_topics:
-    bootstrap: [broker-1:9092, broker-2:9092]
+    bootstrap: ["SSL://broker-1:9096", "SSL://broker-2:9096"]
     topics:
       - {name: orders, partitions: 12, config: {retention.ms: 604800000}}
       - {name: customers, partitions: 6, config: {cleanup.policy: compact}}
@@ -114,7 +118,7 @@ def lines(plan: TopicPlan) -> list[str]:
     """Return the warnings and notes."""
     warnings = list(plan.warnings)
     warnings += [
-        f"{name}: has {before} replicas but {after} are declared; run playbooks/balance.yml to plan the change"
+        f"{name}: has {before} replicas but {after} are declared; run balance.yml to plan the change"
         for name, (before, after) in plan.factors.items()
     ]
     others = [
@@ -163,6 +167,13 @@ def keep_topics(module: KafkaModule) -> dict[str, Any]:
     with first_current(ResourcesNode, module.read_bootstrap()) as node:
         seen = read_topics(node, topics)
         plan = plan_topics(topics, seen, allowed)
+        if params["create_only"]:
+            differing = sorted({*plan.grow, *plan.configs, *plan.delete, *plan.factors})
+            topics = [topic for topic in topics if topic.name not in seen.names]
+            plan = plan_topics(topics, seen, allowed)
+            plan.warnings += [
+                f"topic {name} differs from kafka_topics and was left unchanged; run topics.yml" for name in differing
+            ]
         if plan.problems or plan.delete:
             # The sizes of topics matter only now.
             plan = plan_topics(topics, add_sizes(node, topics, seen), allowed)
@@ -188,6 +199,7 @@ def main() -> None:
     options = {
         **BOOTSTRAP,
         "topics": {"type": "list", "elements": "dict", "required": True, "options": topic},
+        "create_only": {"type": "bool", "default": False},
         "allow_delete": {"type": "bool", "default": False},
         "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
     }

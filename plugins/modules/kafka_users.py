@@ -73,6 +73,7 @@ lines:
   type: list
   elements: str
   sample: ["create user shop", "grant: User:shop may write topic orders"]
+users: {description: The declared users that may log in., returned: success, type: list, elements: str}
 problems: {description: "All problems.", returned: failure, type: list, elements: str}
 """
 
@@ -113,7 +114,8 @@ def keep_users(module: KafkaModule) -> dict[str, Any]:
             apply_access(node, plan)
     left = [f"left unchanged, because it is not declared: {acl}" for acl in plan.extra]
     diff = {"before": "", "after": "".join(f"{line}\n" for line in plan.lines)}
-    return {"changed": bool(plan.lines), "lines": plan.lines + left, "diff": diff}
+    users = [user.name for user in declared.users if user.state == PRESENT]
+    return {"changed": bool(plan.lines), "lines": plan.lines + left, "users": users, "diff": diff}
 
 
 def main() -> None:

@@ -30,7 +30,14 @@ ROOT = Path(__file__).resolve().parents[2]
 FIGURES: list[str] = []
 # A limit is what a quiet machine needs at most; a busy one may take so many times as long.
 PATIENCE = 5
-PLAIN = {"ANSIBLE_NOCOLOR": "1", "ANSIBLE_FORCE_COLOR": "0", "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg")}
+# Tests read Ansible's own output: the names of tasks, and the recap.
+PLAIN = {
+    "ANSIBLE_NOCOLOR": "1",
+    "ANSIBLE_FORCE_COLOR": "0",
+    "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
+    "ANSIBLE_STDOUT_CALLBACK": "ansible.builtin.default",
+}
+SHORT = {"ANSIBLE_STDOUT_CALLBACK": "kraftops.kafka.short"}
 RECAP = re.compile(r"^(\S+) +: ok=(\d+) +changed=(\d+) +unreachable=(\d+) +failed=(\d+) +skipped=(\d+)", re.MULTILINE)
 
 
@@ -176,7 +183,8 @@ class Live:
 
     def run(self, name: str, command: str) -> str:
         """Run a command as root on one host, and return what it printed; a failure fails the test."""
-        done = self.hosts[name].run(command)
+        # What a test writes, services must be able to read; playbooks get the host's own umask.
+        done = self.hosts[name].run(f"umask 022; {command}")
         assert done.rc == 0, f"{name}: {command}\n{done.stdout}{done.stderr}"
         return str(done.stdout)
 

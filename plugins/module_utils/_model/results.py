@@ -42,6 +42,7 @@ class Registered:
 class HostResults:
     """The results of one host."""
 
+    check = Registered()
     # Preflight and plan: what the host and its process report.
     report = Registered()
     other_reports = Registered()
@@ -68,6 +69,8 @@ class HostResults:
     live_set = Registered()
     live_noted = Registered()
     live_written = Registered()
+    users_done = Registered()
+    topics_created = Registered()
     # A node's turn.
     gate_before = Registered()
     turn = Registered()
@@ -126,6 +129,16 @@ class HostResults:
     def connection(self) -> dict[str, Any]:
         """The variables of the inventory with which Ansible reaches the host, without passwords."""
         return {name: untag_value(self._variables[name]) for name in CONNECTION if name in self._variables}
+
+    @property
+    def grafana(self) -> dict[str, Any]:
+        """Where Grafana serves on this host: `protocol`, `port` and `root_url`. Empty unless this run has seen it run."""
+        return dict(untag_value(self._variables.get("__grafana_served") or {}, templated=False))
+
+    @property
+    def inventories(self) -> list[str]:
+        """The inventories of the run."""
+        return [str(source) for source in self._variables.get("ansible_inventory_sources") or ()]
 
     @property
     def groups(self) -> list[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from .._base.text import shorten_changes, shorten_names
+from .._base.text import count_things, shorten_changes, shorten_names
 from .._model.results import HostResults, RunResults
 from .facts import JVM_OPTIONS, UNIT
 from .node_input import ClusterState, NodeState
@@ -14,6 +14,8 @@ KAFKA = "kafka"
 # The plan has lines of its own for these.
 PLANNED = ("/etc/kafka/server.properties", JVM_OPTIONS, UNIT)
 SHOWN = 6
+# How _steps/compare.py begins the line of a file.
+FILE_LINES = ("write /", "change /", "remove /")
 
 Lines = dict[str, dict[str, list[str]]]
 
@@ -25,7 +27,9 @@ def find_components(state: ClusterState, results: RunResults) -> Lines:
         lines = compare_components(results[node.host])
         needs = find_service_needs(node, results[node.host])
         if KAFKA in lines or needs or node.need_daemon_reload or not node.running:
-            own = [line for line in lines.get(KAFKA, []) if not any(path in line for path in PLANNED)]
+            own = [
+                line for line in lines.get(KAFKA, []) if not any(path in line.partition("\n")[0] for path in PLANNED)
+            ]
             lines[KAFKA] = own + needs
         if lines and not node.left_alone:
             found[node.host] = lines
@@ -45,10 +49,17 @@ def compare_components(results: HostResults) -> dict[str, list[str]]:
 
 
 def format_components(components: Mapping[str, Mapping[str, list[str]]]) -> list[str]:
-    """Return the differences for people; hosts with the same ones share a line."""
-    hosts: dict[tuple[str, str], list[str]] = {}
+    """Return the differences for people, with one file on a line; hosts with the same ones share them."""
+    hosts: dict[tuple[str, tuple[str, ...]], list[str]] = {}
     for host, found in components.items():
         for name, lines in found.items():
             if lines:
-                hosts.setdefault((name, shorten_changes(lines, SHOWN)), []).append(host)
-    return [f"{shorten_names(names)}: {name}: {text}" for (name, text), names in hosts.items()]
+                hosts.setdefault((name, tuple(lines)), []).append(host)
+    return [line for (name, own), names in hosts.items() for line in _format_component(names, name, own)]
+
+
+def _format_component(hosts: list[str], name: str, lines: tuple[str, ...]) -> list[str]:
+    files = [line for line in lines if line.startswith(FILE_LINES)]
+    others = shorten_changes([line for line in lines if line not in files], SHOWN)
+    head = f"{shorten_names(hosts)}: {name}: {others or count_things(len(files), 'file')}"
+    return [head, *(f"  {part}" for line in files for part in line.splitlines())]

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
@@ -11,7 +12,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from .._artifact.install import InstallError
-from .._base.text import shorten_changes, shorten_names
+from .._base.text import shorten_names
 from . import (
     artifact_install,
     certificates,
@@ -26,7 +27,7 @@ from . import (
 )
 from .step import ComparedStep, Result, StepError, describe_error
 
-SHOWN_LINES = 4
+CHANGED_LINE = re.compile("; (?=[-+])")
 # What the planner needs to know about a step that differs.
 DETAILS = ("changed_files", "held", "reasons", "trusted")
 
@@ -40,18 +41,24 @@ class Kind:
     describe: Callable[[Mapping[str, Any], Result], list[str]]
 
 
-def describe_files(_arguments: Mapping[str, Any], result: Result) -> list[str]:
-    """Return a line for each file that would be written, changed or removed."""
+def describe_files(arguments: Mapping[str, Any], result: Result) -> list[str]:
+    """Return a line for each file that would be written, changed or removed; only their number if all are new.
+
+    With --diff, every file is named, and its changed lines follow it.
+    """
     texts = {item["path"]: item["text"] for item in result["written"]}
     new = {item["after_header"] for item in result["diff"] if item["before_header"] != item["after_header"]}
-    lines = [
-        f"write {path}"
-        if path in new
-        else shorten_changes(texts.get(path, f"{path}: owner or mode").split("; "), SHOWN_LINES, " lines")
-        for path in result["changed_files"]
-    ]
-    lines += [f"set up the directory {path}" for path in result["created"]]
-    return lines + [f"remove {path}" for path in result["removed_files"]]
+    removed = [f"remove {path}" for path in result["removed_files"]]
+    if len(new.intersection(result["changed_files"])) == len(arguments["files"]) > 1 and not result["contents"]:
+        return [f"write {len(arguments['files'])} new files", *removed]
+    lines = []
+    for path in result["changed_files"]:
+        if path in new or path not in texts:
+            lines.append(f"write {path}" if path in new else f"change {path}: owner or mode")
+        else:
+            changes = texts[path].removeprefix(f"{path}: ") if result["contents"] else ""
+            lines.append("\n  ".join([f"change {path}", *filter(None, CHANGED_LINE.split(changes))]))
+    return lines + [f"set up the directory {path}" for path in result["created"]] + removed
 
 
 def describe_artifact(arguments: Mapping[str, Any], result: Result) -> list[str]:
@@ -83,7 +90,9 @@ KINDS = {
         describe_artifact,
     ),
     "config_files": Kind(
-        config_files.ARGUMENTS, lambda step: config_files.write_files(step, step.params), describe_files
+        config_files.ARGUMENTS,
+        lambda step: {**config_files.write_files(step, step.params), "contents": step._diff},
+        describe_files,
     ),
     "group": Kind(
         system.ACCOUNT,

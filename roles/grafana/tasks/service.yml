@@ -26,3 +26,10 @@
     timeout: "{{ __grafana_data_source_timeout }}"
   register: __grafana_data_source
   failed_when: not (ansible_check_mode or __grafana_data_source.healthy | default(false))
+
+- name: Service | Record where Grafana serves, for the report
+  ansible.builtin.set_fact:
+    __grafana_served:
+      protocol: "{{ __grafana_settings.server.protocol }}"
+      port: "{{ __grafana_settings.server.http_port }}"
+      root_url: "{{ __grafana_settings.server.root_url }}"

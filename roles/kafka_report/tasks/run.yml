@@ -23,6 +23,11 @@
   run_once: true
   when: __kafka_run_report.notes | length > 0
 
+- name: Report | Show the outcome
+  kraftops.kafka.show_text:
+    lines: "{{ __kafka_model | kraftops.kafka.run_outcome(hostvars, __kafka_run_report.document) }}"
+  run_once: true
+
 - name: Report | Show what was not completed
   kraftops.kafka.show_text:
     lines: "{{ __kafka_run_report.undone }}"

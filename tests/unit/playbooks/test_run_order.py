@@ -92,7 +92,8 @@ def test_no_document_sends_anybody_to_a_stage() -> None:
 @pytest.mark.parametrize("name", sorted(set(FRONT_DOORS) - {"validate", "adopt"}))
 def test_a_front_door_begins_with_the_check_of_the_inventory(name: str) -> None:
     # One may be another one with options.
-    assert next(found for found in imports(PLAYBOOKS / f"{name}.yml") if found not in ("kafka", "site")) == "validate"
+    stages = (found for found in imports(PLAYBOOKS / f"{name}.yml") if found not in FRONT_DOORS)
+    assert next(stages) == "check_inventory"
 
 
 OTHERS = {"adopt", "replace", "validate", "topics", "users", "balance", "status", "logs", "log_levels", "log_report"}

@@ -50,7 +50,7 @@ def test_files(role: str) -> None:
     assert always - files(role) == set()
     other = {path for path in files(role) - always if not (path.startswith("templates/") and path.endswith(".j2"))}
     if role == COMMON:
-        assert other == {"vars/main.yml", "tasks/compare.yml", "tasks/compare_again.yml"}
+        assert other == {"vars/main.yml", "tasks/compare.yml", "tasks/compare_again.yml", "tasks/create_topics.yml"}
     elif role in RUNNING:
         assert "tasks/main.yml" in other
         assert {path for path in other if not path.startswith("tasks/")} <= {"vars/main.yml"}

@@ -56,11 +56,27 @@ def test_each_difference_is_said_and_nothing_is_changed(compare: Any, tmp_path: 
         "install mtail=4.*, rsyslog, curl",
         "create user no-such-user, group no-such-user",
     ]
-    assert found["lines"][2].startswith(f"{old}: -a=1; -password=")
-    assert found["lines"][3:] == [f"write {new}", f"remove {stray}"]
+    assert found["lines"][2:] == [f"change {old}", f"write {new}", f"remove {stray}"]
     assert SECRET not in str(found)
     assert found["steps"]["config_files"]["changed_files"] == [str(old), str(new)]
     assert (old.read_text(), new.exists(), stray.exists()) == (f"a=1\npassword={SECRET}\n", False, True)
+
+
+def test_contents_and_the_files_of_a_new_component_are_shown_only_with_diff(run_module, tmp_path):
+    (tmp_path / "old").write_text(f"a=1\npassword={SECRET}\n")
+    old, *new = [{"path": str(tmp_path / name), "content": "a=2\n", **OWNER} for name in ("old", "b", "c")]
+    components = {"it": [{"config_files": {"files": [old]}}, {"config_files": {"files": new}}]}
+
+    def describe(diff):
+        arguments = {"components": components, "digest_key": "key", "_ansible_diff": diff}
+        return run_module(component_info.main, arguments)["components"]["it"]["lines"]
+
+    assert describe(False) == [f"change {tmp_path}/old", "write 2 new files"]
+    changed, *written = describe(True)
+    assert changed.startswith(f"change {tmp_path}/old\n  -a=1\n  -password=")
+    assert changed.endswith("\n  +a=2")
+    assert SECRET not in changed
+    assert written == [f"write {tmp_path}/b", f"write {tmp_path}/c"]
 
 
 def test_a_file_that_is_held_back_differs_without_a_change(compare: Any, tmp_path: Path) -> None:

@@ -149,6 +149,16 @@ def test_everything_and_then_nothing(topics: Run, cluster: Cluster) -> None:
     assert (again["changed"], again["lines"]) == (False, [])
 
 
+def test_only_missing_topics_are_created_on_request(topics, cluster):
+    cluster.topics["old"], cluster.own["old"] = 1, {}
+    shorter = {"name": "orders", "partitions": 4, "config": {"retention.ms": 1000}}
+    result = topics(NEW, shorter, {"name": "old", "state": "absent"}, create_only=True)
+    assert (cluster.log, result["created"], result["deleted"]) == (["create new"], ["new"], [])
+    assert result["lines"] == [
+        f"topic {name} differs from kafka_topics and was left unchanged; run topics.yml" for name in ("old", "orders")
+    ]
+
+
 def test_check_mode_changes_nothing(topics: Run, cluster: Cluster) -> None:
     result = topics(NEW, CHANGED, check=True)
     assert result["changed"] is True
@@ -196,7 +206,7 @@ def test_another_replication_factor_is_told(topics: Run) -> None:
         {"name": "orders", "replication_factor": 1, "config": {"min.insync.replicas": 1}}, confirm_data_loss=["orders"]
     )
     assert result["factors"] == {"orders": {"from": 3, "to": 1}}
-    assert "orders: has 3 replicas but 1 are declared; run playbooks/balance.yml to plan the change" in result["lines"]
+    assert "orders: has 3 replicas but 1 are declared; run balance.yml to plan the change" in result["lines"]
 
 
 def test_a_late_no(topics: Run, cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,0 +1,130 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The last lines of a run: what it did, and after a first start what people need to use the cluster."""
+
+from __future__ import annotations
+
+import os
+import shlex
+from collections import Counter
+from collections.abc import Mapping
+from typing import Any
+
+from .._base.endpoint import Endpoint
+from .._base.text import count_things, shorten_names
+from .._model.model import Cluster, Model
+from .._model.results import RunResults, find_decision
+from .change_report import CHANGED, RESTARTED, STARTED, read_result
+
+LOGINS = {"SASL_SSL": "SASL_SSL, with the mechanism SCRAM-SHA-512", "SSL": "SSL, with a certificate for each client"}
+
+
+def describe_run(model: Model, report: Mapping[str, Any], results: RunResults) -> list[str]:
+    """Return the last lines; `report` is the document of the run."""
+    check, lines, access = report["check_mode"], [], []
+    for name, cluster in model.clusters.items():
+        lines += describe_cluster(cluster, report["clusters"][name], results, check)
+        if not check and is_first_start(report["clusters"][name], results):
+            answers = find_decision(results, "check")["answers"][name]
+            access += ["", *answers, "", *describe_access(cluster, results)]
+    lines += describe_monitoring(model, results, check)
+    addresses = describe_addresses(model, results)
+    if access:
+        sources = " ".join(f"-i {shlex.quote(source)}" for source in next(iter(results.values())).inventories)
+        return [*lines, *access, *addresses, "Next:", f"  ansible-playbook {sources} kraftops.kafka.status"]
+    return lines + (addresses if not check and find_set_up(model.monitoring, results) else [])
+
+
+def is_first_start(report: Mapping[str, Any], results: RunResults) -> bool:
+    """Return whether this run has started all nodes of a cluster, none of which had ever started before."""
+    if any(node["result"] != STARTED for node in report["nodes"].values()):
+        return False
+    return not any(results[host].read_part("preflight", "nodes", host, "started") for host in report["nodes"])
+
+
+def describe_cluster(cluster: Cluster, report: Mapping[str, Any], results: RunResults, check: bool) -> list[str]:
+    """Return what the run did to a cluster, in one line; nothing if it had no plan for it."""
+    hosts = [host for host in cluster.nodes if host in results]
+    if not any(results[host].compared for host in hosts):
+        return []
+    counts = Counter(node["result"] for node in report["nodes"].values())
+    parts = [f"{count_things(counts[word], 'node')} {word}" for word in (STARTED, RESTARTED) if counts[word]]
+    if live := {change["key"] for change in report["live"]}:
+        parts.append(f"{shorten_names(sorted(live))} set live")
+    if counts[CHANGED]:
+        parts.append(f"files {CHANGED} on {count_things(counts[CHANGED], 'node')}")
+    if components := find_set_up(hosts, results):
+        parts.append(f"{', '.join(components)} set up")
+    if any(read_result(results[host].users_done).get("changed") for host in hosts):
+        parts.append("users changed")
+    if topics := _collect(cluster, results, "topics_created", "created"):
+        parts.append(f"{count_things(len(topics), 'topic')} created")
+    if not parts:
+        return [f"{cluster.name}: no node {'would be' if check else 'was'} set up or restarted."]
+    return [f"{cluster.name}: {'without --check: ' if check else ''}{'; '.join(parts)}."]
+
+
+def find_set_up(hosts: list[str], results: RunResults) -> list[str]:
+    """Return the components that differed on some of the hosts, and so were set up."""
+    known = (results[host] for host in hosts if host in results)
+    compared = (item for result in known for item in result.compared.get("components", {}).items())
+    return list(dict.fromkeys(name for name, component in compared if component["changed"]))
+
+
+def describe_monitoring(model: Model, results: RunResults, check: bool) -> list[str]:
+    """Return what the run did to each monitoring host that it has compared."""
+    lines = []
+    for host in model.monitoring:
+        if host in results and results[host].compared and host not in model.nodes and _is_monitoring(host, results):
+            components = ", ".join(find_set_up([host], results))
+            done = f"{'without --check: ' if check else ''}{components} set up"
+            lines.append(f"{host}: {done if components else 'exporters, Prometheus and Alertmanager need no change'}.")
+    return lines
+
+
+def _is_monitoring(host: str, results: RunResults) -> bool:
+    return "prometheus" in results[host].compared.get("components", {}) and not results[host].failure("monitoring")
+
+
+def describe_access(cluster: Cluster, results: RunResults) -> list[str]:
+    """Return what an application needs to use a new cluster."""
+    rows = {"bootstrap servers": ",".join(cluster.client_servers)}
+    if cluster.secured:
+        rows["protocol"] = LOGINS[cluster.client_protocol]
+        rows["CA certificate"] = f"{os.path.join(cluster.tls_dir, 'ca.crt')} (give it to clients)"
+        if cluster.tls_mode == "own":
+            rows["CA key"] = (
+                f"{os.path.join(cluster.tls_dir, 'ca.key')} (encrypt it and BACK IT UP: without it, no certificate can be renewed)"
+            )
+        users = _collect(cluster, results, "users_done", "users")
+        rows["users"] = shorten_names(users) or "none, so no application can log in: declare kafka_users"
+    else:
+        rows["protocol"] = "PLAINTEXT: everyone on the network may do everything"
+    topics = _collect(cluster, results, "topics_created", "created")
+    rows["topics"] = shorten_names(topics) or "none: declare kafka_topics"
+    return [f"Cluster {cluster.name} has started.", *_format_rows(rows)]
+
+
+def describe_addresses(model: Model, results: RunResults) -> list[str]:
+    """Return the addresses of Grafana and Prometheus on the hosts where this run has set them up or found them."""
+    lines = []
+    for host, node in model.monitoring_nodes.items():
+        if host not in results or not _is_monitoring(host, results):
+            continue
+        rows = {}
+        if server := results[host].grafana:
+            scheme = "http" if server["protocol"] == "http" else "https"
+            rows["Grafana"] = server["root_url"] or f"{scheme}://{Endpoint(node.address, int(server['port']))}"
+        if node.prometheus_install:
+            scheme = "https" if model.monitoring_tls else "http"
+            rows["Prometheus"] = f"{scheme}://{Endpoint(node.address, node.prometheus_port)}"
+        lines += _format_rows(rows)
+    return lines
+
+
+def _collect(cluster: Cluster, results: RunResults, result: str, key: str) -> list[str]:
+    return [name for host in cluster.brokers if host in results for name in results[host].read(result).get(key, [])]
+
+
+def _format_rows(rows: Mapping[str, str]) -> list[str]:
+    return [f"  {name + ':':<19}{value}" for name, value in rows.items()]
