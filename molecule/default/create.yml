@@ -5,3 +5,4 @@
     containers_name: "{{ lookup('ansible.builtin.env', 'KRAFTOPS_CLUSTER') }}"
     containers_inventory: example
     containers_debian: "13"
+    containers_hardened: true

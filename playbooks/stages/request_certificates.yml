@@ -11,11 +11,9 @@
   tags: [kafka]
   tasks:
     - name: Certificates | Install openssl
-      ansible.builtin.apt:
+      kraftops.kafka.system_packages:
         name: openssl
-        update_cache: true
         cache_valid_time: 86400
-        install_recommends: false
 
     - name: Certificates | Request those that are missing or expire soon
       kraftops.kafka.kafka_certificate_request:

@@ -19,10 +19,25 @@
           ansible.builtin.include_role:
             name: "kraftops.kafka.{{ __kafka_role }}"
             apply: {tags: [exporters, monitoring]}
-          loop: [monitoring, node_exporter, kafka_exporter]
+          loop: [monitoring, node_exporter]
           loop_control: {loop_var: __kafka_role}
           when: __kafka_differs
           tags: [exporters, monitoring]
+
+        # It fails while it cannot reach Kafka, which is when the alerts are needed most.
+        - name: Set up the lag exporter, or go on without it
+          tags: [exporters, monitoring]
+          block:
+            - name: Set up the lag exporter
+              ansible.builtin.include_role:
+                name: kraftops.kafka.kafka_exporter
+                apply: {tags: [exporters, monitoring]}
+              vars: {__kafka_role: kafka_exporter}
+              when: __kafka_differs
+          rescue:
+            - name: Lag exporter | Record the failure
+              ansible.builtin.set_fact:
+                __kafka_monitoring_undone: "{{ ansible_failed_task | kraftops.kafka.failure_text(ansible_failed_result) }}"
 
         # Grafana keeps its password and data sources in its database, so its role asks it each time.
         - name: Set up monitoring

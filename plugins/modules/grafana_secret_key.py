@@ -48,6 +48,7 @@ import secrets
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._files.atomic import replace_file
+from ..module_utils._files.directories import make_directory
 
 OWNER = "root"
 GROUP = "grafana"
@@ -82,7 +83,7 @@ def main() -> None:
         module.exit_json(changed=False, available=False)
     if not module.check_mode:
         try:
-            os.makedirs(os.path.dirname(path), mode=0o755, exist_ok=True)
+            make_directory(os.path.dirname(path))
             replace_file(path, secrets.token_hex(32), MODE, OWNER, GROUP)
         except OSError as error:
             module.fail_json(msg=f"{error.filename}: {error.strerror}. Fix this and run again.")

@@ -39,9 +39,9 @@ class Alert(NamedTuple):
 class Receiver:
     """The receiver; its addresses end with the name of whom they stand for."""
 
-    def __init__(self, live: Live) -> None:
-        """Start it."""
-        self.live, self.host = live, live.monitors[0]
+    def __init__(self, live: Live, host: str = "") -> None:
+        """Start it, by default on the first monitoring host."""
+        self.live, self.host = live, host or live.monitors[0]
         self.stop()
         live.run(self.host, f"mkdir -p {FOLDER} && : > {FOLDER}/messages")
         live.run(self.host, f"cat > {FOLDER}/receiver.py <<'END'{PROGRAM}END")

@@ -10,7 +10,8 @@ import tarfile
 import zipfile
 from typing import IO, Any
 
-DIRECTORY = 0o755
+from .._files.directories import make_directory
+
 EXECUTABLE = 0o755
 PLAIN = 0o644
 
@@ -42,7 +43,7 @@ def _unpack_tar(archive: str, target: str, strip: int) -> None:
                 continue
             path = os.path.join(target, *parts)
             if member.isdir():
-                _directory(path)
+                make_directory(path)
             elif member.issym():
                 split_name("/".join([*parts[:-1], member.linkname]))
                 links.append((path, member.linkname))
@@ -54,7 +55,7 @@ def _unpack_tar(archive: str, target: str, strip: int) -> None:
                 raise ArchiveError(f"refused: {member.name} is neither a file, a directory nor a link")
     # Create links last, so that no file can be written through one.
     for path, goal in links:
-        _directory(os.path.dirname(path))
+        make_directory(os.path.dirname(path))
         os.symlink(goal, path)
 
 
@@ -82,18 +83,8 @@ def split_name(name: str) -> list[str]:
     return parts
 
 
-def _directory(path: str) -> None:
-    missing = []
-    while not os.path.isdir(path):
-        missing.append(path)
-        path = os.path.dirname(path)
-    for folder in reversed(missing):
-        os.mkdir(folder)
-        os.chmod(folder, DIRECTORY)
-
-
 def _write(content: IO[bytes], path: str, mode: int) -> None:
-    _directory(os.path.dirname(path))
+    make_directory(os.path.dirname(path))
     with open(path, "wb") as file:
         shutil.copyfileobj(content, file, 1 << 20)
     os.chmod(path, mode)

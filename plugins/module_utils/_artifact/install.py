@@ -15,7 +15,8 @@ import time
 from dataclasses import dataclass
 from typing import Any, Callable, Optional
 
-from .archive import DIRECTORY, PLAIN, ArchiveError, unpack_archive
+from .._files.directories import make_directory
+from .archive import PLAIN, ArchiveError, unpack_archive
 
 MARKER = ".artifact.json"
 _CHUNK = 1 << 20
@@ -114,9 +115,7 @@ def file_digests(path: str) -> dict[str, str]:
 
 def install_artifact(target: Target, upload: Optional[str], fetch: Fetch) -> dict[str, Any]:
     """Install the artifact and return its record. The existing installation is unchanged until the last step."""
-    if not os.path.isdir(target.home):
-        os.makedirs(target.home)
-        os.chmod(target.home, DIRECTORY)
+    make_directory(target.home)
     _sweep(target)
     work = tempfile.mkdtemp(prefix=_prefix(target), dir=target.home)
     try:
@@ -126,8 +125,7 @@ def install_artifact(target: Target, upload: Optional[str], fetch: Fetch) -> dic
             fetch(target.step["url"], archive)
         digests = _checked(target, archive)
         tree = os.path.join(work, "tree")
-        os.mkdir(tree)
-        os.chmod(tree, DIRECTORY)
+        make_directory(tree)
         _unpacked(target, archive, tree)
         marker = _record(target, tree, digests)
         _swap(target, tree, work)

@@ -19,6 +19,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from .._files.atomic import replace_file
+from .._files.directories import make_directory
 
 STATE = "/var/lib/kraftops_kafka/log_levels.json"
 
@@ -58,7 +59,7 @@ def write_state(entries: Mapping[str, Temporary], path: str = STATE) -> None:
         with contextlib.suppress(FileNotFoundError):
             os.unlink(path)
         return
-    os.makedirs(os.path.dirname(path), mode=0o755, exist_ok=True)
+    make_directory(os.path.dirname(path))
     text = json.dumps({"levels": {name: vars(entry) for name, entry in sorted(entries.items())}}, indent=2)
     replace_file(path, text + "\n")
 
@@ -66,7 +67,7 @@ def write_state(entries: Mapping[str, Temporary], path: str = STATE) -> None:
 @contextlib.contextmanager
 def lock_state(path: str = STATE) -> Iterator[None]:
     """Hold this while reading the file, setting levels and writing the file: a run and a timer may overlap."""
-    os.makedirs(os.path.dirname(path), exist_ok=True)
-    with open(path + ".lock", "w", encoding="utf-8") as lock:
+    make_directory(os.path.dirname(path))
+    with open(os.open(path + ".lock", os.O_WRONLY | os.O_CREAT, 0o600), "wb") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         yield

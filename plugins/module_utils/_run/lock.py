@@ -17,6 +17,7 @@ from typing import Any, Optional
 
 from .._base.units import format_duration
 from .._files.atomic import replace_file
+from .._files.directories import make_directory
 
 # Survives a reboot, which may be part of a run. A host belongs to one cluster, so the path needs no cluster name.
 PATH = "/var/lib/kraftops/lock.json"
@@ -72,7 +73,7 @@ def _boot() -> str:
 def hold_file(path: str) -> Iterator[None]:
     """Let only one process at a time read and change the lock."""
     folder = os.path.dirname(path)
-    os.makedirs(folder, mode=0o755, exist_ok=True)
+    make_directory(folder)
     descriptor = os.open(folder, os.O_RDONLY)
     try:
         fcntl.flock(descriptor, fcntl.LOCK_EX)

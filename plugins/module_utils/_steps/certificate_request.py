@@ -13,6 +13,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._base.identity import find_certificates
 from .._files.compare import read_text
+from .._files.directories import make_directory
 from .._host.certificate import find_flaw, read_certificate
 from .certificate_files import find_fault, find_new_key, request_certificate
 
@@ -37,7 +38,7 @@ def request_missing(module: AnsibleModule) -> dict[str, Any]:
         return {"changed": False, "reason": "", "usable": True, "request": ""}
     request = ""
     if not module.check_mode:
-        os.makedirs(os.path.dirname(key), mode=0o755, exist_ok=True)
+        make_directory(os.path.dirname(key))
         request = request_certificate(module, params["path"], params["subject"], params["names"])
     return {"changed": not before, "reason": reason, "usable": not fault, "request": request}
 

@@ -16,6 +16,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from .._files import directories
 from .._files.atomic import owner_ids, replace_file
 from .._files.compare import Difference, compare_file, read_bytes, read_text
 
@@ -67,7 +68,7 @@ def make_directory(module: AnsibleModule, entry: dict[str, Any]) -> bool:
         module.fail_json(msg=f"{path}: must be a directory but is a file. Move the file away.")
     missing = not os.path.isdir(path)
     if missing and not module.check_mode:
-        os.makedirs(path, mode=0o700)
+        directories.make_directory(path, 0o700)
     return set_attributes(module, entry) or missing
 
 
@@ -98,8 +99,8 @@ def keep_all(folder: str, entries: list[dict[str, Any]]) -> list[dict[str, Any]]
 def keep_file(folder: str, path: str) -> dict[str, Any]:
     """Back up one file to its full path below a folder on the host, because it may contain secrets."""
     copy, found = f"{folder}{path}", os.stat(path)
-    os.makedirs(folder, mode=0o700, exist_ok=True)
-    os.makedirs(os.path.dirname(copy), exist_ok=True)
+    directories.make_directory(folder, 0o700)
+    directories.make_directory(os.path.dirname(copy))
     with open(os.open(copy, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as stream:
         stream.write(read_bytes(path) or b"")
     return {

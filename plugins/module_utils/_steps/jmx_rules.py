@@ -11,6 +11,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._base import local_http as _local_http
 from .._files.atomic import replace_file
+from .._files.directories import make_directory
 from .._monitoring import jmx_rules as _jmx_rules
 
 ARGUMENTS = {
@@ -56,7 +57,7 @@ def write_text(module: AnsibleModule, content: Optional[str]) -> None:
     if content is None:
         os.remove(path)
         return
-    os.makedirs(os.path.dirname(path), mode=0o755, exist_ok=True)
+    make_directory(os.path.dirname(path))
     replace_file(path, content, int(MODE, 8), OWNER, GROUP)
 
 

@@ -14,6 +14,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._base import local_http as _local_http
 from .._files.atomic import replace_file
+from .._files.directories import make_directory
 
 PROGRAMS = ("prometheus", "alertmanager")
 ARGUMENTS = {
@@ -81,7 +82,7 @@ def read_record(unit: str) -> dict[str, Any]:
 
 def write_record(unit: str, record: dict[str, Any]) -> None:
     """Record a reload. Only root can read it, because the digest also covers secrets."""
-    os.makedirs(RECORDS, mode=0o755, exist_ok=True)
+    make_directory(RECORDS)
     replace_file(record_path(unit), json.dumps(record) + "\n", mode=0o600)
 
 

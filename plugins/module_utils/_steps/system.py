@@ -17,7 +17,8 @@ from .._files.compare import read_text
 PACKAGES = {"name": {"type": "list", "elements": "str", "required": True}}
 ACCOUNT = {"name": {"type": "str", "required": True}}
 SETTINGS = {"settings": {"type": "dict", "required": True}}
-INSTALLED = "ii"  # desired state and status; see dpkg-query(1)
+# The second letter of dpkg-query(1) is the status. The first is only what was selected, such as h for a held package.
+INSTALLED = ("i", "W", "t")
 FORMAT = "${db:Status-Abbrev}\\t${Package}\\t${Version}\\n"
 
 
@@ -40,7 +41,7 @@ def read_packages(module: AnsibleModule, names: list[str]) -> dict[str, str]:
     # It ends with an error if it does not know one of them, and lists the others.
     _code, out, _err = module.run_command(["dpkg-query", "--show", f"--showformat={FORMAT}", *names])
     found = (line.split("\t") for line in out.splitlines())
-    return {name: version for status, name, version in found if status.strip() == INSTALLED}
+    return {name: version for status, name, version in found if status[1:2] in INSTALLED}
 
 
 def compare_account(module: AnsibleModule) -> dict[str, Any]:

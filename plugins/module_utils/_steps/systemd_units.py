@@ -24,13 +24,16 @@ ARGUMENTS = {
     "timeout": {"type": "int", "default": 60},
 }
 PROPERTIES = (
-    "LoadState,ActiveState,UnitFileState,NeedDaemonReload,FragmentPath,"
-    "ExecMainStartTimestampMonotonic,ActiveEnterTimestampMonotonic"
+    "LoadState,ActiveState,SubState,NRestarts,UnitFileState,NeedDaemonReload,FragmentPath,"
+    "ExecMainStartTimestampMonotonic,ExecMainExitTimestampMonotonic,ActiveEnterTimestampMonotonic"
 )
 FOLDER = "/etc/systemd/system"
 ENABLED = ("enabled", "static", "indirect", "generated")
-# How long a unit without a URL is monitored after its start; one that cannot start fails immediately.
-GRACE = 1.0
+# How long a service without a URL is monitored after its start; one that cannot start ends within that time.
+GRACE = 3.0
+# Seconds. A process that ends sooner did not start; one that ends later has crashed, and systemd brings it back.
+SHORT_LIFE = 10
+ATTEMPTS = 3
 RUNNING = ("active", "activating", "reloading")
 
 
@@ -64,26 +67,47 @@ def started_at(state: dict[str, str]) -> float:
     return time.time() - (time.monotonic() - started)
 
 
-def find_verbs(state: dict[str, str], files: list[str], unread: bool) -> list[str]:
+def is_waiting(state: dict[str, str]) -> bool:
+    """Return whether the process has ended and systemd will start it again. Its ActiveState is then `activating`."""
+    return state.get("SubState", "").startswith("auto-restart")
+
+
+def is_looping(state: dict[str, str], ready_url: Optional[str]) -> bool:
+    """Return whether a unit ends at every start: at once, or after trying for a while without ever opening its port."""
+    if is_waiting(state):
+        lived = int(state["ExecMainExitTimestampMonotonic"]) - int(state["ExecMainStartTimestampMonotonic"])
+        return lived / 1e6 < SHORT_LIFE
+    if not ready_url or not int(state.get("NRestarts") or 0) or time.time() - started_at(state) < SHORT_LIFE:
+        return False
+    return _local_http.get_answer(ready_url, timeout=5) is None
+
+
+def find_verbs(state: dict[str, str], unit: dict[str, Any], unread: bool) -> list[str]:
     """Return the systemctl verbs for a unit; `unread` means that systemd had not read the current file, so its process uses an old one."""
     verbs = [] if state.get("UnitFileState") in ENABLED else ["enable"]
     if state.get("ActiveState") not in RUNNING:
         return [*verbs, "start"]
     now = time.time()
     # A time in the future means that the clock was set back, not a change.
-    if unread or started_at(state) < newest_change([state.get("FragmentPath", ""), *files]) <= now:
+    outdated = unread or started_at(state) < newest_change([state.get("FragmentPath", ""), *unit["files"]]) <= now
+    if outdated or is_looping(state, unit["ready_url"]):
         verbs.append("restart")
     return verbs
 
 
 def find_obstacle(module: AnsibleModule, unit: dict[str, Any]) -> str:
     """Wait until a started unit is ready; return the reason if it does not become ready."""
-    deadline = time.monotonic() + (module.params["timeout"] if unit["ready_url"] else GRACE)
+    grace = 0 if unit["name"].endswith(".timer") else GRACE
+    deadline = time.monotonic() + (module.params["timeout"] if unit["ready_url"] else grace)
     while True:
         answer = _local_http.get_answer(unit["ready_url"], timeout=5) if unit["ready_url"] else None
         if answer is not None and answer.status == 200:
             return ""
-        state = show_unit(module, unit["name"])["ActiveState"]
+        shown = show_unit(module, unit["name"])
+        state = shown["ActiveState"]
+        # With a URL there is time for further starts: the first may have met a broker that was just restarting.
+        if is_waiting(shown) and (not unit["ready_url"] or int(shown["NRestarts"]) >= ATTEMPTS - 1):
+            return "it ends at every start"
         if state == "failed" or (unit["ready_url"] and time.monotonic() > deadline):
             asked = (
                 f", and {unit['ready_url']} returns {f'status {answer.status}' if answer else 'no answer'}"
@@ -102,7 +126,7 @@ def settle_unit(module: AnsibleModule, unit: dict[str, Any], unread: bool) -> li
     state = show_unit(module, name)
     if module.check_mode and state["LoadState"] == "not-found":
         return [f"enable {name}", f"start {name}"]
-    verbs = find_verbs(state, unit["files"], unread)
+    verbs = find_verbs(state, unit, unread)
     if module.check_mode:
         return [f"{verb} {name}" for verb in verbs]
     for verb in verbs:

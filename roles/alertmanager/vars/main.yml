@@ -17,6 +17,9 @@ __alertmanager_made: >-
        secrets_dir=__alertmanager_secrets_dir) }}
 # The Alertmanagers on the other monitoring hosts; each instance retries until they answer.
 __alertmanager_node: "{{ __kafka_model.monitoring_nodes[inventory_hostname] }}"
+__alertmanager_advertised: >-
+  {{ __alertmanager_node.address
+     | kraftops.kafka.advertised_address(alertmanager_bind_address, __kafka_monitoring_report.report.names | default({})) }}
 __alertmanager_peers: >-
   {{ __kafka_model.monitoring_nodes.values() | selectattr('alertmanager_install')
      | rejectattr('name', 'eq', inventory_hostname) | list }}

@@ -4,6 +4,7 @@ argument_specs:
     short_description: Packages, user and kernel settings of a Kafka host
     description:
       - Installs Java and a few packages, creates the user C(kafka) and writes kernel settings for Kafka.
+      - Exempts C(kafka.service) from the automatic restarts of needrestart.
       - Needs the fact subsets C(distribution) and C(virtual).
     options:
       host_packages:

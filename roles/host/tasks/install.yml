@@ -1,11 +1,13 @@
 ---
+- name: Install | Keep needrestart from restarting Kafka
+  kraftops.kafka.config_files:
+    directories: "{{ __host_needrestart.directories }}"
+    files: "{{ __host_needrestart.files }}"
+
 - name: Install | Install packages
-  ansible.builtin.apt:
+  kraftops.kafka.system_packages:
     name: "{{ __host_wanted_packages }}"
-    state: present
-    update_cache: true
     cache_valid_time: 86400
-    install_recommends: false
 
 # An existing user or group that the preflight found is left unchanged, because it may own files.
 - name: Install | Create the group kafka

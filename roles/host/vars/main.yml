@@ -12,9 +12,16 @@ __host_owns_kernel: "{{ __host_report.container | length == 0 }}"
 __host_files:
   - path: /etc/sysctl.d/60-kafka.conf
     content: "{{ lookup('kraftops.kafka.template_text', __host_templates ~ '/sysctl.conf.j2') }}"
+# Also where needrestart is not installed: it may come later.
+__host_needrestart:
+  directories: [{path: /etc/needrestart/conf.d}]
+  files:
+    - path: /etc/needrestart/conf.d/kafka.conf
+      content: "{{ lookup('kraftops.kafka.template_text', __host_templates ~ '/needrestart.conf.j2') }}"
 
 # What the tasks of this role set up, for component_info.
 __host_steps:
+  - config_files: "{{ __host_needrestart }}"
   - apt: {name: "{{ __host_wanted_packages }}"}
   - account: {name: kafka}
   - config_files: {files: "{{ __host_files }}"}

@@ -7,9 +7,8 @@
     catalogue: "{{ __kafka_exporter_catalogue }}"
 
 - name: Install | Install the libraries that klag-exporter needs
-  ansible.builtin.apt:
+  kraftops.kafka.system_packages:
     name: "{{ __kafka_exporter_program.packages }}"
-    update_cache: true
     cache_valid_time: 86400
   when: __kafka_exporter_program.packages | length > 0
 

@@ -9,11 +9,13 @@ __kafka_exporter_programs:
     version: "{{ kafka_exporter_version }}"
     binary: "/opt/kafka_exporter/kafka_exporter-{{ kafka_exporter_version }}/kafka_exporter"
     packages: []
+    ready: /healthz  # served only once it has reached a broker
   klag-exporter:
     component: klag_exporter
     version: "{{ kafka_exporter_klag_version }}"
     binary: "/opt/klag_exporter/klag_exporter-{{ kafka_exporter_klag_version }}/klag-exporter"
     packages: [curl, openssl, libsasl2-2, zlib1g]
+    ready: /  # it keeps running without a broker
 __kafka_exporter_program: "{{ __kafka_exporter_programs[kafka_exporter_implementation] }}"
 # Each exporter reports a whole cluster, so only one monitoring host runs it; a second one would double the load and every sum.
 __kafka_exporter_here: "{{ inventory_hostname == __kafka_model.monitoring | first }}"

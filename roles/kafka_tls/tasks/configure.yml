@@ -9,7 +9,9 @@
     trust: "{{ __kafka_tls_certificates.trust }}"
     mode: "{{ __kafka_tls_certificates.mode }}"
     owner: "{{ __kafka_tls_certificates.owner }}"
+  register: __kafka_tls_issued
 
 - name: Configure | Configure the command line tools
   kraftops.kafka.config_files:
+    directories: "{{ __kafka_tls_directories }}"
     files: "{{ __kafka_tls_files }}"

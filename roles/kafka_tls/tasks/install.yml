@@ -1,11 +1,8 @@
 ---
 - name: Install | Install openssl
-  ansible.builtin.apt:
+  kraftops.kafka.system_packages:
     name: openssl
-    state: present
-    update_cache: true
     cache_valid_time: 86400
-    install_recommends: false
 
 # Its members may use Kafka's command line tools on this host. The collection adds nobody.
 - name: Install | Create the group of administrators

@@ -14,6 +14,7 @@ __kafka_tls_certificates:
   mode: "{{ __kafka_cluster.tls_mode }}"
   owner: "{{ inventory_hostname }}"
   trust: /etc/kafka/tls/trust.pem
+__kafka_tls_directories: [{path: /etc/kafka}, {path: /etc/kafka/tls}]
 __kafka_tls_files:
   - path: /etc/kafka/client.properties
     content: "{{ lookup('kraftops.kafka.template_text', __kafka_tls_templates ~ '/client.properties.j2') }}"
@@ -26,4 +27,4 @@ __kafka_tls_secured_steps:
   - apt: {name: [openssl]}
   - group: {name: "{{ __kafka_tls_group }}"}
   - kafka_certificates: "{{ __kafka_tls_certificates }}"
-  - config_files: {files: "{{ __kafka_tls_files }}"}
+  - config_files: {directories: "{{ __kafka_tls_directories }}", files: "{{ __kafka_tls_files }}"}

@@ -13,10 +13,8 @@
 
 # The comparison has found a package missing, because apt's package lists may be recent but empty, so that cache_valid_time would not help.
 - name: Install | Install rsyslog and its output module for search servers
-  ansible.builtin.apt:
+  kraftops.kafka.system_packages:
     name: [rsyslog, rsyslog-elasticsearch]
-    install_recommends: false
-    update_cache: true
   when: "'apt' in __kafka_compared.components.log_shipper.steps"
 
 # An existing user that the preflight found is left unchanged.

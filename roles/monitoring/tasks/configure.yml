@@ -11,6 +11,7 @@
 
 - name: Configure | Write the configuration for the programs' web servers
   kraftops.kafka.config_files:
+    directories: "{{ __monitoring_directories }}"
     files: "{{ __monitoring_files + (__monitoring_proxy_files if __monitoring_has_proxy else []) }}"
   when: __kafka_model.monitoring_tls is not none
 

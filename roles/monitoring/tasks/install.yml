@@ -1,10 +1,8 @@
 ---
 - name: Install | Install openssl
-  ansible.builtin.apt:
+  kraftops.kafka.system_packages:
     name: openssl
-    update_cache: true
     cache_valid_time: 86400
-    install_recommends: false
 
 # Its members may use the certificate: the users of the monitoring programs.
 - name: Install | Create the group of the certificate
@@ -14,10 +12,8 @@
 
 # Debian's own unit starts nothing without a file in /etc/stunnel. In check mode, apt may not know the package yet.
 - name: Install | Install the proxy of the JMX exporter
-  ansible.builtin.apt:
+  kraftops.kafka.system_packages:
     name: stunnel4
-    install_recommends: false
-    update_cache: true
   register: __monitoring_installation
   changed_when: ansible_check_mode or __monitoring_installation is changed
   failed_when: not ansible_check_mode and __monitoring_installation is failed

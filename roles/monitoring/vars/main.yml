@@ -11,6 +11,7 @@ __monitoring_certificates:
   certificates: [{path: "{{ __kafka_model.monitoring_tls.certificate }}", name: host, group: "{{ __kafka_model.monitoring_tls.group }}"}]
   trust: "{{ __kafka_model.monitoring_tls.trust }}"
   metrics: "{{ __monitoring_metrics }}"
+__monitoring_directories: [{path: /etc/monitoring_tls}]
 __monitoring_files:
   - path: "{{ __kafka_model.monitoring_tls.web }}"
     content: "{{ lookup('kraftops.kafka.template_text', __monitoring_templates ~ '/web.yml.j2') }}"
@@ -47,7 +48,7 @@ __monitoring_tls_steps:
   - apt: {name: [openssl]}
   - group: {name: "{{ __kafka_model.monitoring_tls.group }}"}
   - kafka_certificates: "{{ __monitoring_certificates }}"
-  - config_files: {files: "{{ __monitoring_files }}"}
+  - config_files: {directories: "{{ __monitoring_directories }}", files: "{{ __monitoring_files }}"}
 __monitoring_proxy_steps:
   - apt: {name: [stunnel4]}
   - config_files: {files: "{{ __monitoring_proxy_files }}"}

@@ -3,10 +3,8 @@
 # its package lists, and may not know the package yet. The comparison has found the package missing, because apt's package lists may be
 # recent but empty, so that cache_valid_time would not help.
 - name: Install | Install mtail
-  ansible.builtin.apt:
+  kraftops.kafka.system_packages:
     name: mtail
-    install_recommends: false
-    update_cache: true
   register: __mtail_installation
   changed_when: ansible_check_mode or __mtail_installation is changed
   failed_when: not ansible_check_mode and __mtail_installation is failed

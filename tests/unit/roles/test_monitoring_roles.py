@@ -16,6 +16,7 @@ import pytest
 import yaml
 from ansible.plugins.filter.core import to_bool
 
+from ansible_collections.kraftops.kafka.plugins.filter.advertised_address import advertised_address
 from ansible_collections.kraftops.kafka.plugins.filter.endpoint import endpoint
 from ansible_collections.kraftops.kafka.plugins.filter.written_as import written_as
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.monitoring_tls import HOST_FILE, TRUST_FILE
@@ -274,15 +275,25 @@ def test_alertmanagers_talk_to_each_other(peers: list[dict[str, Any]], expected:
     assert cluster_options("monitor-1", peers) == expected
 
 
-def test_an_alertmanager_says_its_ipv6_address_to_the_others() -> None:
-    """It finds out by itself only which private IPv4 address it has."""
-    found = cluster_options("fd00::2", [{"address": "fd00::3", "alertmanager_cluster_port": 9094}])
-    assert found[1] == "--cluster.advertise-address=[fd00::2]:9094"
+@pytest.mark.parametrize(
+    ("address", "resolved", "said"),
+    [
+        ("fd00::2", [], "[fd00::2]:9094"),
+        ("203.0.113.2", [], "203.0.113.2:9094"),
+        ("monitor-1", ["fd00::2", "127.0.1.1", "fe80::1%eth0", "203.0.113.2"], "203.0.113.2:9094"),
+    ],
+)
+def test_an_alertmanager_says_its_address_to_the_others(address: str, resolved: list[str], said: str) -> None:
+    """It accepts no name, and finds out by itself only which private IPv4 address it has."""
+    found = cluster_options(address, [{"address": "fd00::3", "alertmanager_cluster_port": 9094}], resolved)
+    assert found[1] == f"--cluster.advertise-address={said}"
 
 
-def cluster_options(address: str, peers: list[dict[str, Any]]) -> list[str]:
-    names = {"__alertmanager_home": "/opt/a", "__alertmanager_node": {"address": address}}
+def cluster_options(address: str, peers: list[dict[str, Any]], resolved: Any = ("127.0.1.1",)) -> list[str]:
+    advertised = advertised_address(address, "0.0.0.0", {address: {"addresses": resolved}})
+    names = {"__alertmanager_home": "/opt/a", "__alertmanager_advertised": advertised}
     unit = render("alertmanager", "alertmanager.service.j2", __alertmanager_peers=peers, **names)
+    assert ("AF_NETLINK" in unit) == bool(peers)
     line = unit.split("ExecStart=")[1].split("\nExecReload=")[0].replace("\\\n", " ")
     return [word for word in shlex.split(line) if word.startswith("--cluster")]
 

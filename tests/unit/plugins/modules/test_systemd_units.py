@@ -164,3 +164,35 @@ def test_a_timer_that_is_gone_and_ours(
     assert run_module(systemd_units.main, arguments, check=True)["actions"] == ["remove kafka-old.timer"]
     assert run_module(systemd_units.main, arguments)["actions"] == ["remove kafka-old.timer"]
     assert sorted(path.name for path in tmp_path.glob("kafka-*")) == ["kafka-backup.service", "kafka-backup.timer"]
+
+
+def ended_after(seconds: float, **state: str) -> dict[str, str]:
+    """Return what systemd shows while it waits to start a process again."""
+    times = {
+        "ExecMainStartTimestampMonotonic": "1000",
+        "ExecMainExitTimestampMonotonic": str(int(1000 + seconds * 1e6)),
+    }
+    return {"ActiveState": "activating", "SubState": "auto-restart", "NRestarts": "2", **times, **state}
+
+
+@pytest.mark.parametrize("with_url", [False, True])
+def test_a_service_that_ends_at_every_start(run_module: Any, systemd: Any, web: Any, with_url: bool) -> None:
+    """Also if nothing has changed since the run that left it so."""
+    web.answer = lambda _request: (503, "")
+    systemd(**ended_after(0.2))
+    arguments = {"units": [{"name": NAME, "ready_url": web.url if with_url else None}]}
+    assert run_module(systemd_units.main, arguments, check=True)["actions"] == [f"restart {NAME}"]
+    assert "did not become ready: it ends at every start. End of" in run_module(systemd_units.main, arguments)["msg"]
+
+
+def test_a_service_that_has_crashed_once_is_left_to_systemd(run_module: Any, systemd: Any) -> None:
+    systemd(**ended_after(600))
+    assert run_module(systemd_units.main, {"units": [{"name": NAME}]})["actions"] == []
+
+
+def test_a_service_that_starts_again_and_again_without_opening_its_port(
+    run_module: Any, systemd: Any, web: Any
+) -> None:
+    systemd(NRestarts="7")
+    for url, actions in ((web.url, []), ("http://127.0.0.1:1/", [f"restart {NAME}"])):
+        assert run_module(systemd_units.main, {"units": [{"name": NAME, "ready_url": url}]}, True)["actions"] == actions

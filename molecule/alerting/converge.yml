@@ -1,0 +1,3 @@
+---
+- name: Set up the node and both monitoring hosts
+  ansible.builtin.import_playbook: ../../site.yml

@@ -1,0 +1,51 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Run Ansible's apt module so that it restarts no service, and waits for another package manager on every ansible-core."""
+
+from __future__ import annotations
+
+import re
+import time
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
+
+OPTIONS = {
+    "name": {"type": "list", "elements": "str"},
+    "upgrade": {"type": "bool", "default": False},
+    "cache_valid_time": {"type": "int", "default": 0},
+    "timeout": {"type": "int", "default": 900},
+}
+# needrestart would restart every service that uses a replaced library, on all hosts at once; needrestart(1).
+NO_RESTARTS = {"NEEDRESTART_SUSPEND": "1", "NEEDRESTART_MODE": "l"}
+LOCKED = re.compile("Could not get lock|Failed to lock|Unable to lock|Unable to acquire the dpkg frontend lock")
+PAUSE = 5
+
+
+class ActionModule(ActionBase):
+    """Documented with the module of the same name."""
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Repeat while a lock is held: before ansible-core 2.19, apt's own lock_timeout does not reach apt-get."""
+        result: dict[str, Any] = super().run(tmp, task_vars)
+        _checked, options = self.validate_argument_spec(OPTIONS, mutually_exclusive=[("name", "upgrade")])
+        arguments = {
+            **({"upgrade": "safe"} if options["upgrade"] else {"name": options["name"], "install_recommends": False}),
+            "update_cache": True,
+            "cache_valid_time": options["cache_valid_time"],
+            "lock_timeout": PAUSE,
+        }
+        given = self._task.environment or []
+        self._task.environment = [*(given if isinstance(given, list) else [given]), NO_RESTARTS]
+        deadline = time.monotonic() + options["timeout"]
+        while True:
+            answer = self._execute_module("ansible.legacy.apt", dict(arguments), task_vars=task_vars)
+            if not (answer.get("failed") and LOCKED.search(f"{answer.get('msg')} {answer.get('stderr')}")):
+                return {**result, **answer}
+            if time.monotonic() >= deadline:
+                said = f"Another package manager still runs after {options['timeout']} s. Run again when it has ended."
+                return {**result, **answer, "msg": f"{said} {answer.get('msg')}"}
+            # Ansible shows the same warning only once.
+            Display().warning(f"{(task_vars or {}).get('inventory_hostname')}: waiting for another package manager.")
+            time.sleep(PAUSE)

@@ -1,0 +1,39 @@
+"""Packages are installed without restarts, also while another package manager holds the lock."""
+
+from __future__ import annotations
+
+from typing import Any
+from unittest.mock import Mock
+
+import pytest
+
+from ansible_collections.kraftops.kafka.plugins.action import system_packages
+
+# What apt-get prints, and what the module says when it cannot take the lock itself.
+BUSY = [
+    {"failed": True, "msg": "'apt-get install' failed", "stderr": "E: Could not get lock /var/lib/dpkg/lock-frontend."},
+    {"failed": True, "msg": "Failed to lock apt for exclusive operation"},
+]
+
+
+def run(monkeypatch: pytest.MonkeyPatch, answers: list[dict[str, Any]], **options: Any) -> tuple[dict[str, Any], Any]:
+    monkeypatch.setattr(system_packages, "PAUSE", 0)
+    task = Mock(args={"name": "mtail", **options}, async_val=0, check_mode=False, environment=[{"LANG": "C"}])
+    action = system_packages.ActionModule(task, Mock(), Mock(), Mock(), Mock(), Mock())
+    action._execute_module = Mock(side_effect=answers)
+    return action.run(task_vars={"inventory_hostname": "broker-1"}), action
+
+
+def test_it_waits_for_the_lock_and_suspends_needrestart(monkeypatch: pytest.MonkeyPatch) -> None:
+    result, action = run(monkeypatch, [*BUSY, {"changed": True}])
+    assert result == {"changed": True}
+    assert action._task.environment == [{"LANG": "C"}, {"NEEDRESTART_SUSPEND": "1", "NEEDRESTART_MODE": "l"}]
+
+
+def test_it_does_not_wait_forever(monkeypatch: pytest.MonkeyPatch) -> None:
+    assert run(monkeypatch, BUSY, timeout=0)[0]["msg"].startswith("Another package manager still runs after 0 s.")
+
+
+def test_another_error_is_final(monkeypatch: pytest.MonkeyPatch) -> None:
+    unknown = {"failed": True, "msg": "No package matching 'mtail' is available"}
+    assert run(monkeypatch, [unknown])[0] == unknown
