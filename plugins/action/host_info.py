@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import datetime
 import time
 from typing import Any
@@ -45,7 +46,9 @@ class ActionModule(ActionBase):
         result.update(answer)
         if "report" in result:
             result["report"]["clock"].update(asked=asked, answered=time.time())
-            result["report"]["authority"] = read_authority(str(self._task.args.get("tls_dir") or ""))
+            result["report"]["authority"] = ""
+            with contextlib.suppress(ValueError):  # the findings say what is wrong with the file
+                result["report"]["authority"] = read_authority(str(self._task.args.get("tls_dir") or ""))
             result["report"]["certificates"] = self._inspect(result["report"].get("certificates", []), task_vars)
         return result
 

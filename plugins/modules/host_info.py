@@ -191,7 +191,7 @@ def report(module: AnsibleModule) -> dict[str, Any]:
         "others": others,
         "network": before[0]["network"] if before else _loaded_state.read_network(running),
         "clients": _node_report.find_clients(module.params["plaintext_port"]),
-        "trust": _node_report.read_text(TRUST_FILE),
+        "trust": "".join(f"{item}\n" for item in list_certificates(_node_report.read_text(TRUST_FILE))),
         "certificates": [read_certificate(item, running) for item in module.params["certificates"]],
         "monitoring_tls": WEB_FILE in _node_report.read_text(EXPORTER_UNIT),
         "super_users": _loaded_state.read_super_users() if running else [],

@@ -16,6 +16,8 @@ from typing import Any
 
 from ..module_utils._base.identity import list_certificates
 from ..module_utils._files.atomic import replace_file
+from ._chain import find_path, format_pem, format_public, is_root, parse_chain
+from ._pem import VAULT, read_pem
 
 # Ansible itself needs it, so that only ansible-test imports this file without it.
 with contextlib.suppress(ImportError):
@@ -42,9 +44,14 @@ NO_USES = {
 
 
 def read_authority(folder: str) -> str:
-    """Return the authority's certificate, or an empty string if there is none."""
+    """Return the certificates in ca.crt, each once, and nothing else that it contains; empty without the file. Raise ValueError."""
     path = Path(folder, CERTIFICATE)
-    return path.read_text(encoding="utf-8") if folder and path.exists() else ""
+    if not folder or not path.exists():
+        return ""
+    text = read_pem(str(path))
+    if text.startswith(VAULT):
+        raise ValueError("Ansible Vault has encrypted it, but it is public and clients need it")
+    return "".join(dict.fromkeys(map(format_pem, parse_chain(text))))
 
 
 def create_authority(folder: str, cluster: str, days: int) -> bool:
@@ -104,7 +111,7 @@ def drop_previous_authorities(folder: str, read: Callable[[str], str]) -> None:
 def is_key_of(key: str, certificate: str) -> bool:
     """Return whether a private key belongs to a certificate."""
     public: Any = serialization.load_pem_private_key(key.encode(), None).public_key()
-    return bool(public == x509.load_pem_x509_certificate(certificate.encode()).public_key())
+    return format_public(public) == format_public(parse_chain(certificate)[0].public_key())
 
 
 def _read_all(folder: str) -> list[str]:
@@ -118,9 +125,9 @@ def sign_request(
 
     The first certificate of the authority signs. If it is not a root itself, it is added, for clients that trust only the root.
     """
-    signer, *others = x509.load_pem_x509_certificates(authority.encode())
-    found = [serialization.load_pem_private_key(key.encode(), None) for key in keys]
-    secret: Any = next((key for key in found if key.public_key() == signer.public_key()), None)
+    signer, *others = parse_chain(authority)
+    found = (serialization.load_pem_private_key(key.encode(), None) for key in keys if is_key_of(key, authority))
+    secret: Any = next(found, None)
     if secret is None:
         raise ValueError("the key of the certificate authority does not belong to its certificate")
     public = x509.load_pem_x509_csr(request.encode()).public_key()
@@ -137,7 +144,7 @@ def sign_request(
         (x509.SubjectAlternativeName([_general_name(name) for name in names]), False),
     ):
         builder = builder.add_extension(extension, critical)
-    chain = [certificate for certificate in (signer, *others) if certificate.issuer != certificate.subject]
+    chain = [certificate for certificate in find_path(signer, (), [signer, *others]) if not is_root(certificate)]
     return "".join(
         certificate.public_bytes(serialization.Encoding.PEM).decode()
         for certificate in (builder.sign(secret, hashes.SHA256()), *chain)
@@ -178,4 +185,5 @@ def _format_key(key: ec.EllipticCurvePrivateKey) -> bytes:
 
 def _write_new(path: Path, content: bytes, mode: int) -> None:
     with open(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, mode), "wb") as stream:
+        os.fchmod(stream.fileno(), mode)
         stream.write(content)

@@ -6,8 +6,11 @@ from __future__ import annotations
 
 import contextlib
 import datetime
+import time
 from collections.abc import Iterable
 from typing import Any
+
+from ..module_utils._base.subjects import format_part
 
 # Ansible itself needs it, so that only ansible-test imports this file without it.
 with contextlib.suppress(ImportError):
@@ -19,18 +22,6 @@ with contextlib.suppress(ImportError):
 BEGIN = "-----BEGIN CERTIFICATE-----"
 # Its parameters are readable only in newer versions of the library. The host checks this signature in its handshake.
 RSA_PSS = "1.2.840.113549.1.1.10"
-# Java's names for the parts of a subject (RFC 2253). It writes all others as numbers.
-PARTS = {
-    "2.5.4.3": "CN",
-    "2.5.4.6": "C",
-    "2.5.4.7": "L",
-    "2.5.4.8": "ST",
-    "2.5.4.9": "STREET",
-    "2.5.4.10": "O",
-    "2.5.4.11": "OU",
-    "0.9.2342.19200300.100.1.1": "UID",
-    "0.9.2342.19200300.100.1.25": "DC",
-}
 
 
 def parse_chain(text: str) -> list[x509.Certificate]:
@@ -66,15 +57,41 @@ def find_dates(certificate: x509.Certificate) -> tuple[datetime.datetime, dateti
     return certificate.not_valid_before.replace(tzinfo=utc), certificate.not_valid_after.replace(tzinfo=utc)
 
 
-def find_last(certificate: x509.Certificate, known: Iterable[x509.Certificate]) -> x509.Certificate:
-    """Return the last certificate on the way from one to its root, as far as it is known; a root has signed itself."""
-    others = list(known)
-    for _step in others:
-        issuer = next((item for item in others if _is_issuer(item, certificate)), None)
-        if issuer is None or issuer == certificate:
-            break
-        certificate = issuer
-    return certificate
+def find_path(
+    certificate: x509.Certificate, others: Iterable[x509.Certificate], trusted: Iterable[x509.Certificate] = ()
+) -> list[x509.Certificate]:
+    """Return a certificate and its issuers up to a root, as far as they are known, in whatever order they are given.
+
+    A CA may have several certificates: renewed ones, and ones that another root has signed. Peers take a way that ends at a root that they
+    trust, and has not expired.
+    """
+    anchors = list(trusted)
+    known = sorted(dict.fromkeys([*others, *anchors]), key=lambda item: find_dates(item)[1].timestamp() < time.time())
+    paths, seen = [[certificate]], {certificate}
+    for path in paths:  # grows: the shortest ways come first
+        if is_root(path[-1]) and path[-1] in anchors:
+            return path
+        issuers = [item for item in known if item not in seen and _is_issuer(item, path[-1])]
+        seen.update(issuers)
+        paths += [[*path, item] for item in issuers]
+    return next((path for path in paths if is_root(path[-1])), paths[-1])
+
+
+def is_authority(certificate: x509.Certificate) -> bool:
+    """Return whether a certificate says that it is that of a CA."""
+    constraints = find_extension(certificate, x509.BasicConstraints)
+    return bool(constraints and constraints.ca)
+
+
+def find_extension(certificate: x509.Certificate, kind: Any) -> Any:
+    """Return the value of an extension, or None."""
+    return next((item.value for item in certificate.extensions if isinstance(item.value, kind)), None)
+
+
+def format_public(key: Any) -> str:
+    """Return a public key as text; before version 41 of the library, equal keys do not compare as equal."""
+    options = serialization.Encoding.PEM, serialization.PublicFormat.SubjectPublicKeyInfo
+    return str(key.public_bytes(*options).decode())
 
 
 def is_root(certificate: x509.Certificate) -> bool:
@@ -103,13 +120,11 @@ def format_subject(name: x509.Name) -> str:
 
 
 def _format_part(part: x509.NameAttribute[Any]) -> str:
-    kind, value = PARTS.get(part.oid.dotted_string), str(part.value)
-    if kind is None:
-        # Type, length and value are the end of the encoded name.
-        return f"{part.oid.dotted_string}=#{x509.Name([part]).public_bytes()[-len(value.encode()) - 2 :].hex()}"
-    text = "".join(f"\\{character}" if character in ',=+<>#;"\\' else character for character in value)
-    text = f"\\{text}" if text.startswith(" ") else text
-    return f"{kind}={text[:-1]}\\ " if text.endswith(" ") and len(text) > 1 else f"{kind}={text}"
+    # The encoded name is a sequence of a set of a sequence, of the type and the value.
+    data = x509.Name([part]).public_bytes()
+    for _header in range(3):
+        data = data[2 + (data[1] & 0x7F if data[1] & 0x80 else 0) :]
+    return format_part(part.oid.dotted_string, str(part.value), data[2 + data[1] :])
 
 
 def describe_installed(certificate: str, trusted: str) -> dict[str, Any]:
@@ -117,6 +132,6 @@ def describe_installed(certificate: str, trusted: str) -> dict[str, Any]:
     chain, authorities = parse_chain(certificate), parse_chain(trusted)
     installed = {}
     if chain:
-        root = find_last(chain[0], [*chain[1:], *authorities])
+        root = find_path(chain[0], chain[1:], authorities)[-1]
         installed = {**describe_certificate(chain[0]), "root": describe_certificate(root)["id"]}
     return {"installed": installed, "trusted": [describe_certificate(item)["id"] for item in authorities]}

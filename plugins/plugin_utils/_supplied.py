@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import contextlib
 import datetime
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -21,24 +21,41 @@ from ..module_utils._base.units import format_duration
 from ..module_utils._files.atomic import replace_file
 from ..module_utils._host.certificate import find_uncovered
 from ._authority import CERTIFICATE, KEY, NEXT_KEY, is_key_of, read_authority
-from ._chain import describe_certificate, find_dates, find_last, format_pem, format_subject, is_root, parse_chain
+from ._chain import (
+    describe_certificate,
+    find_dates,
+    find_extension,
+    find_path,
+    format_pem,
+    format_public,
+    format_subject,
+    is_authority,
+    is_root,
+    parse_chain,
+)
+from ._chain_faults import check_issuers, check_leaf
+from ._pem import VAULT, read_pem
 
 # Ansible itself needs it, so that only ansible-test imports this file without it.
 with contextlib.suppress(ImportError):
     from cryptography import x509
     from cryptography.exceptions import UnsupportedAlgorithm
     from cryptography.hazmat.primitives import serialization
-    from cryptography.hazmat.primitives.asymmetric import ec, rsa
-    from cryptography.x509.oid import ExtendedKeyUsageOID
 
 Finding = tuple[str, str, str]
 Read = Callable[[str], str]
 """Returns the text of a file, decrypted if Ansible Vault encrypted it, or raises ValueError."""
 
-SHORTEST_KEY = 2048
 # A certificate that ends sooner would have to be replaced again at once.
 SHORTEST_TIME = datetime.timedelta(days=7)
-VAULT = "$ANSIBLE_VAULT;"
+# What to do with a file that has the right name but for its end.
+PKCS12 = "Convert it: `(umask 077; openssl pkcs12 -nodes -in {name}{end} -out {name}.pem)`"
+OTHER_FORMATS = {
+    ".p12": PKCS12,
+    ".pfx": PKCS12,
+    ".jks": "Run `keytool -importkeystore -srckeystore {name}.jks -destkeystore {name}.p12`, and run again",
+    **dict.fromkeys((".cer", ".cert", ".der", ".p7b", ".pem"), "Rename {name}{end} to {name}.crt"),
+}
 
 
 class UnusableError(AnsibleError):
@@ -55,8 +72,11 @@ def find_files(owner: Mapping[str, Any]) -> tuple[Path, Path]:
     folder, name = Path(owner["folder"]), owner["file"]
     if owner["mode"] == "csr":
         return folder / f"{name}.crt", folder / f"{name}.csr"
-    both = folder / f"{name}.pem"
-    return (both, both) if both.exists() else (folder / f"{name}.crt", folder / f"{name}.key")
+    both, key = folder / f"{name}.pem", folder / f"{name}.key"
+    if not both.exists():
+        return folder / f"{name}.crt", key
+    text = _read(both, read_pem)
+    return both, key if key.exists() and "PRIVATE KEY" not in text and not text.startswith(VAULT) else both
 
 
 def read_public(arguments: Mapping[str, Any], read: Read) -> dict[str, str]:
@@ -68,9 +88,22 @@ def read_public(arguments: Mapping[str, Any], read: Read) -> dict[str, str]:
 
 
 def read_chain(owner: Mapping[str, Any], read: Read) -> str:
-    """Return the certificate and the intermediate ones without anything between them; empty if there is none yet."""
+    """Return the certificate and its issuers, in the order that Java demands and without others; empty if there is none yet."""
     path = find_files(owner)[0]
-    return "".join(map(format_pem, _load_chain(path, read))) if path.exists() else ""
+    if not path.exists():
+        return ""
+    given = _load_chain(path, read)
+    chain = _sort_chain(given, parse_chain(read_authority(owner["folder"])))
+    while chain[-1] not in given:
+        chain.pop()
+    return "".join(map(format_pem, chain))
+
+
+def _sort_chain(given: list[x509.Certificate], trusted: list[x509.Certificate]) -> list[x509.Certificate]:
+    """Return the way from the host's certificate, which has signed none of the others, to its root."""
+    issuers = {item.issuer for item in given if not is_root(item)}
+    leaf = min(given, key=lambda item: (is_authority(item), item.subject in issuers))
+    return find_path(leaf, given, trusted)
 
 
 def read_key(owner: Mapping[str, Any], read: Read) -> str:
@@ -93,7 +126,7 @@ def store_request(owner: Mapping[str, Any], request: str) -> None:
 def _describe_request(text: str) -> tuple[str, str, Any]:
     """Return key, subject and extensions; the signature is another one each time."""
     request = x509.load_pem_x509_csr(text.encode())
-    return _format_public(request.public_key()), format_subject(request.subject), list(request.extensions)
+    return format_public(request.public_key()), format_subject(request.subject), list(request.extensions)
 
 
 def inspect_certificate(owner: Mapping[str, Any], read: Read, now: datetime.datetime) -> dict[str, Any]:
@@ -105,38 +138,71 @@ def inspect_certificate(owner: Mapping[str, Any], read: Read, now: datetime.date
     found: dict[str, Any] = {"findings": [], "key": "", "subject": "", "root": "", "authorities": []}
     try:
         if owner["mode"] == "own":
-            return {**found, **_inspect_authority(Path(owner["folder"]), read, now)}
-        trusted = _load_chain(Path(owner["folder"], CERTIFICATE), read)
+            return {**found, **_inspect_authority(Path(owner["folder"]), owner.get("names", ()), read, now)}
+        trusted = _load_trusted(Path(owner["folder"]))
         found["authorities"] = [describe_certificate(item) for item in trusted]
         path, beside = find_files(owner)
         if path.exists() or owner["mode"] != "csr":
-            chain = _load_chain(path, read)
-            root = describe_certificate(find_last(chain[0], [*chain[1:], *trusted]))["id"]
-            found |= {"key": _format_public(chain[0].public_key()), "subject": format_subject(chain[0].subject)}
+            chain = _sort_chain(_load_chain(path, read), trusted)
+            root = describe_certificate(chain[-1])["id"]
+            found |= {"key": format_public(chain[0].public_key()), "subject": format_subject(chain[0].subject)}
             found |= {"root": root}
             found["findings"] = [
                 *_check_key(owner, beside, found["key"], read),
+                *_check_ignored(path, chain[0], read),
                 *((str(path), why, fix) for why, fix in _check_certificate(owner, chain, trusted, now)),
             ]
     except UnusableError as problem:
         found["findings"] = [problem.finding]
+    except (
+        ValueError,
+        UnsupportedAlgorithm,
+        x509.DuplicateExtension,
+    ) as problem:  # parts are parsed only when they are read
+        found["findings"] = [(owner["folder"], f"has a certificate that is not valid: {problem}", "Issue it again")]
     return found
 
 
-def _inspect_authority(folder: Path, read: Read, now: datetime.datetime) -> dict[str, Any]:
+def _inspect_authority(folder: Path, names: Iterable[str], read: Read, now: datetime.datetime) -> dict[str, Any]:
     """Return the same for a certificate that the cluster's own authority will issue. One that `waits` is trusted, and does not sign yet."""
     path = folder / CERTIFICATE
-    chain = _load_chain(path, read) if path.exists() else []
-    root = describe_certificate(find_last(chain[0], chain))["id"] if chain else ""
+    chain = _load_trusted(folder) if path.exists() else []
+    signers = find_path(chain[0], (), chain) if chain else []
+    root = describe_certificate(signers[-1])["id"] if chain else ""
     next_key = _read(folder / NEXT_KEY, read) if (folder / NEXT_KEY).exists() else ""
     authorities = [
         {**describe_certificate(item), "waits": bool(next_key) and is_key_of(next_key, format_pem(item))}
         for item in chain
     ]
     findings = [finding for name in (KEY, NEXT_KEY) for finding in check_access(folder / name)]
-    signers = [chain[0], find_last(chain[0], chain)] if chain else []
-    findings += [(str(path), why, fix) for why, fix in _check_signers(signers, now)]
+    faults = [*_check_signers(signers, now), *check_issuers(signers, names)]
+    if chain:
+        faults += [
+            *_check_root(signers[-1], chain),
+            *_check_signing_key(folder, chain[0], authorities[0]["waits"], read),
+        ]
+    findings += [(str(path), why, fix) for why, fix in faults]
     return {"findings": findings, "root": root, "authorities": authorities}
+
+
+def _check_signing_key(folder: Path, signer: x509.Certificate, is_next: bool, read: Read) -> Iterator[tuple[str, str]]:
+    """Yield that the key of the own authority is not that of the first certificate. A run that signs nothing needs no key."""
+    try:
+        read(str(folder / KEY))
+    except (OSError, ValueError):
+        return
+    if not is_next and format_public(_load_key(folder / KEY, read).public_key()) != format_public(signer.public_key()):
+        yield (
+            f"begins with {format_subject(signer.subject)}, whose key is not {KEY}",
+            f"Put the certificate of {KEY} first",
+        )
+
+
+def _check_ignored(path: Path, leaf: x509.Certificate, read: Read) -> Iterator[Finding]:
+    """Yield that a newer certificate lies beside the .pem file, which would be used instead."""
+    other = path.with_suffix(".crt")
+    if other != path and other.exists() and find_dates(_sort_chain(_load_chain(other, read), [])[0]) > find_dates(leaf):
+        yield str(other), f"is newer than {path.name}, which is the one that is used", "Remove one of them"
 
 
 def check_access(path: Path) -> Iterator[Finding]:
@@ -149,18 +215,33 @@ def _read(path: Path, read: Read) -> str:
     try:
         return read(str(path))
     except ValueError as problem:
-        fix = "Use the PEM format, which is text, and give the password of Ansible Vault if it is encrypted"
+        fix = (
+            "Give the password of Ansible Vault if it is encrypted, or use the PEM format; for PKCS#12: "
+            f"`openssl pkcs12 -nodes -in {path.name}`"
+        )
         raise UnusableError(path, f"cannot be read: {problem}", fix) from problem
+
+
+def _load_trusted(folder: Path) -> list[x509.Certificate]:
+    path = folder / CERTIFICATE
+    if path.exists() and _read(path, read_pem).startswith(VAULT):
+        raise UnusableError(
+            path, "is encrypted, but it is public and clients need it", "Run `ansible-vault decrypt` on it"
+        )
+    return list(dict.fromkeys(_load_chain(path, read_pem)))
 
 
 def _load_chain(path: Path, read: Read) -> list[x509.Certificate]:
     if not path.exists():
         what = "the certificates that nodes trust" if path.name == CERTIFICATE else "the certificate of this host"
-        raise UnusableError(path, "is missing", f"Put {what} there")
+        fixes = (
+            fix.format(name=path.stem, end=end) for end, fix in OTHER_FORMATS.items() if path.with_suffix(end).exists()
+        )
+        raise UnusableError(path, "is missing", next(fixes, f"Put {what} there"))
     text = _read(path, read)
     try:
         chain = parse_chain(text)
-    except ValueError as problem:
+    except (ValueError, x509.InvalidVersion) as problem:
         raise UnusableError(path, f"is not a certificate in PEM format: {problem}", "Export it again") from problem
     if not chain:
         raise UnusableError(path, "has no certificate in PEM format", "Export it again, in text format")
@@ -180,19 +261,14 @@ def _load_key(path: Path, read: Read) -> Any:
         raise UnusableError(path, "has no readable private key in PEM format", "Export it again") from problem
 
 
-def _format_public(key: Any) -> str:
-    options = serialization.Encoding.PEM, serialization.PublicFormat.SubjectPublicKeyInfo
-    return str(key.public_bytes(*options).decode())
-
-
 def _check_key(owner: Mapping[str, Any], path: Path, public: str, read: Read) -> Iterator[Finding]:
     """Yield whether the certificate belongs to the private key, or in mode csr to the request."""
     if owner["mode"] == "csr":
-        if path.exists() and public != _format_public(x509.load_pem_x509_csr(_read(path, read).encode()).public_key()):
+        if path.exists() and public != format_public(x509.load_pem_x509_csr(_read(path, read).encode()).public_key()):
             yield str(find_files(owner)[0]), f"is not for the request in {path.name}", "Sign that request again"
         return
     yield from check_access(path)
-    if _format_public(_load_key(path, read).public_key()) != public:
+    if format_public(_load_key(path, read).public_key()) != public:
         yield str(path), "has the private key of another certificate", "Use the key with which this one was requested"
 
 
@@ -201,24 +277,23 @@ def _check_certificate(
 ) -> Iterator[tuple[str, str]]:
     """Yield why other nodes would not accept a certificate, and what to do."""
     leaf, again = chain[0], "Delete it, run again, and sign the new request" if owner["mode"] == "csr" else "Replace it"
-    if _is_authority(leaf):
-        yield "begins with the certificate of an authority", "Put that of the host first, then the intermediate ones"
+    if is_authority(leaf):
+        yield "has only certificates of authorities", "Add that of the host"
         return
-    key = leaf.public_key()
-    if not isinstance(key, (rsa.RSAPublicKey, ec.EllipticCurvePublicKey)):
-        yield "has a kind of key that Kafka cannot load", "Use an elliptic curve (P-256) or RSA"
-    elif isinstance(key, rsa.RSAPublicKey) and key.key_size < SHORTEST_KEY:
-        yield f"has an RSA key of only {key.key_size} bits", f"Use {SHORTEST_KEY} or more"
+    yield from check_leaf(leaf)
     yield from _check_dates(leaf, now, again)
-    yield from _check_issuers(chain, trusted)
-    yield from _check_signers([*chain[1:], *{find_last(leaf, [*chain[1:], *trusted])} - {leaf}], now)
+    yield from _check_root(chain[-1], trusted)
+    yield from _check_signers(chain[1:], now)
+    yield from check_issuers(chain[1:], _find_names(leaf))
+    # Not a root: runs with the present certificates are needed to replace it.
+    for issuer in (item for item in chain[1:] if not is_root(item) and now < find_dates(item)[1]):
+        faults = _check_dates(issuer, now, "Ask for a certificate from its successor")
+        yield from ((f"its CA {format_subject(issuer.subject)} {why}", fix) for why, fix in faults)
     missing = find_uncovered(_find_names(leaf), owner["names"])
     if missing:
         wanted = ", ".join(f"{'DNS' if ip_of(name) is None else 'IP'}:{name}" for name in missing)
         fix = again if owner["mode"] == "csr" else "Request a new one"
         yield f"does not cover {', '.join(missing)}", f"{fix}, with the subject alternative name {wanted}"
-    if not _is_for_both_ends(leaf):
-        yield "is only for servers or only for clients", "Issue it for both (serverAuth and clientAuth)"
     principal = format_subject(leaf.subject)
     if principal not in owner["principals"]:
         yield f"has the subject {principal}, which Kafka would not accept", _name_variable(owner, principal)
@@ -249,9 +324,8 @@ def _check_signers(signers: list[x509.Certificate], now: datetime.datetime) -> I
             yield why, 'Follow "An authority that has expired" in docs/security.md'
 
 
-def _check_issuers(chain: list[x509.Certificate], trusted: list[x509.Certificate]) -> Iterator[tuple[str, str]]:
-    """Yield which certificate is missing between that of the host and one that nodes trust."""
-    last = find_last(chain[0], [*chain[1:], *trusted])
+def _check_root(last: x509.Certificate, trusted: list[x509.Certificate]) -> Iterator[tuple[str, str]]:
+    """Yield which certificate is missing between the last one of a chain and one that nodes trust."""
     if not is_root(last):
         name = format_subject(last.issuer)
         fix = f"Append the certificate of {name} to this file, or to {CERTIFICATE} if it is a root"
@@ -261,26 +335,10 @@ def _check_issuers(chain: list[x509.Certificate], trusted: list[x509.Certificate
         yield why, f"Add its certificate to {CERTIFICATE}"
 
 
-def _is_authority(certificate: x509.Certificate) -> bool:
-    try:
-        return bool(certificate.extensions.get_extension_for_class(x509.BasicConstraints).value.ca)
-    except x509.ExtensionNotFound:
-        return False
-
-
-def _is_for_both_ends(certificate: x509.Certificate) -> bool:
-    try:
-        purposes = set(certificate.extensions.get_extension_for_class(x509.ExtendedKeyUsage).value)
-    except x509.ExtensionNotFound:
-        return True
-    return {ExtendedKeyUsageOID.SERVER_AUTH, ExtendedKeyUsageOID.CLIENT_AUTH} <= purposes
-
-
 def _find_names(certificate: x509.Certificate) -> list[str]:
     """Return the names and addresses that a certificate covers. Peers look for an IP address only among those."""
-    try:
-        names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
-    except x509.ExtensionNotFound:
+    names = find_extension(certificate, x509.SubjectAlternativeName)
+    if names is None:
         return []
     domains = [name for name in names.get_values_for_type(x509.DNSName) if ip_of(name) is None]
     return [normalize_host(str(name)) for name in (*domains, *names.get_values_for_type(x509.IPAddress))]

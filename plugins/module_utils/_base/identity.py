@@ -17,7 +17,8 @@ CLIENT_FILE = "/etc/kafka/client.properties"
 # Common names. Brokers and controllers share one, so that a new node changes no other node's list of super users.
 NODE, ADMIN, MONITOR = "kafka-node", "kraftops-admin", "kraftops-monitor"
 
-_CERTIFICATE = re.compile("-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----", re.DOTALL)
+BEGIN, END = "-----BEGIN CERTIFICATE-----", "-----END CERTIFICATE-----"
+_CERTIFICATE = re.compile(f"{BEGIN}(.+?){END}", re.DOTALL)
 
 
 def find_certificates(text: str) -> set[str]:
@@ -26,8 +27,15 @@ def find_certificates(text: str) -> set[str]:
 
 
 def list_certificates(text: str) -> list[str]:
-    """Return the certificates in a PEM file in their order, without a private key."""
-    return _CERTIFICATE.findall(text)
+    """Return the certificates in a PEM file in their order, without a private key, and with the same line breaks whoever wrote it."""
+    bodies = ("".join(body.split()) for body in _CERTIFICATE.findall(text))
+    return ["\n".join([BEGIN, *re.findall(".{1,64}", body), END]) for body in bodies]
+
+
+def has_only_certificates(text: str) -> bool:
+    """Return whether a PEM file has no key, and no block that is damaged or joined to another. Comments do no harm."""
+    marks = [line for line in text.splitlines() if re.search("-----(BEGIN|END) ", line)]
+    return marks == [BEGIN, END] * len(list_certificates(text))
 
 
 def format_principal(name: str, cluster: str) -> str:

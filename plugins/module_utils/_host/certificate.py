@@ -68,22 +68,36 @@ def _continue_handshake(end: ssl.SSLObject) -> bool:
 
 
 def find_expiry(path: str, trust: str, host: str) -> dict[str, float]:
-    """Return when a certificate and its authority expire, in seconds since 1970, by path; 0 if peers do not accept the certificate."""
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.load_verify_locations(trust)
-    authorities = [ssl.cert_time_to_seconds(str(found["notAfter"])) for found in context.get_ca_certs()]
+    """Return by path when the first certificate of a chain expires, and the last trusted one; 0 if peers do not accept the chain."""
+    authorities = _read_authorities(trust)
     try:
-        ends = read_certificate(path, trust, host).ends
+        certificate = read_certificate(path, trust, host)
     except ssl.SSLError:
-        ends = 0
-    return {path: ends, trust: max(authorities, default=0)}
+        ends = 0.0
+    else:
+        # Of several certificates of one authority, peers use one that is valid.
+        by_subject = {
+            item.principal: item for item in sorted(_read_authorities(path, trust), key=lambda item: item.ends)
+        }
+        ends = certificate.ends
+        while certificate.issuer in by_subject:
+            certificate = by_subject.pop(certificate.issuer)
+            ends = min(ends, certificate.ends)
+    return {path: ends, trust: max((item.ends for item in authorities), default=0)}
+
+
+def _read_authorities(*paths: str) -> list[Certificate]:
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    for path in paths:
+        context.load_verify_locations(path)
+    return [parse_certificate(found) for found in context.get_ca_certs()]
 
 
 def parse_certificate(found: Any) -> Certificate:
     """Return a certificate from the answer of SSLSocket.getpeercert()."""
     return Certificate(
         _format_name(found["subject"]),
-        frozenset(normalize_host(value.strip()) for _kind, value in found.get("subjectAltName", ())),
+        frozenset(normalize_host(str(value).strip()) for _kind, value in found.get("subjectAltName", ())),
         ssl.cert_time_to_seconds(found["notBefore"]),
         ssl.cert_time_to_seconds(found["notAfter"]),
         _format_name(found["issuer"]),

@@ -11,9 +11,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from .._base.identity import find_certificates, format_principal, list_certificates
+from .._base.identity import find_certificates, format_principal, has_only_certificates, list_certificates
 from .._files.atomic import replace_file
 from .._files.compare import read_text
+from .._files.directories import make_directory
 from .._files.textfile import Gauge, render_metrics
 from .._host.certificate import find_expiry, find_flaw, read_certificate, read_subject
 from .certificate_files import correct_access, find_fault, find_new_key, install_certificate, request_certificate
@@ -62,7 +63,7 @@ def _write_expiry(module: AnsibleModule) -> bool:
     text = render_metrics([gauge])
     differs = read_text(params["metrics"]) != text
     if differs and not module.check_mode:
-        os.makedirs(os.path.dirname(params["metrics"]), mode=0o755, exist_ok=True)
+        make_directory(os.path.dirname(params["metrics"]))
         replace_file(params["metrics"], text)
     return differs
 
@@ -70,17 +71,18 @@ def _write_expiry(module: AnsibleModule) -> bool:
 def _trust_authority(module: AnsibleModule) -> bool:
     """Write the authority's certificates; return whether they differed. The preflight refuses to drop one that is still needed."""
     path, authority = module.params["trust"], module.params["authority"]
-    before, wanted = find_certificates(read_text(path) or ""), find_certificates(authority)
+    text = read_text(path) or ""
+    before, wanted = find_certificates(text), find_certificates(authority)
     if before and not before & wanted:
         module.fail_json(
             msg=f"{path} trusts a certificate authority that the control node does not have. Copy {module.params['folder']} "
             "from the control node that set up this host, and run again."
         )
     # In another order, they are the same for Kafka, which would otherwise be restarted.
-    if before == wanted:
+    if before == wanted and has_only_certificates(text):
         return False
     if not module.check_mode:
-        os.makedirs(os.path.dirname(path), mode=0o755, exist_ok=True)
+        make_directory(os.path.dirname(path))
         replace_file(path, authority)
     return True
 
@@ -128,7 +130,7 @@ def _find_new(params: Mapping[str, Any], path: str) -> str:
     """Return why a file has to be written, or an empty string. Until a request is signed, the previous certificate stays."""
     if not os.path.exists(path):
         return "missing"
-    differs = find_certificates(read_text(path) or "") != find_certificates(params["supplied"])
+    differs = list_certificates(read_text(path) or "") != list_certificates(params["supplied"])
     return f"another one is in {params['folder']}" if params["supplied"] and differs else ""
 
 

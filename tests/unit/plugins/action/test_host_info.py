@@ -12,6 +12,8 @@ import pytest
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 
+from tests.unit.plugins.company import Company
+
 
 @pytest.fixture
 def call(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Any:
@@ -48,8 +50,10 @@ def test_times_bracket_the_host_s(call: Any) -> None:
 
 def test_the_certificate_authority_of_the_control_node_is_added(call: Any, tmp_path: Path) -> None:
     assert call({"report": {"clock": {}}})["report"]["authority"] == ""
-    (tmp_path / "ca.crt").write_text("certificate")
-    assert call({"report": {"clock": {}}})["report"]["authority"] == "certificate"
+    root = Company().root
+    for text, expected in ((f"subject=root\n{root}", root), (root[:200], "")):
+        (tmp_path / "ca.crt").write_text(text)
+        assert call({"report": {"clock": {}}})["report"]["authority"] == expected
 
 
 def test_what_a_failure_says_is_kept_to_be_judged(call: Any) -> None:

@@ -85,7 +85,7 @@ def test_a_good_one_is_handed_over_without_anything_between_the_blocks(tmp_path:
         ),
         (
             {"authority": True},
-            "begins with the certificate of an authority. Put that of the host first, then the intermediate ones.",
+            "has only certificates of authorities. Add that of the host.",
         ),
         (
             {"issuer": ("CN=other", new_key())},
