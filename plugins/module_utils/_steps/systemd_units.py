@@ -103,10 +103,10 @@ def find_obstacle(module: AnsibleModule, unit: dict[str, Any]) -> str:
         answer = _local_http.get_answer(unit["ready_url"], timeout=5) if unit["ready_url"] else None
         if answer is not None and answer.status == 200:
             return ""
-        shown = show_unit(module, unit["name"])
-        state = shown["ActiveState"]
+        properties = show_unit(module, unit["name"])
+        state = properties["ActiveState"]
         # With a URL there is time for further starts: the first may have met a broker that was just restarting.
-        if is_waiting(shown) and (not unit["ready_url"] or int(shown["NRestarts"]) >= ATTEMPTS - 1):
+        if is_waiting(properties) and (not unit["ready_url"] or int(properties["NRestarts"]) >= ATTEMPTS - 1):
             return "it ends at every start"
         if state == "failed" or (unit["ready_url"] and time.monotonic() > deadline):
             asked = (
