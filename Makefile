@@ -1,6 +1,6 @@
-# The targets that people type; CI runs `make test`. `make` alone lists them.
+# The targets that people type; CI runs `make test`, then `make more`. `make` alone lists them.
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-down preview status image artifacts lint unit package molecule long test clean
+.PHONY: help demo demo-down preview status image artifacts lint unit package molecule more long test clean
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -30,19 +30,22 @@ lint: ## style, types, ansible-lint
 unit: ## unit tests and promtool
 	@tools/test unit
 
-package: ## documentation, changelog, the built tarball, ansible-test sanity, oldest and newest ansible-core
-	@tools/test package
+package: ## documentation, changelog, the built tarball, ansible-test sanity
+	@tools/test package sanity
 
-molecule: ## claims on real clusters; one alone: tools/molecule test -s <claim>
+molecule: ## the main job on one real cluster; one scenario alone: tools/molecule test -s <scenario>
 	@tools/test molecule
 
-long: ## all claims and tests marked long, of which `make test` runs a ninth each time
-	@tools/test long
-
-test: ## everything above, with a ninth of the long tests and a time table
+test: ## lint, types, unit tests, the tarball, and the main job on one real cluster
 	@tools/test
+
+more: ## ansible-test sanity, and the other scenarios that fit into 75 minutes, the affected ones first
+	@tools/test sanity more
+
+long: ## all that `make test` leaves out, also the oldest and newest ansible-core; takes hours
+	@tools/test sanity long
 
 clean: ## remove caches in the checkout and all containers of the tests; the cache outside stays
 	@rm -rf .ansible .mypy_cache .pytest_cache .ruff_cache ./*.tar.gz
 	@find . -name __pycache__ -prune -exec rm -rf {} +
-	@for name in molecule combined kafka39 five-controllers; do tools/containers down --name $$name; done
+	@for name in molecule $$(ls molecule/*/molecule.yml | cut -d/ -f2 | tr _ -); do tools/containers down --name $$name; done

@@ -1,22 +1,24 @@
 ---
-# The claims in the order in which they run. `tools/test` plans its runs from this file, and `tools/test table` writes the table
-# of README.md from it.
+# The Molecule scenarios. `tools/test` plans its runs from this file, and `tools/test table` writes the table of README.md from it.
+# Minutes are those of two cores with nothing else to do.
 #
-#   cluster   where it runs; claims with the same cluster share its containers
-#   minutes   what the tests that are not marked `long` take on two cores with nothing else to do; without it, the whole claim is long
-#   long      minutes: what the tests marked `long` add; turn: in which of nine runs in a row `make test` shows them
-#   limit     minutes after which the claim is stopped
-#   converge  true: the claim adds hosts to the shared cluster, so it sets the cluster up again
-#   fresh     true: the claim is about a first start or a step with no way back, so each repetition needs new containers
-#   core      oldest or newest: the end of the supported ansible-core that runs the claim's playbooks
-#   shows     what a person may rely on
+#   cluster       where it runs; scenarios with the same cluster share its containers, and run in the order of this file
+#   main          the tests that `make test` runs, as pytest's -k matches them; main_minutes is what they take
+#   minutes       what the other tests take, except those marked `long`; long_minutes is what those take
+#   limit         minutes after which the scenario is stopped
+#   affected_by   patterns of files; if one of them or a file of the scenario has changed, CI runs the scenario before the others
+#   converge      true: the scenario adds hosts to the shared cluster, so it sets the cluster up again
+#   fresh         true: the scenario is about a first start or a step with no way back, so each repetition needs new containers
+#   core          oldest or newest: the end of the supported ansible-core that runs the scenario's playbooks
+#   shows         what a person may rely on
 
-# Minutes after which a run ends by itself; CI kills it at 90. On a busy machine, a long claim that would not end in time is not begun, and named
-# at the end; without any of the others, the run fails.
-budget: 85
+# A scenario is begun only if it is expected to end within `budget` minutes of the run, and is stopped `grace` minutes after them. CI kills a run at 90.
+budget: 75
+grace: 10
 
 clusters:
-  K1: {hosts: "`inventories/example`, Debian 13, with TLS, logins and ACLs", shared: true, minutes: 4}
+  K1: {hosts: "`inventories/example`, Debian 13, with TLS, logins and ACLs; hardened: umask 077, `noexec`, needrestart, held packages, a busy dpkg",
+       shared: true, minutes: 4}
   K2: {hosts: "`inventories/combined` and one host more, Debian 13"}
   K3: {hosts: "`inventories/kafka39`, Debian 12"}
   K4: {hosts: "`inventories/five_controllers`, Debian 13"}
@@ -27,23 +29,35 @@ clusters:
   K9: {hosts: "`molecule/recover/inventory`, Debian 13, with TLS, logins and ACLs"}
   K10: {hosts: "`molecule/adopt/old`, Debian 13, set up without this collection"}
   K11: {hosts: "`molecule/clusters/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K12: {hosts: "`inventories/example`, Debian 13"}
+  K13: {hosts: "seven bare hosts, Debian 13"}
+  K14: {hosts: "`molecule/alerting/inventory`, Debian 13, hardened, with `monitoring_tls`"}
 
 claims:
   cluster:
     cluster: K1
-    minutes: 4
-    long: {minutes: 4, turn: 3}
+    main: [test_a_second_run_changes_nothing, test_4_monitoring]
+    main_minutes: 2.5
+    minutes: 3.5
+    long_minutes: 4
     limit: 20
+    affected_by:
+      [playbooks/site.yml, playbooks/stages/*, roles/host/*, roles/kafka/*, roles/kafka_common/*, roles/*_exporter/*, plugins/module_utils/_steps/*,
+       plugins/module_utils/_preflight/*]
     shows: >-
       check mode works on bare hosts; `site.yml` gives a healthy, hardened, monitored cluster; a second run changes nothing, nor does
       each playbook alone; a monitoring host that fails ends no run; what a run must put back, list or refuse; three nodes with IPv6
-      addresses serve beside a broker; the five graphs show a known load; *long:* plan, check mode and run agree on what differs; another
+      addresses serve beside a broker; a library update restarts other services, but not Kafka;
+      the five graphs show a known load; *long:* plan, check mode and run agree on what differs; another
       port touches only its exporter
   log_levels:
     cluster: K1
-    minutes: 6
-    long: {minutes: 2, turn: 4}
+    main: [test_1_declared]
+    main_minutes: 2
+    minutes: 4
+    long_minutes: 2
     limit: 30
+    affected_by: [playbooks/log_*, roles/kafka_log_levels/*, plugins/module_utils/_logging/*]
     shows: >-
       levels change live on all nodes step by step, are seen in the logs, and are back when removed; drift made with Kafka's own tool is
       found and repaired; a node that is down is skipped, one with another id and one that refuses at its step stop the run; temporary
@@ -51,9 +65,14 @@ claims:
       levels outlast a gated restart
   change:
     cluster: K1
-    minutes: 8
-    long: {minutes: 15, turn: 2}
+    main: [test_a_read_only_property_restarts_each_node_once]
+    main_minutes: 4
+    minutes: 4.5
+    long_minutes: 15
     limit: 45
+    affected_by:
+      [playbooks/stages/change.yml, playbooks/stages/tasks/*, roles/kafka_plan/*, roles/kafka_roll/*, roles/kafka_lock/*,
+       plugins/module_utils/_planning/*, plugins/module_utils/_rolling/*, plugins/module_utils/_run/*]
     shows: >-
       a roll of 3 + 3 in order, under traffic, loses nothing and shows no secret; runs killed at three points are finished by the next;
       a crashed broker recovers its logs; *long:* plan, check mode and report agree; a second run is refused, a lock that nobody renews
@@ -62,8 +81,9 @@ claims:
   monitoring:
     cluster: K1
     minutes: 10
-    long: {minutes: 2, turn: 8}
+    long_minutes: 2
     limit: 35
+    affected_by: [templates/*, roles/prometheus/*, roles/alertmanager/*, roles/grafana/*, roles/*_exporter/*, plugins/module_utils/_monitoring/*]
     shows: >-
       at twenty times the usual pace: rules count right, with two lag exporters too; every query of every panel has data of this cluster
       that moves under load, and what may be empty is provoked; alerts come and go (consumer, exporters, a full disk, leaders on one
@@ -71,32 +91,39 @@ claims:
       other rules, targets and other people's stacks restart nothing; *long:* the controllers stop, one and all
   outage:
     cluster: K1
-    long: {minutes: 19, turn: 1}
+    minutes: 19
     limit: 40
+    affected_by: [templates/rules/offsets.yml, templates/dashboards/*, roles/kafka_exporter/*]
     shows: >-
       while a broker is paused, killed and disconnected, and five minutes later, the graphs of lag, messages in and partitions show what Kafka
       itself says, or nothing
   logs:
     cluster: K1
-    long: {minutes: 9, turn: 6}
+    minutes: 9
     limit: 35
     converge: true
+    affected_by:
+      [playbooks/logs.yml, roles/kafka_logs/*, roles/log_shipper/*, roles/mtail/*, plugins/module_utils/_logs/*, plugins/module_utils/_log_shipping/*]
     shows: >-
       with a search server: every event of every node is one document, with its fields and time; stack traces are whole; an outage, kills
       and rotation in a storm lose and double nothing; password, TLS, refusals in words; switched off it is gone
   balance:
     cluster: K1
-    long: {minutes: 10, turn: 4}
+    minutes: 10
     limit: 35
     converge: true
+    affected_by:
+      [playbooks/balance.yml, playbooks/topics.yml, roles/kafka_balance/*, roles/kafka_topics/*, plugins/module_utils/_balance/*,
+       plugins/module_utils/_topics/*]
     shows: >-
       with a fourth broker: topics lie over all racks, every mistake is refused, 1,000 of them are unchanged in 5 s; skew is named, also
-      as metrics and alerts, and restored while messages flow; throttles that were left behind; every reason to refuse or stop; a killed
-      execution is named, put back, seen through; a drain to zero replicas; a new broker is filled; no throttle is left
+      as metrics and alerts, and restored while messages flow; throttles that were left behind; every reason to refuse or stop; an interrupted
+      move is reported, cancelled or resumed; a drain to zero replicas; a new broker is filled; no throttle is left
   kafka39:
     cluster: K3
-    long: {minutes: 6, turn: 6}
+    minutes: 6
     limit: 25
+    affected_by: [roles/kafka/*, plugins/module_utils/_admin/*, plugins/module_utils/_config/*, plugins/module_utils/_logging/*]
     shows: >-
       Kafka 3.9.2, 1 + 1 on Java 17: tools, metrics, second run; levels are set and read back live, pending ones named, a stopped broker
       skipped, new log files come by a gated restart; drift is repaired, a storm of TRACE stays within its bound, temporary levels end where
@@ -104,17 +131,23 @@ claims:
       loses its disk for good, and gets its metadata back from the broker, which serves all the time
   combined:
     cluster: K2
-    long: {minutes: 8, turn: 7}
+    minutes: 8
     limit: 30
     fresh: true
+    affected_by:
+      [galaxy.yml, roles/kafka_preflight/*, plugins/module_utils/_preflight/*, plugins/module_utils/_host/*,
+       plugins/module_utils/_steps/kafka_storage.py]
     shows: >-
       the collection installed from its tarball: each playbook says in words what it finds on blank hosts; a first start that is killed
       again and again ends in one cluster with its first ids; a silent node stops it; lost mounts, foreign, wiped and unexpected disks, and
       two cluster ids are refused; a replaced disk is formatted once confirmed; one new broker joins by `--limit`
   secure:
     cluster: K5
-    long: {minutes: 23, turn: 5}
+    minutes: 23
     limit: 45
+    affected_by:
+      [playbooks/certificates.yml, playbooks/*_authority.yml, playbooks/reboot.yml, roles/kafka_tls/*, roles/kafka_users/*,
+       plugins/plugin_utils/_authority.py, plugins/module_utils/_access/*]
     shows: >-
       TLS, logins and ACLs from the first start: a second run changes nothing; strangers stay out and are counted; monitoring programs and
       the JMX exporter answer only each other; a user may do what is declared and nothing else; users, passwords and quotas change live;
@@ -124,15 +157,17 @@ claims:
       and hosts are rebooted, all while messages flow, and none is lost; the way out of an expired authority keeps messages and users
   five_controllers:
     cluster: K4
-    long: {minutes: 7, turn: 4}
+    minutes: 7
     limit: 25
+    affected_by: [roles/kafka_roll/*, plugins/module_utils/_rolling/*]
     shows: >-
       five controllers, the host of one is frozen: the roll of the others goes on, and the run ends with an error
   upgrade:
     cluster: K6
-    long: {minutes: 8, turn: 7}
+    minutes: 8
     limit: 45
     fresh: true
+    affected_by: [playbooks/upgrade.yml, playbooks/finalize.yml, roles/kafka_features/*, packaging/catalogue.yml, plugins/module_utils/_planning/upgrade*]
     shows: >-
       an old client stops the upgrade;
       three nodes go from the oldest Kafka to the newest while messages flow, and none is lost: killed in the middle, log levels and status
@@ -141,8 +176,9 @@ claims:
   migrate:
     cluster: K7
     core: newest
-    long: {minutes: 17, turn: 8}
+    minutes: 17
     limit: 60
+    affected_by: [playbooks/security.yml, plugins/module_utils/_config/listeners.py, plugins/module_utils/_preflight/security.py]
     shows: >-
       a running cluster of Kafka 3.9.2 gets TLS, logins and ACLs in three rolls, two of them killed, and loses them again, while librdkafka,
       Java with transactions and Python with a consumer group
@@ -150,9 +186,12 @@ claims:
   lifecycle:
     cluster: K8
     core: oldest
-    long: {minutes: 11, turn: 9}
+    minutes: 11
     limit: 45
     fresh: true
+    affected_by:
+      [playbooks/remove.yml, playbooks/replace.yml, playbooks/uninstall.yml, roles/kafka_removal/*, roles/kafka_uninstall/*,
+       plugins/module_utils/_preflight/cluster_identity.py]
     shows: >-
       on Kafka 3.9.2, while messages flow and none is lost: two nodes join a running cluster, and no other node restarts; the next run
       finishes a killed one; a node with lost disks is replaced; a broker with the last copy in sync never starts empty; two nodes leave,
@@ -160,16 +199,18 @@ claims:
       a controller moves to another address, two at once are refused
   recover:
     cluster: K9
-    long: {minutes: 8, turn: 9}
+    minutes: 8
     limit: 45
+    affected_by: [playbooks/backup.yml, playbooks/recover_quorum.yml, roles/kafka_backup/*, roles/kafka_recovery/*, plugins/module_utils/_recovery/*]
     shows: >-
       a backup, which only root can read, makes deleted topics and users again; two of three controllers lose their disks for good while
       messages flow: runs that are killed at five points are finished by the next, voters and topics are the same, and no message is lost
   adopt:
     cluster: K10
-    long: {minutes: 14, turn: 3}
+    minutes: 14
     limit: 45
     fresh: true
+    affected_by: [playbooks/adopt.yml, roles/kafka_adoption/*, plugins/module_utils/_adoption/*]
     shows: >-
       three nodes of Kafka 3.9.2, set up by hand with their own units, user and paths: their inventory is written without their password, and
       the plan changes nothing; a node that does not start returns to its old unit; a killed run and the next one take over all nodes while
@@ -177,9 +218,33 @@ claims:
       is lost; one combined node of Kafka 4.x with a dynamic quorum, and a dedicated controller and broker of 3.9.2, are taken over too
   clusters:
     cluster: K11
-    long: {minutes: 5, turn: 7}
+    minutes: 5
     limit: 25
+    affected_by: [playbooks/*.yml, plugins/module_utils/_model/*, plugins/module_utils/_inventory/topology.py]
     shows: >-
       one run sets up two clusters, and every playbook copes with both; clients of one log in with certificates;
       a change that the first one cannot start with is rolled back there,
       and does not reach the second; a cluster is changed while the other one cannot be reached
+  default:
+    cluster: K12
+    minutes: 6
+    limit: 30
+    affected_by: [.config/molecule/*, molecule/shared/*, tools/containers, tools/image, tools/prepare]
+    shows: >-
+      what `molecule test` runs: set-up, Molecule's check of idempotence, a message, and a scrape of every node
+  getting_started:
+    cluster: K13
+    minutes: 7
+    limit: 35
+    fresh: true
+    affected_by: [README.md, docs/getting_started.md, plugins/callback/*, plugins/plugin_utils/_output.py, plugins/module_utils/_run/closing.py]
+    shows: >-
+      the README's quick start and `docs/getting_started.md` work word for word, from the tarball: first start, vault, first message,
+      log level; the output is short, and ends with what an application needs
+  alerting:
+    cluster: K14
+    minutes: 5
+    limit: 25
+    affected_by: [roles/alertmanager/*, roles/prometheus/*, roles/monitoring/*, roles/kafka_exporter/*, plugins/module_utils/_steps/systemd_units.py]
+    shows: >-
+      two monitoring hosts send an alert once, also while one of them is stopped; a service that ends at every start fails every run

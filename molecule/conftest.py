@@ -2,10 +2,21 @@
 
 from __future__ import annotations
 
+import os
+import subprocess
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
+
+from tools.docker_cli import CACHE
+
+# For plain `molecule`; tools/molecule has set them. The helpers read them when they are imported.
+os.environ.setdefault("KRAFTOPS_RUN", str(CACHE / "run"))
+if "KRAFTOPS_ARTIFACTS" not in os.environ:
+    prepare = Path(__file__).resolve().parents[1] / "tools/prepare"
+    os.environ["KRAFTOPS_ARTIFACTS"] = subprocess.check_output([prepare], text=True).strip()
 
 pytest.register_assert_rewrite("tests.lab")
 

@@ -1,5 +1,5 @@
 ---
-# The base of every scenario; see molecule/README.md. tools/molecule sets the KRAFTOPS_* variables.
+# The base of every scenario; see molecule/README.md. tools/prepare writes artifacts.yml, tools/containers connection.yml.
 driver:
   name: default
 dependency:
@@ -11,13 +11,19 @@ ansible:
     backend: ansible-playbook
     args:
       ansible_playbook:
-        - --inventory=${KRAFTOPS_ROOT}/inventories/example
-        - --inventory=${KRAFTOPS_RUN}/${KRAFTOPS_CLUSTER}/connection.yml
-        - --extra-vars=@${KRAFTOPS_ARTIFACTS}/vars.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/example
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
-    ANSIBLE_CONFIG: ${KRAFTOPS_ROOT}/ansible.cfg
+    # The collection refuses to create a CA in a CI job, which would lose it. Test clusters may.
+    CI: ""
+    JENKINS_URL: ""
+    TEAMCITY_VERSION: ""
+    TF_BUILD: ""
+    ANSIBLE_CONFIG: ${MOLECULE_PROJECT_DIRECTORY}/ansible.cfg
     ANSIBLE_STDOUT_CALLBACK: ansible.builtin.default # Molecule reads its recap to check idempotence
-    ANSIBLE_INVENTORY: ${KRAFTOPS_ROOT}/inventories/example,${KRAFTOPS_RUN}/${KRAFTOPS_CLUSTER}/connection.yml
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/example,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml"
 scenario:
   test_sequence:
     - converge

@@ -5,11 +5,12 @@ ansible:
   executor:
     args:
       ansible_playbook:
-        - --inventory=${KRAFTOPS_ROOT}/molecule/adopt/old
-        - --inventory=${KRAFTOPS_RUN}/adopt/connection.yml
-        - --extra-vars=@${KRAFTOPS_ARTIFACTS}/vars.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/adopt/old
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/adopt/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
-    ANSIBLE_INVENTORY: ${KRAFTOPS_ROOT}/molecule/adopt/old,${KRAFTOPS_RUN}/adopt/connection.yml
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/adopt/old,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/adopt/connection.yml"
 scenario:
   test_sequence:
     - create

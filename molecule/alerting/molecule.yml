@@ -5,11 +5,12 @@ ansible:
   executor:
     args:
       ansible_playbook:
-        - --inventory=${KRAFTOPS_ROOT}/molecule/alerting/inventory
-        - --inventory=${KRAFTOPS_RUN}/alerting/connection.yml
-        - --extra-vars=@${KRAFTOPS_ARTIFACTS}/vars.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/alerting/inventory
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/alerting/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
-    ANSIBLE_INVENTORY: ${KRAFTOPS_ROOT}/molecule/alerting/inventory,${KRAFTOPS_RUN}/alerting/connection.yml
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/alerting/inventory,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/alerting/connection.yml"
 scenario:
   test_sequence:
     - create

@@ -5,11 +5,12 @@ ansible:
   executor:
     args:
       ansible_playbook:
-        - --inventory=${KRAFTOPS_ROOT}/molecule/clusters/inventory
-        - --inventory=${KRAFTOPS_RUN}/clusters/connection.yml
-        - --extra-vars=@${KRAFTOPS_ARTIFACTS}/vars.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/clusters/inventory
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/clusters/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
-    ANSIBLE_INVENTORY: ${KRAFTOPS_ROOT}/molecule/clusters/inventory,${KRAFTOPS_RUN}/clusters/connection.yml
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/clusters/inventory,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/clusters/connection.yml"
 scenario:
   test_sequence:
     - create

@@ -1,4 +1,7 @@
 ---
+- name: Provide Docker and the software
+  ansible.builtin.import_playbook: ../shared/prepare.yml
+
 - name: Start three combined nodes, and one host more
   hosts: localhost
   connection: local

@@ -1,6 +1,9 @@
 ---
-# Owns the containers of inventories/example, nothing else: every other scenario on them shares this one's.
+# What `molecule test` runs. It also owns the containers of inventories/example, which every other scenario on them shares.
 scenario:
   test_sequence:
     - create
+    - converge
+    - idempotence
+    - verify
     - destroy

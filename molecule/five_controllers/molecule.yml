@@ -5,11 +5,12 @@ ansible:
   executor:
     args:
       ansible_playbook:
-        - --inventory=${KRAFTOPS_ROOT}/inventories/five_controllers
-        - --inventory=${KRAFTOPS_RUN}/five-controllers/connection.yml
-        - --extra-vars=@${KRAFTOPS_ARTIFACTS}/vars.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/five_controllers
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/five-controllers/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
-    ANSIBLE_INVENTORY: ${KRAFTOPS_ROOT}/inventories/five_controllers,${KRAFTOPS_RUN}/five-controllers/connection.yml
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/five_controllers,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/five-controllers/connection.yml"
 scenario:
   test_sequence:
     - create

@@ -5,11 +5,12 @@ ansible:
   executor:
     args:
       ansible_playbook:
-        - --inventory=${KRAFTOPS_ROOT}/inventories/kafka39
-        - --inventory=${KRAFTOPS_RUN}/kafka39/connection.yml
-        - --extra-vars=@${KRAFTOPS_ARTIFACTS}/vars.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/kafka39
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/kafka39/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
-    ANSIBLE_INVENTORY: ${KRAFTOPS_ROOT}/inventories/kafka39,${KRAFTOPS_RUN}/kafka39/connection.yml
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/kafka39,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/kafka39/connection.yml"
 scenario:
   test_sequence:
     - create

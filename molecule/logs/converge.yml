@@ -11,7 +11,7 @@
           - up
           - --inventory=inventories/example
           - --inventory=molecule/logs/inventory/search.yml
-          - --name={{ lookup('ansible.builtin.env', 'KRAFTOPS_CLUSTER') }}
+          - --name={{ lookup('ansible.builtin.env', 'KRAFTOPS_CLUSTER') or 'molecule' }}
         chdir: "{{ playbook_dir }}/../.."
       changed_when: true
 

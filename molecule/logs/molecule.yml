@@ -4,10 +4,10 @@ ansible:
   executor:
     args:
       ansible_playbook:
-        - --inventory=${KRAFTOPS_ROOT}/inventories/example
-        - --inventory=${KRAFTOPS_ROOT}/molecule/logs/inventory/search.yml
-        - --inventory=${KRAFTOPS_RUN}/${KRAFTOPS_CLUSTER}/connection.yml
-        - --extra-vars=@${KRAFTOPS_ARTIFACTS}/vars.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/example
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/logs/inventory/search.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
-    ANSIBLE_INVENTORY: "${KRAFTOPS_ROOT}/inventories/example,${KRAFTOPS_ROOT}/molecule/logs/inventory/search.yml,\
-      ${KRAFTOPS_RUN}/${KRAFTOPS_CLUSTER}/connection.yml"
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/example,${MOLECULE_PROJECT_DIRECTORY}/molecule/logs/inventory/search.yml,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml"

@@ -6,12 +6,13 @@ ansible:
   executor:
     args:
       ansible_playbook:
-        - --inventory=${KRAFTOPS_ROOT}/inventories/${KRAFTOPS_INVENTORY:-secured}
-        - --inventory=${KRAFTOPS_RUN}/migrate/connection.yml
-        - --extra-vars=@${KRAFTOPS_ARTIFACTS}/vars.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/${KRAFTOPS_INVENTORY:-secured}
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/migrate/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
         - --extra-vars={"kafka_version":"${KRAFTOPS_KAFKA:-3.9.2}","kafka_security":"plaintext","kafka_users":{}}
   env:
-    ANSIBLE_INVENTORY: ${KRAFTOPS_ROOT}/inventories/${KRAFTOPS_INVENTORY:-secured},${KRAFTOPS_RUN}/migrate/connection.yml
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/${KRAFTOPS_INVENTORY:-secured},\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/migrate/connection.yml"
 scenario:
   test_sequence:
     - create

@@ -4,7 +4,7 @@ ansible:
   executor:
     args:
       ansible_playbook:
-        - --inventory=${KRAFTOPS_ROOT}/inventories/example
-        - --inventory=${KRAFTOPS_RUN}/${KRAFTOPS_CLUSTER}/connection.yml
-        - --extra-vars=@${KRAFTOPS_ARTIFACTS}/vars.yml
-        - --extra-vars=@${KRAFTOPS_ROOT}/tests/lab/quick.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/example
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
+        - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/tests/lab/quick.yml

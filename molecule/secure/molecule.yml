@@ -5,11 +5,12 @@ ansible:
   executor:
     args:
       ansible_playbook:
-        - --inventory=${KRAFTOPS_ROOT}/inventories/secured
-        - --inventory=${KRAFTOPS_RUN}/secure/connection.yml
-        - --extra-vars=@${KRAFTOPS_ARTIFACTS}/vars.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/secured
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/secure/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
-    ANSIBLE_INVENTORY: ${KRAFTOPS_ROOT}/inventories/secured,${KRAFTOPS_RUN}/secure/connection.yml
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/secured,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/secure/connection.yml"
 scenario:
   test_sequence:
     - create

@@ -1,5 +1,8 @@
 ---
 # For a scenario's create.yml, with vars containers_name, containers_inventory and containers_debian, and perhaps containers_hardened.
+- name: Provide Docker and the software
+  ansible.builtin.import_playbook: prepare.yml
+
 - name: Start the containers of an inventory
   hosts: localhost
   connection: local

@@ -5,12 +5,13 @@ ansible:
   executor:
     args:
       ansible_playbook:
-        - --inventory=${KRAFTOPS_ROOT}/inventories/combined
-        - --inventory=${KRAFTOPS_RUN}/upgrade/connection.yml
-        - --extra-vars=@${KRAFTOPS_ARTIFACTS}/vars.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/combined
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/upgrade/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
         - --extra-vars={"kafka_version":"3.9.2"}
   env:
-    ANSIBLE_INVENTORY: ${KRAFTOPS_ROOT}/inventories/combined,${KRAFTOPS_RUN}/upgrade/connection.yml
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/combined,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/upgrade/connection.yml"
 scenario:
   test_sequence:
     - create

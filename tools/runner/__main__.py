@@ -1,26 +1,31 @@
 """Run the checks of the project and end with the time of each step and the line `N passed, N failed`.
 
-`make test` runs all groups but `long`. With the claims that every run shows comes a ninth of the long tests, so that nine runs in a
-row have them all. A failed step does not hide the others, but no cluster is set up once one of the cheap steps has failed. What a step
-prints is kept in a file; of a failed one all is shown, of the others what they measured (lines `figure: …`).
+`make test` runs the main job; `more` adds as many other scenarios as fit into the time. A failed step does not hide the others, but no
+cluster is set up once one of the cheap steps has failed. What a step prints is kept in a file; of a failed one all is shown, of the
+others what they measured (lines `figure: …`).
 """
 
 from __future__ import annotations
 
 import argparse
+import math
 import sys
 import time
 from collections.abc import Sequence
 
-from tools.runner import repeat
-from tools.runner.claims import README, ROOT, TURNS, Plan, choose_parts, read_plan, render_table, replace_table
-from tools.runner.execute import execute, say, stop_on_signals
-from tools.runner.schedule import PASSED, POSTPONED, run_all
-from tools.runner.steps import GROUPS, LONG, plan_steps
+from tools.runner import claims, repeat
+from tools.runner.claims import README, ROOT, Part, Plan, read_plan, render_table, replace_table
+from tools.runner.execute import OUTPUT, execute, say, stop_on_signals
+from tools.runner.schedule import PASSED, POSTPONED, Result, Step, measure_slowness, run_all
+from tools.runner.steps import GROUPS, LONG, MORE, SANITY, plan_steps
 from tools.runner.summary import summarize
-from tools.runner.turns import Turn, choose_turn
+from tools.runner.turns import Turn, choose_turn, find_changed
 
 AT_ONCE = 2
+ALL_GROUPS = (*GROUPS, SANITY, MORE, LONG)
+# How slow this machine was in the last run of the main job.
+SLOWNESS = OUTPUT / "slowness"
+SANITY_MINUTES = 5
 
 
 def parse(arguments: Sequence[str]) -> argparse.Namespace:
@@ -28,41 +33,57 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="tools/test",
         description=(__doc__ or "").splitlines()[0],
-        epilog="Two more commands: `tools/test repeat CLAIM N` runs one claim N times on a kept cluster; `tools/test table` writes the "
+        epilog="Two more commands: `tools/test repeat SCENARIO N` runs one N times on a kept cluster; `tools/test table` writes the "
         "table of molecule/README.md from molecule/claims.yml.",
     )
     parser.add_argument(
-        "groups", nargs="*", metavar="GROUP", help=f"{', '.join((*GROUPS, LONG))}; default: all but {LONG}"
+        "groups",
+        nargs="*",
+        metavar="GROUP",
+        help=f"default: {', '.join(GROUPS)}. {SANITY}: ansible-test; {MORE}: the other scenarios that fit into the time; {LONG}: all",
     )
-    parser.add_argument("--turn", type=int, choices=range(1, TURNS + 1), help="which part of the long tests to run")
-    parser.add_argument(
-        "--minutes", type=float, help="end by itself after so many; default: as molecule/claims.yml says"
-    )
+    parser.add_argument("--turn", type=int, help=f"where the rotation of {MORE} begins; default: the number of commits")
+    parser.add_argument("--base", default="", help=f"{MORE} begins with what has changed since; default: origin/main")
+    parser.add_argument("--minutes", type=float, help="the time for the run; default: as molecule/claims.yml says")
+    parser.add_argument("--spent", type=float, default=0, metavar="SECONDS", help="how much of the time is gone")
     options = parser.parse_args(arguments)
-    if unknown := set(options.groups) - {*GROUPS, LONG}:
-        parser.error(f"unknown: {', '.join(sorted(unknown))}; the groups are {', '.join((*GROUPS, LONG))}")
+    if unknown := set(options.groups) - set(ALL_GROUPS):
+        parser.error(f"unknown: {', '.join(sorted(unknown))}; the groups are {', '.join(ALL_GROUPS)}")
     return options
 
 
-def announce(plan: Plan, groups: Sequence[str], turn: Turn, budget: float) -> None:
-    """Say which long tests this run has, and how much time."""
-    if "molecule" not in groups:
-        return
-    parts = choose_parts(plan.claims, always=True, long=LONG in groups, turn=turn.number)
-    names = ", ".join(part.claim.name for part in parts if part.long)
-    say(f"=== long tests, turn {turn.number} of {TURNS} ({turn.reason}): {names}")
-    say(f"=== this run ends by itself after {budget:g} minutes")
+def choose_more(plan: Plan, base: str, turn: Turn, minutes: float, slowness: float) -> tuple[list[Part], list[Part]]:
+    """Return the other scenarios that fit into the time, and those that do not; say why."""
+    changed, since = find_changed(ROOT, base)
+    ranked = claims.rank_parts(plan, changed, turn.number)
+    chosen = claims.choose_parts(plan, ranked, minutes / slowness - SANITY_MINUTES)
+    affected = [claim.name for claim in plan.claims if claim.is_affected(changed)]
+    say(
+        f"=== {len(changed)} files have changed {since}; they affect: {', '.join(affected) or 'no scenario'}",
+        f"=== turn {turn.number} ({turn.reason}); {minutes:.0f} minutes are left, and steps take {slowness:.1f} times as long as planned",
+        f"=== chosen: {', '.join(part.name for part in chosen) or 'no scenario'}",
+    )
+    return chosen, [part for part in ranked if part not in chosen]
 
 
 def run_groups(options: argparse.Namespace) -> int:
     """Run the wanted groups; return the exit code."""
     started, plan = time.monotonic(), read_plan()
     groups = options.groups or GROUPS
-    budget = options.minutes or plan.budget
-    turn = Turn(options.turn, "as asked for") if options.turn else choose_turn(ROOT)
-    announce(plan, groups, turn, budget)
-    steps = plan_steps(plan, groups, turn.number)
-    results = run_all(steps, AT_ONCE, execute, lambda: budget - (time.monotonic() - started) / 60)
+    budget = (options.minutes or (math.inf if LONG in groups else plan.budget)) - options.spent / 60
+    turn = choose_turn(ROOT) if options.turn is None else Turn(options.turn, "as asked for")
+    parts, left_out, slowness = plan.find_parts(claims.MAIN) if "molecule" in groups else [], list[Part](), 1.0
+    if LONG in groups:
+        parts += plan.find_parts(claims.REST, claims.LONG)
+    elif MORE in groups:
+        slowness = float(SLOWNESS.read_text(encoding="utf-8")) if SLOWNESS.exists() else 1.0
+        chosen, left_out = choose_more(plan, options.base, turn, budget, slowness)
+        parts += chosen
+    steps = plan_steps(plan, groups, parts, turn.number)
+    results = run_all(steps, AT_ONCE, execute, lambda: budget - (time.monotonic() - started) / 60, plan.grace, slowness)
+    if "molecule" in groups:
+        SLOWNESS.write_text(f"{measure_slowness(results):.2f}\n", encoding="utf-8")
+    results += [Result(Step(part.name, "molecule", (), expected=part.minutes), POSTPONED) for part in left_out]
     print(*summarize(results, time.monotonic() - started), sep="\n", flush=True)
     return 0 if all(result.word in (PASSED, POSTPONED) for result in results) else 1
 

@@ -1,10 +1,11 @@
-"""The claims of molecule/claims.yml: read them, choose those of a run, and write the table of molecule/README.md."""
+"""The scenarios of molecule/claims.yml: read them, choose those of a run, and write the table of molecule/README.md."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
+from fnmatch import fnmatch
 from pathlib import Path
 from typing import Any
 
@@ -13,19 +14,20 @@ import yaml
 ROOT = Path(__file__).resolve().parents[2]
 FILE = ROOT / "molecule/claims.yml"
 README = ROOT / "molecule/README.md"
-TURNS = 9
-HEADINGS = "| cluster | claim | shows | minutes |\n| --- | --- | --- | --- |\n"
+HEADINGS = "| cluster | scenario | shows | minutes |\n| --- | --- | --- | --- |\n"
 TABLE = re.compile(re.escape(HEADINGS) + r"(?:\|.*\n)*")
+# The parts of a scenario: the tests of `make test`, those marked `long`, and all others.
+KINDS = MAIN, REST, LONG = "main", "rest", "long"
 
 
 @dataclass(frozen=True)
 class Cluster:
-    """The containers that claims run on."""
+    """The containers that scenarios run on."""
 
     name: str
     hosts: str
     shared: bool = False
-    minutes: float = 0  # to set it up, where several claims share it
+    minutes: float = 0  # to set it up, where several scenarios share it
 
 
 @dataclass(frozen=True)
@@ -36,40 +38,56 @@ class Claim:
     cluster: Cluster
     shows: str
     limit: int
-    minutes: float = 0
+    minutes: float
+    affected_by: Sequence[str]
+    main: Sequence[str] = ()
+    main_minutes: float = 0
     long_minutes: float = 0
-    turn: int = 0
     converge: bool = False
     fresh: bool = False
     core: str = ""
 
     @property
     def molecule(self) -> list[str]:
-        """The command that runs Molecule with the claim's ansible-core."""
+        """The command that runs Molecule with the scenario's ansible-core."""
         return [*(["env", f"KRAFTOPS_CORE={self.core}"] if self.core else []), "tools/molecule"]
 
     @property
     def containers(self) -> str:
-        """Name of the containers of a claim that has its own."""
+        """Name of the containers of a scenario that has its own."""
         return self.name.replace("_", "-")
+
+    def is_affected(self, files: Collection[str]) -> bool:
+        """Return whether one of the files is the scenario's own, or one that it tests."""
+        patterns = [f"molecule/{self.name}/*", *self.affected_by]
+        return any(fnmatch(file, pattern) for file in files for pattern in patterns)
 
 
 @dataclass(frozen=True)
 class Part:
-    """The tests of a claim that one step runs: those marked `long`, or the others. A claim without `minutes` is long as a whole."""
+    """The tests of a scenario that one step runs. Each test is in exactly one part."""
 
     claim: Claim
-    long: bool
+    kind: str
 
     @property
     def name(self) -> str:
-        """The name of the step. A claim with both parts has two steps."""
-        return f"{self.claim.name} long" if self.long and self.claim.minutes else self.claim.name
+        """The name of the step."""
+        return self.claim.name if self.kind == REST else f"{self.claim.name} {self.kind}"
 
     @property
     def minutes(self) -> float:
-        """How long it should take."""
-        return self.claim.long_minutes if self.long else self.claim.minutes
+        """How long it should take; 0 if the scenario has no such part."""
+        return {MAIN: self.claim.main_minutes, REST: self.claim.minutes, LONG: self.claim.long_minutes}[self.kind]
+
+    @property
+    def selection(self) -> str:
+        """The options with which pytest runs these tests."""
+        main = " or ".join(self.claim.main)
+        if self.kind != REST:
+            return "-m long" if self.kind == LONG else f"-m 'not long' -k '{main}'"
+        options = ["-m 'not long'"] if self.claim.long_minutes else []
+        return " ".join([*options, *([f"-k 'not ({main})'"] if main else [])])
 
 
 @dataclass(frozen=True)
@@ -77,45 +95,56 @@ class Plan:
     """The content of molecule/claims.yml."""
 
     budget: int
+    grace: int
     clusters: tuple[Cluster, ...]
     claims: tuple[Claim, ...]
 
     @property
     def shared(self) -> Cluster:
-        """The cluster that several claims use."""
+        """The cluster that several scenarios use."""
         return next(cluster for cluster in self.clusters if cluster.shared)
+
+    def find_parts(self, *kinds: str) -> list[Part]:
+        """Return the parts of some kinds, in the order of the file."""
+        return [part for claim in self.claims for kind in kinds if (part := Part(claim, kind)).minutes]
 
 
 def read_plan(path: Path = FILE) -> Plan:
-    """Read the file. A field that does not exist raises TypeError, a missing one KeyError."""
+    """Read the file. A field that does not exist, or a missing one, raises TypeError."""
     data: dict[str, Any] = yaml.safe_load(path.read_text(encoding="utf-8"))
     clusters = {name: Cluster(name, **fields) for name, fields in data["clusters"].items()}
-    claims = []
-    for name, fields in data["claims"].items():
-        long = fields.pop("long", {"minutes": 0, "turn": 0})
-        cluster = clusters[fields.pop("cluster")]
-        claims.append(Claim(name, cluster, long_minutes=long["minutes"], turn=long["turn"], **fields))
-    return Plan(data["budget"], tuple(clusters.values()), tuple(claims))
+    claims = [
+        Claim(name, **{**fields, "cluster": clusters[fields["cluster"]]}) for name, fields in data["claims"].items()
+    ]
+    return Plan(data["budget"], data["grace"], tuple(clusters.values()), tuple(claims))
 
 
-def choose_parts(claims: Sequence[Claim], *, always: bool, long: bool, turn: int) -> list[Part]:
-    """Choose the parts of a run: what every run shows (`always`) with the long tests of one turn, or all that is long.
+def rank_parts(plan: Plan, changed: Collection[str], turn: int) -> list[Part]:
+    """Return all that `make test` leaves out: first what the changed files affect. Each turn begins at another part."""
+    parts = plan.find_parts(REST, LONG)
+    first = turn % len(parts)
+    return sorted([*parts[first:], *parts[:first]], key=lambda part: not part.claim.is_affected(changed))
 
-    Long tests come last: on a busy machine they are what has no time.
-    """
-    every_run = [Part(claim, long=False) for claim in claims if always and claim.minutes]
-    at_turn = [claim for claim in claims if claim.turn and (long or (always and claim.turn == turn))]
-    return [*every_run, *(Part(claim, long=True) for claim in at_turn)]
+
+def choose_parts(plan: Plan, ranked: Sequence[Part], minutes: float) -> list[Part]:
+    """Return the parts that fit into so many minutes of a quiet machine; one that is too long makes room for the next."""
+    chosen: list[Part] = []
+    for part in ranked:
+        wanted = [*chosen, part]
+        set_up = plan.shared.minutes if any(other.claim.cluster.shared for other in wanted) else 0
+        if set_up + sum(other.minutes for other in wanted) < minutes:
+            chosen = wanted
+    return chosen
 
 
 def find_forgotten(plan: Plan, folder: Path = ROOT / "molecule") -> list[str]:
-    """Return the scenarios that are not in the plan, which never run. `default` only creates containers."""
+    """Return the scenarios that are not in the plan, which never run."""
     scenarios = {path.parent.name for path in folder.glob("*/molecule.yml")}
-    return sorted(scenarios - {"default"} - {claim.name for claim in plan.claims})
+    return sorted(scenarios - {claim.name for claim in plan.claims})
 
 
 def render_table(plan: Plan) -> str:
-    """Return the table of the claims in Markdown."""
+    """Return the table of the scenarios in Markdown."""
     rows, known = [], ""
     for claim in plan.claims:
         cluster = claim.cluster.name
@@ -126,11 +155,12 @@ def render_table(plan: Plan) -> str:
 
 
 def _describe_minutes(claim: Claim) -> str:
-    parts = [f"{claim.minutes:g}"] if claim.minutes else []
+    parts = [f"*main:* {claim.main_minutes:g}"] if claim.main_minutes else []
+    parts += [f"{claim.minutes:g}"]
     parts += [f"*long:* {claim.long_minutes:g}"] if claim.long_minutes else []
     return ", ".join(parts)
 
 
 def replace_table(text: str, table: str) -> str:
-    """Return a page with its table of claims replaced."""
+    """Return a page with its table of scenarios replaced."""
     return TABLE.sub(lambda _match: table, text)

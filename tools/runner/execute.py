@@ -12,12 +12,13 @@ from types import FrameType
 
 from tools.docker_cli import CACHE
 from tools.runner.claims import ROOT
-from tools.runner.schedule import FAILED, PASSED, Result, Step
+from tools.runner.schedule import FAILED, PASSED, POSTPONED, Result, Step
 
 OUTPUT = CACHE / "run" / "test"  # one file a step
 WIDE = {**os.environ, "COLUMNS": "240"}  # or Molecule breaks the lines of pytest
 FIGURE = re.compile(r"^figure: ")
 DECORATION = re.compile(r"^(\x1b\[[0-9;]*m|\s)*│(\x1b\[[0-9;]*m)* ?|\x1b\[[0-9;]*m")  # Molecule's frame, and colours
+FAILURE = re.compile(r"^(\S+\.py )?[.s]*[FE][.sFE]*( +\[ *\d+%\])?$")  # in pytest's line of dots
 TIMED_OUT = 124  # exit code of timeout(1)
 
 _PRINTING = threading.Lock()
@@ -41,8 +42,10 @@ def execute(step: Step, limit: float) -> Result:
             _PROCESSES.discard(process)
         file.seek(0)
         lines = tuple(DECORATION.sub("", line).rstrip() for line in file)
-    result = Result(step, FAILED if code else PASSED, time.monotonic() - started, lines)
-    shown = [line for line in lines if code or FIGURE.match(line)]
+    # The end of the run says nothing about a step; its own limit does, and so does a test that had failed by then.
+    cut_off = code == TIMED_OUT and step.can_wait and limit < step.limit and not any(map(FAILURE.search, lines))
+    result = Result(step, POSTPONED if cut_off else FAILED if code else PASSED, time.monotonic() - started, lines)
+    shown = [line for line in lines if result.word == FAILED or FIGURE.match(line)]
     say(*shown, f"=== {step.name}: {result.word} after {result.seconds:.0f} s{_explain(code, limit)} ({path})")
     return result
 

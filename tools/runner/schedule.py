@@ -21,7 +21,7 @@ class Step:
     lane: str = ""  # steps of one lane never run at the same time
     beside: str = ""  # a step that must have begun: this one uses the processors that it leaves idle
     expected: float = 0  # as molecule/claims.yml says; 0 where nothing is known
-    can_wait: bool = False  # a long test at its turn: on a machine that is too busy, it waits for a quieter one
+    can_wait: bool = False  # not part of the main job: without time for it, it waits for another run
     always: bool = False  # cleans up, so it runs also when there is no time left
 
 
@@ -38,10 +38,18 @@ class Result:
 Execute = Callable[[Step, float], Result]
 
 
-def run_all(steps: Sequence[Step], at_once: int, execute: Execute, minutes_left: Callable[[], float]) -> list[Result]:
+def run_all(
+    steps: Sequence[Step],
+    at_once: int,
+    execute: Execute,
+    minutes_left: Callable[[], float],
+    grace: float = 0,
+    slowness: float = 1,
+) -> list[Result]:
     """Run the steps, `at_once` at a time; a step waits only for those that are listed before it.
 
-    `execute` gets a step and the minutes that it may take. A step that is not expected to end in time is not begun.
+    `execute` gets a step and the minutes that it may take. A step that is not expected to end in time is not begun; one that has begun
+    may take `grace` minutes more. `slowness` is what is known of this machine before any step has ended.
     """
     pending: list[Step] = list(steps)
     results: list[Result] = []
@@ -52,14 +60,10 @@ def run_all(steps: Sequence[Step], at_once: int, execute: Execute, minutes_left:
             if begun:
                 pending.remove(begun)
                 left = minutes_left()
-                if lacks_need(begun, results):
-                    results.append(Result(begun, SKIPPED))
-                elif begun.can_wait and left <= begun.expected * measure_slowness(results):
-                    results.append(Result(begun, POSTPONED))
-                elif not begun.always and left <= begun.expected:
-                    results.append(Result(begun, NO_TIME))
+                if word := find_obstacle(begun, results, left, grace, measure_slowness(results, slowness)):
+                    results.append(Result(begun, word))
                 else:
-                    limit = begun.limit if begun.always else min(begun.limit, left)
+                    limit = begun.limit if begun.always else min(begun.limit, left + grace)
                     running[pool.submit(execute, begun, limit)] = begun
                 continue
             for future in wait(list(running), return_when=FIRST_COMPLETED).done:
@@ -68,11 +72,21 @@ def run_all(steps: Sequence[Step], at_once: int, execute: Execute, minutes_left:
     return results
 
 
-def measure_slowness(results: Iterable[Result]) -> float:
-    """Return how many times longer than expected the steps took so far; 1 if they were on time."""
+def find_obstacle(step: Step, results: Sequence[Result], left: float, grace: float, slowness: float) -> str:
+    """Return why a step is not begun, or nothing."""
+    needs = {result.word for result in results if result.step.name in step.needs} - {PASSED}
+    if needs:
+        return POSTPONED if needs == {POSTPONED} else SKIPPED
+    if step.can_wait and min(left, step.limit) <= step.expected * slowness:
+        return POSTPONED
+    return NO_TIME if not step.always and left + grace <= step.expected else ""
+
+
+def measure_slowness(results: Iterable[Result], before: float = 1) -> float:
+    """Return how many times longer than expected the steps took so far, at least 1; `before` if none has ended."""
     timed = [result for result in results if result.word == PASSED and result.step.expected]
     expected = sum(result.step.expected for result in timed)
-    return max(1.0, sum(result.seconds for result in timed) / 60 / expected) if expected else 1.0
+    return max(1.0, sum(result.seconds for result in timed) / 60 / expected) if expected else before
 
 
 def next_step(pending: Sequence[Step], running: Collection[Step]) -> Step | None:
@@ -87,8 +101,3 @@ def is_held(step: Step, pending: Sequence[Step], running: Iterable[Step]) -> boo
     if step.lane and any(other.lane == step.lane for other in unfinished):
         return True
     return any(other.name == step.beside for other in pending) or any(other.name in step.needs for other in unfinished)
-
-
-def lacks_need(step: Step, results: Iterable[Result]) -> bool:
-    """Return whether something that the step needs did not pass."""
-    return any(result.step.name in step.needs and result.word != PASSED for result in results)

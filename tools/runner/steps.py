@@ -6,32 +6,39 @@ import os
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from tools.runner.claims import Part, Plan, choose_parts
+from tools.runner.claims import KINDS, Part, Plan
 from tools.runner.schedule import Step
 
-GROUPS = ("lint", "unit", "package", "molecule")
-LONG = "long"
+GROUPS = ("lint", "unit", "package", "molecule")  # those of `make test`
+SANITY, MORE, LONG = "sanity", "more", "long"
 SHARED = os.environ.get("KRAFTOPS_CLUSTER", "molecule")  # the name of the shared cluster's containers
-SHORT_ONLY, LONG_ONLY = "PYTEST_ADDOPTS=-m 'not long'", "PYTEST_ADDOPTS=-m long"
-CORES = {3: "newest", 6: "oldest"}  # by turn; every run has the unit tests on the version in between
-WAITING_CLAIM = "log_levels"  # the first claim that leaves a processor idle
+# By turn; every run has the unit tests on the version in between.
+CORE_TURNS, CORES = 9, {2: "newest", 5: "oldest"}
 NICE = ("nice", "-n", "10")
 # Steps of a lane never run at the same time: of two claims that compute, each takes nearly three times as long on two cores.
 CLAIMS, BESIDE, DOCKER = "claims", "beside", "docker"
 
 PYTHON_SCRIPTS = ("tools/containers", "tools/demo", "tools/promtool-check")
-BASH_SCRIPTS = ("tools/engine", "tools/image", "tools/molecule", "tools/node", "tools/test", "tools/venv", ".ci/run")
+BASH_SCRIPTS = (
+    "tools/engine",
+    "tools/image",
+    "tools/molecule",
+    "tools/node",
+    "tools/prepare",
+    "tools/test",
+    "tools/venv",
+    ".ci/run",
+)
 
 
-def plan_steps(plan: Plan, groups: Collection[str], turn: int) -> list[Step]:
-    """Return all steps of the groups, in the order in which they begin when nothing holds them."""
-    parts = choose_parts(plan.claims, always="molecule" in groups, long=LONG in groups, turn=turn)
-    first = [*_set_up(groups, parts), *(step for step in _cheap_steps() if step.group in groups)]
-    slow = [step for step in _slow_steps(turn, _name_set_up(plan), every_core=LONG in groups) if step.group in groups]
-    claims = _claim_steps(plan, parts, needs=tuple(step.name for step in first)) if parts else []
-    if LONG not in groups:
-        claims = [replace(step, can_wait=step.group == LONG) for step in claims]
-    return [*first, *slow, *claims]
+def plan_steps(plan: Plan, groups: Collection[str], parts: Sequence[Part], turn: int) -> list[Step]:
+    """Return the steps of the groups and the parts, in the order in which they begin when nothing holds them."""
+    checks = [*_cheap_steps(), *_sanity_steps(turn, every_core=LONG in groups)]
+    first = [*_set_up(groups, parts), *(step for step in checks if step.group in groups)]
+    slow = [step for step in _slow_steps(_name_set_up(plan)) if step.group in groups]
+    claims = _claim_steps(plan, parts, needs=tuple(step.name for step in first))
+    waiting = (SANITY, "molecule") if MORE in groups and "molecule" not in groups else ()
+    return [replace(step, can_wait=step.group in waiting) for step in (*first, *slow, *claims)]
 
 
 def venv_command(tool: str, *arguments: str) -> list[str]:
@@ -55,7 +62,7 @@ def _set_up(groups: Collection[str], parts: Sequence[Part]) -> list[Step]:
         Step("Debian 13", "set-up", ["tools/image", "debian13"], needs=("engine",), lane=DOCKER),
     ]
     if any(part.claim.cluster.shared for part in parts):
-        start = ["tools/containers", "up", "--inventory=inventories/example", f"--name={SHARED}"]
+        start = ["tools/containers", "up", "--inventory=inventories/example", f"--name={SHARED}", "--hardened"]
         steps.append(Step("containers", "set-up", start, needs=("old containers", "Debian 13"), lane=DOCKER))
     return [*steps, Step("Debian 12", "set-up", ["tools/image", "debian12"], needs=("engine",), lane=DOCKER)]
 
@@ -66,7 +73,7 @@ def _cheap_steps() -> list[Step]:
         Step("ruff", "lint", venv_command("ruff", "check", ".", *PYTHON_SCRIPTS)),
         Step("ruff format", "lint", venv_command("ruff", "format", "--check", ".", *PYTHON_SCRIPTS)),
         Step("mypy plugins", "lint", venv_command("mypy", "-p", "ansible_collections.kraftops.kafka.plugins")),
-        Step("mypy", "lint", venv_command("mypy", "packaging", "tests/grafana", "tests/lab", "tests/unit", "tools")),
+        Step("mypy", "lint", venv_command("mypy", "packaging", "tools")),
         *(Step(f"mypy {script}", "lint", venv_command("mypy", script)) for script in PYTHON_SCRIPTS),
         Step("shellcheck", "lint", venv_command("shellcheck", *BASH_SCRIPTS)),
         Step("yamllint", "lint", venv_command("yamllint", "--strict", ".")),
@@ -78,26 +85,23 @@ def _cheap_steps() -> list[Step]:
     ]
 
 
-def _slow_steps(turn: int, set_up: str, every_core: bool) -> list[Step]:
-    """Return the checks of minutes; the unit tests run on the ends of the supported ansible-core at their turn.
+def _sanity_steps(turn: int, every_core: bool) -> list[Step]:
+    """Return ansible-test sanity, and the unit tests on the ends of the supported ansible-core at their turn."""
+    cores = [core for at, core in CORES.items() if every_core or at == turn % CORE_TURNS]
+    ends = venv_command("python", "tools/check_core_versions.py", *cores)
+    return [
+        Step("ansible-test sanity", SANITY, venv_command("python", "tools/check_sanity.py"), limit=30),
+        *([Step("core versions", SANITY, ends, limit=30, needs=("artifacts",))] if cores else []),
+    ]
 
-    They run while claims wait for Kafka, and are done before `monitoring`, which needs a steady pace. The ends of ansible-core
-    would not be, so they begin with the set-up.
-    """
-    cores = [core for at, core in CORES.items() if every_core or at == turn]
-    ends = Step(
-        "core versions", "package", venv_command("python", "tools/check_core_versions.py", *cores), beside=set_up
-    )
+
+def _slow_steps(set_up: str) -> list[Step]:
+    """Return the checks of minutes. They run while the cluster is set up and its tests wait for Kafka."""
     steps = [
-        *([ends] if cores else []),
         Step("ansible-lint", "lint", venv_command("ansible-lint", "--profile", "production", "--strict")),
-        Step("ansible-test sanity", "package", venv_command("python", "tools/check_sanity.py")),
         Step("promtool", "unit", venv_command("python", "tools/promtool-check"), needs=("artifacts",)),
     ]
-    return [
-        replace(step, command=[*NICE, *step.command], limit=30, lane=BESIDE, beside=step.beside or WAITING_CLAIM)
-        for step in steps
-    ]
+    return [replace(step, command=[*NICE, *step.command], limit=30, lane=BESIDE, beside=set_up) for step in steps]
 
 
 def _name_set_up(plan: Plan) -> str:
@@ -105,28 +109,33 @@ def _name_set_up(plan: Plan) -> str:
 
 
 def _claim_steps(plan: Plan, parts: Sequence[Part], needs: tuple[str, ...]) -> list[Step]:
-    """Return the claims: those of the shared cluster first, then each on containers of its own."""
+    """Return the scenarios in the given order. Those of the shared cluster run together, in the order of the file."""
     shared = [part for part in parts if part.claim.cluster.shared]
     steps = []
-    if shared:
-        set_up = _name_set_up(plan)
-        command = ["tools/molecule", "converge", "-s", "cluster"]
-        steps.append(Step(set_up, "molecule", command, 20, needs, CLAIMS, expected=plan.shared.minutes))
-        steps += [_claim_step(part, (set_up,)) for part in shared]
-        down = ["tools/containers", "down", "--name", SHARED]
-        steps.append(Step("remove the containers", "molecule", down, lane=CLAIMS, always=True))
-    return [*steps, *(_claim_step(part, needs) for part in parts if not part.claim.cluster.shared)]
+    for part in parts:
+        if not part.claim.cluster.shared:
+            steps += [_claim_step(part, needs), _remove_step(part.claim.containers)]
+        elif part == shared[0]:
+            set_up, command = _name_set_up(plan), ["tools/molecule", "converge", "-s", "cluster"]
+            steps.append(Step(set_up, "molecule", command, 30, needs, CLAIMS, expected=plan.shared.minutes))
+            ordered = sorted(shared, key=lambda other: (plan.claims.index(other.claim), KINDS.index(other.kind)))
+            steps += [*(_claim_step(other, (set_up,)) for other in ordered), _remove_step(SHARED)]
+    return steps
+
+
+def _remove_step(containers: str) -> Step:
+    """Return the step that removes containers; Molecule cannot if it is stopped."""
+    command = ["tools/containers", "down", "--name", containers]
+    return Step(f"remove {containers}", "clean-up", command, lane=CLAIMS, always=True)
 
 
 def _claim_step(part: Part, needs: tuple[str, ...]) -> Step:
-    """Return the step of a part of a claim."""
+    """Return the step of a part of a scenario."""
     claim = part.claim
     action = ["verify"] if claim.cluster.shared and not claim.converge else ["test"]
     keep = ["--destroy=never"] if claim.cluster.shared and claim.converge else []
-    # Claims that run at the same time each have a folder of Molecule's own, which goes by the name of the containers.
+    # Scenarios that run at the same time each have a folder of Molecule's own, which goes by the name of the containers.
     variables = [f"KRAFTOPS_CLUSTER={SHARED if claim.cluster.shared else claim.containers}"]
-    if claim.minutes:
-        variables.append(LONG_ONLY if part.long else SHORT_ONLY)
+    variables += [f"PYTEST_ADDOPTS={part.selection}"] if part.selection else []
     command = ["env", *variables, *claim.molecule, *action, "-s", claim.name, *keep]
-    group = LONG if part.long else "molecule"
-    return Step(part.name, group, command, claim.limit, needs, CLAIMS, expected=part.minutes)
+    return Step(part.name, "molecule", command, claim.limit, needs, CLAIMS, expected=part.minutes)

@@ -1,4 +1,4 @@
-"""Whose turn it is: each run of `make test` has a part of the long tests, and nine runs in a row have them all."""
+"""What git says about a run: whose turn it is, and which files have changed."""
 
 from __future__ import annotations
 
@@ -7,14 +7,12 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
-from tools.runner.claims import TURNS
-
 DAY = 24 * 60 * 60
 
 
 @dataclass(frozen=True)
 class Turn:
-    """The number of a turn, from 1 on, and why it is this one."""
+    """The number of a turn, and why it is this one."""
 
     number: int
     reason: str
@@ -27,8 +25,19 @@ def choose_turn(root: Path) -> Turn:
     """
     commits = _count_commits(root)
     if commits:
-        return Turn(commits % TURNS + 1, f"commit {commits}")
-    return Turn(int(time.time() // DAY) % TURNS + 1, "by the date, since the history of commits is not here")
+        return Turn(commits, "the number of commits")
+    return Turn(int(time.time() // DAY), "by the date, since the history of commits is not here")
+
+
+def find_changed(root: Path, base: str = "") -> tuple[set[str], str]:
+    """Return the changed files, committed or not, and since when: since the branch left `base`, or else in the last day."""
+    fork = _ask_git(root, "merge-base", "HEAD", base or "origin/main")
+    # On the base itself there is nothing to compare with.
+    if fork and (base or fork != _ask_git(root, "rev-parse", "HEAD")):
+        return set(_ask_git(root, "diff", "--name-only", fork).splitlines()), f"since {base or 'origin/main'}"
+    recent = _ask_git(root, "log", "--since=1.day", "--name-only", "--format=").splitlines()
+    files = {*recent, *_ask_git(root, "diff", "--name-only", "HEAD").splitlines()} - {""}
+    return files, f"in the last day{f', because git does not know {base}' if base else ''}"
 
 
 def _count_commits(root: Path) -> int:

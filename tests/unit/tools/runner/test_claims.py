@@ -3,19 +3,27 @@
 from __future__ import annotations
 
 import re
+import shlex
+import subprocess
+import sys
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from tools.runner.claims import (
+    KINDS,
+    LONG,
+    MAIN,
     README,
+    REST,
     ROOT,
-    TURNS,
     Claim,
     Cluster,
+    Part,
     choose_parts,
     find_forgotten,
+    rank_parts,
     read_plan,
     render_table,
     replace_table,
@@ -23,16 +31,15 @@ from tools.runner.claims import (
 
 PLAN = read_plan()
 CLUSTER = Cluster("K9", "one host")
-SHORT = Claim("short", CLUSTER, "a", 10, minutes=3)
-MIXED = Claim("mixed", CLUSTER, "b", 10, minutes=3, long_minutes=5, turn=1)
-LONG = Claim("long", CLUSTER, "c", 10, long_minutes=8, turn=2)
+SHARED = Cluster("K1", "seven hosts", shared=True, minutes=4)
+SHORT = Claim("short", CLUSTER, "a", 10, 3, ["roles/short/*"])
+MIXED = Claim("mixed", SHARED, "b", 10, 3, ["roles/mixed/*"], main=["one", "two"], main_minutes=1, long_minutes=5)
+HUGE = Claim("huge", CLUSTER, "c", 60, 30, [])
+SMALL = replace(PLAN, clusters=(SHARED, CLUSTER), claims=(MIXED, HUGE, SHORT))
 
 
-def count_minutes(turn: int) -> float:
-    """Return the minutes of the claims in one run, set-up included."""
-    return PLAN.shared.minutes + sum(
-        part.minutes for part in choose_parts(PLAN.claims, always=True, long=False, turn=turn)
-    )
+def names(parts):
+    return [part.name for part in parts]
 
 
 def test_every_scenario_is_a_claim_and_every_claim_a_scenario() -> None:
@@ -54,47 +61,65 @@ def test_the_page_has_the_table_of_the_file() -> None:
 
 def test_only_the_table_of_a_page_is_replaced() -> None:
     table = render_table(replace(PLAN, claims=(SHORT, MIXED)))
-    assert "| K9: one host | `short` | a | 3 |\n| K9 | `mixed` | b | 3, *long:* 5 |\n" in table
+    assert "| K9: one host | `short` | a | 3 |\n| K1: seven hosts | `mixed` | b | *main:* 1, 3, *long:* 5 |\n" in table
     page = f"before\n\n{render_table(PLAN)}\nafter\n"
     assert replace_table(page, table) == f"before\n\n{table}\nafter\n"
 
 
-def test_a_run_fits_its_time() -> None:
-    """What every run shows takes at most 40 minutes, a run with its turn of the long tests 55; lint and unit tests come on top.
-
-    CI kills a run at 90 minutes, on a machine that may be half as fast.
-    """
-    assert count_minutes(turn=0) <= 40
-    assert max(count_minutes(turn) for turn in range(1, TURNS + 1)) <= 55
-    assert PLAN.budget < 90
+def test_a_run_fits_its_time():
+    """`make test` has 30 minutes, half of them for lint and unit tests. CI kills a run at 90, and any part must fit after it."""
+    assert PLAN.shared.minutes + sum(part.minutes for part in PLAN.find_parts(MAIN)) <= 15
+    assert max(part.minutes for part in PLAN.find_parts(*KINDS)) + PLAN.shared.minutes < PLAN.budget - 40
+    assert PLAN.budget + PLAN.grace < 90
 
 
-def test_as_many_runs_in_a_row_as_turns_have_every_long_test() -> None:
-    long = {claim.name for claim in PLAN.claims if claim.long_minutes}
-    turns = [choose_parts(PLAN.claims, always=True, long=False, turn=turn) for turn in range(1, TURNS + 1)]
-    assert {part.claim.name for parts in turns for part in parts if part.long} == long
-
-
-def test_claims_with_marked_tests_have_a_turn() -> None:
-    """Tests marked `long` of a claim without a turn would never run; a turn without such tests repeats the run before."""
+def test_scenarios_with_marked_tests_have_minutes_for_them():
+    """Without, the tests would count for the other part; minutes without such tests would run nothing."""
     mark = re.compile(r"pytest\.mark\.long")
     marked = {path.parents[1].name for path in ROOT.glob("molecule/*/tests/*.py") if mark.search(path.read_text())}
-    assert marked == {claim.name for claim in PLAN.claims if claim.minutes and claim.turn}
+    assert marked == {claim.name for claim in PLAN.claims if claim.long_minutes}
+
+
+@pytest.mark.parametrize("claim", PLAN.claims, ids=lambda claim: claim.name)
+def test_the_tests_and_files_that_a_scenario_names_exist(claim):
+    tests = "".join(path.name + path.read_text() for path in ROOT.glob(f"molecule/{claim.name}/tests/test_*.py"))
+    assert [name for name in claim.main if name not in tests] == []
+    assert bool(claim.main) == bool(claim.main_minutes)
+    assert [pattern for pattern in claim.affected_by if not any(ROOT.glob(pattern))] == []
+
+
+def test_scenarios_need_no_variable_that_plain_molecule_lacks():
+    files = [*ROOT.glob("molecule/*/molecule.yml"), ROOT / ".config/molecule/config.yml"]
+    assert [path.parent.name for path in files if re.search(r"\$\{KRAFTOPS_\w+}", path.read_text())] == []
+    creates = {path.parent.name: path.read_text() for path in ROOT.glob("molecule/*/create.yml")}
+    assert [name for name, text in creates.items() if not re.search(r"shared/create.yml|prepare.yml", text)] == []
+
+
+def test_each_test_is_in_exactly_one_part(tmp_path):
+    tests = {"one": "", "two": "@pytest.mark.long\n", "three": "", "four": "@pytest.mark.long\n"}
+    text = "".join(f"{mark}def test_{name}(): pass\n" for name, mark in tests.items())
+    (tmp_path / "test_it.py").write_text(f"import pytest\n{text}")
+    found = {}
+    for kind in KINDS:
+        command = [sys.executable, "-m", "pytest", "--collect-only", "-q", *shlex.split(Part(MIXED, kind).selection)]
+        listed = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True).stdout
+        found[kind] = re.findall(r"^test_it.py::test_(\w+)$", listed, re.MULTILINE)
+    assert found == {MAIN: ["one"], REST: ["three"], LONG: ["two", "four"]}
+
+
+def test_each_turn_begins_with_another_part():
+    parts = names(PLAN.find_parts(REST, LONG))
+    assert [rank_parts(PLAN, (), turn)[0].name for turn in range(len(parts) + 1)] == [*parts, parts[0]]
+
+
+@pytest.mark.parametrize("file", ["roles/short/tasks/main.yml", "molecule/short/tests/test_it.py"])
+def test_what_the_changed_files_affect_comes_first(file):
+    assert names(rank_parts(SMALL, {file, "docs/other.md"}, 1)) == ["short", "mixed long", "huge", "mixed"]
 
 
 @pytest.mark.parametrize(
-    ("always", "long", "turn", "expected"),
-    [
-        (True, False, 1, {"short": 3, "mixed": 3, "mixed long": 5}),
-        (True, False, 2, {"short": 3, "mixed": 3, "long": 8}),
-        (True, False, 3, {"short": 3, "mixed": 3}),
-        (False, True, 3, {"mixed long": 5, "long": 8}),
-        (True, True, 3, {"short": 3, "mixed": 3, "mixed long": 5, "long": 8}),
-        (False, False, 1, {}),
-    ],
+    ("minutes", "expected"),
+    [(2, []), (6, ["short"]), (16, ["mixed", "mixed long", "short"]), (43, ["mixed", "mixed long", "huge"])],
 )
-def test_what_a_run_chooses(always: bool, long: bool, turn: int, expected: dict[str, float]) -> None:
-    """Long tests come last."""
-    parts = choose_parts([LONG, MIXED, SHORT], always=always, long=long, turn=turn)
-    assert {part.name: part.minutes for part in parts} == expected
-    assert [part.long for part in parts] == sorted(part.long for part in parts)
+def test_what_fits_is_chosen_with_the_set_up_of_its_cluster(minutes, expected):
+    assert names(choose_parts(SMALL, rank_parts(SMALL, (), 0), minutes)) == expected

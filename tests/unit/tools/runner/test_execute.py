@@ -10,7 +10,7 @@ from tools.runner import execute as module
 from tools.runner.claims import read_plan
 from tools.runner.execute import execute
 from tools.runner.repeat import plan_repetitions, tell
-from tools.runner.schedule import FAILED, PASSED, Step
+from tools.runner.schedule import FAILED, PASSED, POSTPONED, Step
 
 
 @pytest.fixture(autouse=True)
@@ -42,6 +42,14 @@ def test_a_step_is_stopped_at_its_limit(capsys: pytest.CaptureFixture[str]) -> N
     result = execute(Step("a", "test", ["sleep", "60"]), 0.1 / 60)
     assert result.word == FAILED
     assert "stopped at its limit of 0 minutes" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(
+    ("printed", "own_limit", "word"), [("..s.", 10, POSTPONED), ("..F.", 10, FAILED), ("..s.", 1 / 60, FAILED)]
+)
+def test_the_end_of_the_run_is_no_failure_of_a_scenario_that_was_going_well(printed, own_limit, word):
+    step = Step("a", "test", ["sh", "-c", f"echo {printed}; sleep 60"], limit=own_limit, can_wait=True)
+    assert execute(step, 2 / 60).word == word
 
 
 def test_a_claim_is_repeated_on_a_kept_cluster_unless_it_needs_a_new_one() -> None:

@@ -109,5 +109,13 @@ def test_a_long_test_waits_for_a_quieter_machine(minutes: float, word: str) -> N
     def execute(step: Step, _limit: float) -> Result:
         return Result(step, PASSED, minutes * 60)
 
-    steps = [step("change", lane="x", expected=10), step("outage", lane="x", expected=15, can_wait=True)]
+    steps = [step("change", lane="x", expected=10), step("outage", lane="x", expected=15, limit=40, can_wait=True)]
     assert [result.word for result in run_all(steps, 2, execute, lambda: 25)] == [PASSED, word]
+
+
+def test_what_is_known_of_the_machine_counts_before_any_step_has_ended():
+    steps = [step("set up", expected=6, limit=30, can_wait=True), step("tests", ("set up",), can_wait=True)]
+    for slowness, word in ((1, PASSED), (2, POSTPONED)):
+        log = Log()
+        assert [result.word for result in run_all(steps, 2, log.execute, lambda: 10, 5, slowness)] == [word, word]
+        assert log.limits == ({"set up": 15, "tests": 10} if word == PASSED else {})

@@ -26,7 +26,7 @@ def test_the_summary_has_times_reasons_and_the_sum() -> None:
     assert f"{'':<10} {'all':<24} {'':<8}   10.0 min" in lines
     assert "change: E  assert 1 == 2" in lines
     assert "No time was left for: logs (11 minutes). Run them alone, or give more with --minutes." in lines
-    assert "NOT SHOWN by this run, because the machine was too busy: outage (19 minutes)." in lines[-2]
+    assert "LEFT OUT for lack of time: outage (19 minutes)." in lines[-2]
     assert lines[-1] == "1 passed, 1 failed"
 
 

@@ -1,0 +1,3 @@
+---
+- name: Set up the example
+  ansible.builtin.import_playbook: ../../site.yml
