@@ -44,3 +44,19 @@
 
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml
+
+- name: Say what was done
+  hosts: "{{ groups['kafka_checked'] | default([]) }}"
+  gather_facts: false
+  tags: [kafka]
+  vars:
+    __kafka_renewed: >-
+      {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__kafka_tls_issued', 'changed')
+         | map(attribute='inventory_hostname') | join(', ') }}
+  tasks:
+    - name: Certificates | Say what was done
+      kraftops.kafka.show_text:
+        lines: >-
+          {{ ('Would renew' if ansible_check_mode else 'Renewed') ~ ' the certificates of ' ~ __kafka_renewed ~ ', without a restart.'
+             if __kafka_renewed else 'No certificate of a running node was due, so none was renewed.' }}
+      run_once: true

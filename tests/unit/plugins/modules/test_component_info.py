@@ -15,7 +15,7 @@ from ansible_collections.kraftops.kafka.plugins.modules import component_info
 
 OWNER = {"owner": getpass.getuser(), "group": grp.getgrgid(os.getgid()).gr_name}
 SECRET = "hunter2hunter2"
-PACKAGES = "ii \tmtail\t3.0.9\nrc \trsyslog\t8.2\n"
+PACKAGES = "hi \tmtail\t3.0.9\nrc \trsyslog\t8.2\n"
 
 
 @pytest.fixture
