@@ -50,7 +50,7 @@ STATE = (
         table(
             "Versions and pending restarts",
             "All nodes of the cluster. Normal: one version, and no pending restart (0). If a restart is pending, the "
-            "files differ from what the process has loaded: playbooks/plan.yml shows the differences, site.yml "
+            "files differ from what the process has loaded: plan.yml shows the differences, site.yml "
             "restarts the nodes one at a time.",
             (("instance", "Node"), ("role", "Role"), ("version", "Version")),
             Query(

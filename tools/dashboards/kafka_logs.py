@@ -36,7 +36,7 @@ EVENT_NUMBERS = (
     number(
         "Errors, 1 h",
         "ERROR and FATAL events on all selected hosts; a stack trace counts as one. Normal: few. If there are many, "
-        "playbooks/logs.yml shows them, grouped.",
+        "logs.yml shows them, grouped.",
         f"round(sum(increase({ERRORS}[1h]))) or sum({COUNTED}) * 0",
         steps=(("orange", 1.0), ("red", 100.0)),
         width=6,
@@ -100,7 +100,7 @@ EVENT_PANELS = (
     replace(
         table(
             "Loggers with errors and warnings",
-            "The 20 loggers with the most errors and warnings in the selected time range; playbooks/logs.yml shows "
+            "The 20 loggers with the most errors and warnings in the selected time range; logs.yml shows "
             "the messages. No logger: a message with several lines.",
             (("level", "Level"), ("logger", "Logger"), ("file", "Log")),
             Query(

@@ -138,7 +138,7 @@ def test_page(alert: str) -> None:
     parts = [part.strip() for part in re.split(r"^## .*$", text, flags=re.MULTILINE)[1:]]
     assert all(len(part) > 10 for part in parts)
     assert set(re.findall(r"kraftops\.kafka\.(\w+)", text)) <= PLAYBOOKS
-    assert set(re.findall(r"`(kafka-[\w.-]+) ", text)) <= COMMANDS, "no command on a Kafka host"
+    assert set(re.findall(r"`(?:sudo )?(kafka-[\w.-]+) ", text)) <= COMMANDS, "no command on a Kafka host"
     assert set(re.findall(r"\b(Kafka[A-Z]\w+|Prometheus[A-Z]\w+)\b", text)) <= set(ALERTS)
 
 

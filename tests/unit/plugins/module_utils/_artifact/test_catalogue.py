@@ -195,8 +195,8 @@ def test_default_version() -> None:
 
 def test_readme_names_what_is_accepted() -> None:
     readme = (ROOT / "README.md").read_text(encoding="utf-8")
-    row = next(line for line in readme.splitlines() if line.startswith("| `kafka_version` |"))
-    default, accepted = row.split("|")[2:4]
+    row = next(line for line in readme.splitlines() if line.startswith("- **Kafka:** "))
+    default, _words, accepted = row.removeprefix("- **Kafka:** ").partition(" by default")
     named = re.findall(r"\d+\.\d+\.\d+", accepted)
     assert named == list(_versions.SUPPORTED)
     assert default.strip() == yaml.safe_load((ROOT / "roles/kafka/defaults/main.yml").read_text())["kafka_version"]

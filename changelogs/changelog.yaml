@@ -1,0 +1,30 @@
+---
+ancestor: null
+releases:
+  0.1.0:
+    changes:
+      breaking_changes:
+      - These notes are for inventories that were written for an earlier commit. Confirmations such as ``kafka_confirm_data_loss`` count only on the command
+        line.
+      - The playbooks ``site`` and ``kafka`` create the topics of ``kafka_topics`` that are missing. Remove those that should not exist.
+      - In ``kafka_log_file_size``, ``100MB`` is 100,000,000 bytes. Write ``100MiB`` for 104,857,600.
+      - Of several clusters in one inventory, all but one must set ``kafka_exporter_port``.
+      major_changes:
+      - Sets up Kafka 3.9 to 4.4 on Debian and Ubuntu, with dedicated or combined controllers, spread over racks. One inventory may hold several clusters.
+      - Checks the inventory and the hosts before any change, and lists all problems at once.
+      - Plans every change. Dynamic properties are set live; other nodes restart one at a time, when partitions and quorum can spare them, and are rolled
+        back if they do not return.
+      - Refuses what would lose data or a node's identity, unless it is confirmed by name for that run.
+      - Secures new clusters with TLS, SCRAM or client certificates, ACLs and quotas. Takes running clusters from plaintext to TLS, renews certificates
+        without a restart, and replaces the CA.
+      - Changes log levels live on all nodes, also for a limited time, and limits the disk space of Kafka's own logs.
+      - Manages declared topics, and evens out replicas, bytes and leaders with few moves.
+      - Adds, replaces and removes nodes, upgrades and downgrades Kafka, reboots hosts, and uninstalls a cluster.
+      - Backs up configuration and metadata, and recovers a quorum whose majority has lost its disks.
+      - Adopts running KRaft clusters that were set up in another way.
+      - Installs exporters, Prometheus, Alertmanager and Grafana, or writes the files for existing ones, with dashboards and a runbook for every alert.
+      - Collects the logs of all nodes for an incident, counts log events, and ships logs to Elasticsearch or OpenSearch.
+      - Installs software from the official addresses, a mirror or a folder, and verifies its checksums.
+      - Prints short output with the callback ``kraftops.kafka.short``, and ends a first start with what applications need to connect.
+      release_summary: The first release. It turns an inventory into a secured, monitored Apache Kafka cluster in KRaft mode, and operates it.
+    release_date: '2026-12-25'
