@@ -9,24 +9,11 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, Optional
 
-from .._base.endpoint import Endpoint
 from .._base.secrets import DIGEST
-from .._config.listeners import parse_protocols
+from .._config.foreign_listeners import PLAINTEXT, Listener, find_advertised_hosts, read_bound
 from .._config.property_types import split_list
 
-PLAINTEXT = "PLAINTEXT"
 BETWEEN = "inter.broker.listener.name"
-# Kafka's default of listeners.
-DEFAULT_LISTENERS = "PLAINTEXT://:9092"
-
-
-@dataclass(frozen=True)
-class Listener:
-    """A listener; `host` is empty if it is bound to every address."""
-
-    name: str
-    host: str
-    port: int
 
 
 @dataclass(frozen=True)
@@ -88,13 +75,12 @@ class FoundNode:
     @cached_property
     def listeners(self) -> list[Listener]:
         """Its listeners."""
-        return _parse_listeners(self.properties.get("listeners") or DEFAULT_LISTENERS)
+        return read_bound(self.properties)
 
     @cached_property
-    def advertised(self) -> dict[str, Listener]:
-        """The listeners by which others reach it, by name."""
-        named = _parse_listeners(self.properties.get("advertised.listeners", ""))
-        return {listener.name: listener for listener in (*self.listeners, *named)}
+    def advertised_hosts(self) -> dict[str, str]:
+        """The hosts that its listeners advertise, by their name."""
+        return find_advertised_hosts(self.properties, self.process.get("host_name", ""), self.process["static_quorum"])
 
     @property
     def for_controllers(self) -> list[Listener]:
@@ -109,14 +95,6 @@ class FoundNode:
         return sorted(others, key=lambda listener: listener.name != self.properties.get(BETWEEN))
 
     @property
-    def is_secured(self) -> bool:
-        """Whether one of its listeners has TLS or logins."""
-        # Kafka's default gives each protocol's own name to a listener, and no security to those of controllers.
-        standard = {name: name for name in ("SSL", "SASL_PLAINTEXT", "SASL_SSL")}
-        known = {**standard, **parse_protocols(self.properties)}
-        return any(known.get(listener.name, PLAINTEXT) != PLAINTEXT for listener in self.listeners)
-
-    @property
     def unit(self) -> str:
         """How its process is started, for people."""
         return str(self.process["unit"]) or f"process {self.process['pid']}, which belongs to no service"
@@ -125,16 +103,3 @@ class FoundNode:
         """Return the value of the last JVM option that begins with a prefix, as Java does."""
         found = [option[len(prefix) :] for option in self.process["jvm_options"] if option.startswith(prefix)]
         return found[-1] if found else None
-
-
-def _parse_listeners(text: str) -> list[Listener]:
-    """Return the listeners in a property such as `CLIENT://:9092,CONTROLLER://[::1]:9093`."""
-    found = []
-    for item in split_list(text):
-        name, _slashes, place = item.partition("://")
-        try:
-            endpoint = Endpoint.parse(place)
-        except ValueError:
-            continue  # Kafka would not start with it, so the file has changed since; that is reported
-        found.append(Listener(name, endpoint.host, endpoint.port))
-    return found

@@ -23,6 +23,8 @@ from .variables import describe_cluster, describe_node, find_voters, split_prope
 
 # Checks an inventory: groups and the variables of each host, as `inventory_check` takes them.
 Check = Callable[[Mapping[str, list[str]], Mapping[str, Variables]], Mapping[str, Any]]
+# A takeover demands what the nodes have, so no edit of the inventory solves a problem with one of these.
+OF_THE_NODES = ("kafka_log_dirs", "kafka_metadata_log_dir", "kafka_listener_names", "kafka_quorum_voters")
 
 
 @dataclass(frozen=True)
@@ -73,6 +75,9 @@ def _describe(name: str, nodes: Sequence[FoundNode], check: Check) -> Adoption:
         BROKERS: [node.host for node in nodes if node.is_broker],
     }
     checked = check(groups, {host: _without_questions(variables) for host, variables in hosts.items()})
+    lasting = [problem for problem in checked["problems"] if problem["variable"] in OF_THE_NODES]
+    if lasting:
+        return Adoption([format_finding({**problem, "fix": "Change that on the nodes first"}) for problem in lasting])
     changes = _find_changes(nodes, found, checked["model"], common["kafka_version"])
     lines = [
         _describe_cluster(nodes),

@@ -48,6 +48,12 @@ def _ask_about(node: FoundNode, found: SortedProperties) -> Iterable[Question]:
             node.host,
             "config.providers: make sure that kafka.service has what they read, such as environment variables.",
         )
+    if node.is_broker and node.properties.get("offsets.topic.replication.factor") == "1":
+        why = "consumers lose their offsets while their broker restarts"
+        yield (
+            node.host,
+            f"offsets.topic.replication.factor: is 1, so {why}. Give __consumer_offsets more replicas first.",
+        )
     if find_heap(node.process["jvm_options"]) is None:
         yield node.host, "kafka_heap: no option sets the size of the heap. Set it; the default is 1g."
     if node.process["changed"]:

@@ -8,9 +8,12 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from .._base.addresses import normalize_host
 from .._base.problems import Problem, list_hosts
 from .._base.versions import LINES, SUPPORTED, to_stay_on
+from .._config.foreign_listeners import ADVERTISED, find_losses
 from .._config.property_types import split_list
+from .._preflight.takeover import check_unit
 from .found_node import FoundNode
 
 # Confluent's version numbers: 7.9 is Kafka 3.9, 8.0 is Kafka 4.0.
@@ -47,7 +50,7 @@ def check_answer(host: str, answer: Mapping[str, Any]) -> list[Problem]:
 
 def check_node(node: FoundNode) -> list[Problem]:
     """Return why a single node cannot be adopted."""
-    problems = [*_check_kind(node), *_check_version(node)]
+    problems = [*(_check_kind(node) or _check_takeover(node)), *_check_version(node)]
     if BRACES.search(json.dumps(node.process)):
         where = [key for key, value in node.properties.items() if BRACES.search(value)]
         why = f"contains braces, which Ansible would read as a template: {', '.join(where) or 'a path or JVM option'}"
@@ -72,6 +75,17 @@ def _check_kind(node: FoundNode) -> list[Problem]:
             Problem(node.host, node.process["path"], "", why, "Correct the file: Kafka was started with another one")
         ]
     return []
+
+
+def _check_takeover(node: FoundNode) -> list[Problem]:
+    """Return what site.yml would refuse, whatever the inventory says."""
+    problems = [Problem(node.host, *loss) for loss in find_losses(node.properties)]
+    problems += [Problem(node.host, node.unit, "", why, fix) for why, fix in check_unit(node.process)]
+    if not problems and len({normalize_host(host) for host in node.advertised_hosts.values()}) > 1:
+        value = ", ".join(f"{name} at {host}" for name, host in node.advertised_hosts.items())
+        why = "a takeover advertises one address for all listeners of a node"
+        problems.append(Problem(node.host, ADVERTISED, value, why, "Advertise the same one first"))
+    return problems
 
 
 def _check_version(node: FoundNode) -> list[Problem]:

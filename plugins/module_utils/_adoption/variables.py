@@ -8,15 +8,17 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Optional
 
 from .._base.addresses import normalize_host
-from .._base.endpoint import ANY_IPV4, ANY_IPV6, Endpoint
+from .._base.endpoint import Endpoint
+from .._base.values import BadValueError, parse_service_directory
+from .._config.foreign_listeners import EVERYWHERE
 from .._config.listeners import STATIC
+from .._config.property_types import split_list
 from .found_node import FoundNode
 from .java_options import find_java_variables
 from .refusals import find_version, list_static_voters
 from .sorted_properties import SortedProperties, simplify_value
 
 Variables = dict[str, Any]
-EVERYWHERE = ("", ANY_IPV4, ANY_IPV6)
 REPLICATION = "default.replication.factor"
 # What Kafka's internal topics use, if the default for others is not set.
 INTERNAL_REPLICATION = ("offsets.topic.replication.factor", "transaction.state.log.replication.factor")
@@ -30,11 +32,11 @@ def describe_cluster(name: str, nodes: Sequence[FoundNode]) -> Variables:
     return {
         "kafka_cluster_name": name,
         "kafka_version": find_version(nodes[0].process["version"]),
-        "kafka_security": "tls+scram" if any(node.is_secured for node in nodes) else "plaintext",
+        "kafka_security": "plaintext",
         **_describe_listeners(nodes),
         **_describe_quorum(nodes),
         "kafka_replication_factor": _find_replication(nodes),
-        "kafka_min_insync_replicas": int(_find_common(nodes, "min.insync.replicas") or 1),
+        "kafka_min_insync_replicas": _find_min_insync(nodes),
         # A running cluster is as it is: what its placement lacks is a warning.
         "kafka_placement_policy": "warn",
         **({} if controllers in USUAL_QUORUMS or controllers % 2 == 0 else {"kafka_quorum_sizes": [controllers]}),
@@ -42,24 +44,30 @@ def describe_cluster(name: str, nodes: Sequence[FoundNode]) -> Variables:
 
 
 def _describe_listeners(nodes: Sequence[FoundNode]) -> Variables:
-    """Return the names of the listeners, by which the nodes find each other. Those with TLS are replaced anyway."""
+    """Return the names of the listeners, by which the nodes find each other."""
     first = {
         "client": next((listener.name for node in nodes for listener in node.for_brokers), "CLIENT"),
         "controller": next((listener.name for node in nodes for listener in node.for_controllers), "CONTROLLER"),
     }
     names = {role: name for role, name in first.items() if name != role.upper()}
-    return {"kafka_listener_names": names} if names and not any(node.is_secured for node in nodes) else {}
+    return {"kafka_listener_names": names} if names else {}
 
 
 def _describe_quorum(nodes: Sequence[FoundNode]) -> Variables:
     """Return the voters of a static quorum as one of the nodes has them."""
     found = next((node.properties.get(STATIC) for node in nodes if node.process["static_quorum"]), None)
-    return {"kafka_quorum_voters": found} if found else {}
+    return {"kafka_quorum_voters": ",".join(split_list(found))} if found else {}
+
+
+def _find_min_insync(nodes: Sequence[FoundNode]) -> int:
+    return int(_find_common(nodes, "min.insync.replicas") or 1)
 
 
 def _find_replication(nodes: Sequence[FoundNode]) -> int:
-    found = (_find_common(nodes, key) for key in (REPLICATION, *INTERNAL_REPLICATION))
-    return int(next(filter(None, found), min(3, sum(node.is_broker for node in nodes))))
+    """Return the first factor of the nodes with which a broker can restart. Kafka's sample file has 1."""
+    brokers, least = sum(node.is_broker for node in nodes), _find_min_insync(nodes) + 1
+    found = (int(_find_common(nodes, key) or 0) for key in (REPLICATION, *INTERNAL_REPLICATION))
+    return next((factor for factor in found if least <= factor <= brokers), min(max(3, least), brokers))
 
 
 def _find_common(nodes: Sequence[FoundNode], key: str) -> Optional[str]:
@@ -72,7 +80,7 @@ def describe_node(node: FoundNode, voters: Mapping[int, str]) -> Variables:
     """Return the variables of one node, without its properties; `voters` are those of a static quorum."""
     rack, is_own_user = node.properties.get("broker.rack"), node.process["user"] == KAFKA_USER
     # Another user goes on writing to its own folder until the node is taken over.
-    logs = node.find_option("-Dkafka.logs.dir=") if is_own_user else None
+    logs = _find_logs(node) if is_own_user else ""
     return {
         **node.connection,
         "kafka_node_id": node.node_id,
@@ -88,9 +96,17 @@ def describe_node(node: FoundNode, voters: Mapping[int, str]) -> Variables:
     }
 
 
+def _find_logs(node: FoundNode) -> str:
+    """Return the folder of the logs if it can stay. Without LOG_DIR it is bin/../logs, in the installation that is replaced."""
+    try:
+        return parse_service_directory(node.find_option("-Dkafka.logs.dir="))
+    except BadValueError:
+        return ""
+
+
 def _describe_address(node: FoundNode, voters: Mapping[int, str]) -> Variables:
     """Return kafka_address if others reach the node at another address than the one that Ansible uses."""
-    named = [node.advertised[listener.name].host for listener in node.for_brokers[:1]]
+    named = list(node.advertised_hosts.values())
     if node.node_id in voters:
         named.append(Endpoint.parse(voters[node.node_id]).host)
     address = next((host for host in named if host not in EVERYWHERE), "")
@@ -99,16 +115,8 @@ def _describe_address(node: FoundNode, voters: Mapping[int, str]) -> Variables:
 
 
 def _describe_ports(node: FoundNode) -> Variables:
-    """Return the ports of the listeners that the collection has too; without TLS, one for all clients and brokers."""
-    if not node.is_secured:
-        names = {"kafka_port": node.for_brokers, "kafka_controller_port": node.for_controllers}
-    else:
-        between, clients = node.for_brokers[:1], node.for_brokers[1:]
-        names = {
-            "kafka_tls_port": clients or between,
-            "kafka_internal_port": between if clients else [],
-            "kafka_controller_tls_port": node.for_controllers,
-        }
+    """Return the ports of the listeners that the collection has too: one for all clients and brokers."""
+    names = {"kafka_port": node.for_brokers, "kafka_controller_port": node.for_controllers}
     return {name: listeners[0].port for name, listeners in names.items() if listeners}
 
 

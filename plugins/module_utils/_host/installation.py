@@ -7,6 +7,7 @@ from __future__ import annotations
 import glob
 import os
 import re
+import socket
 import time
 from collections.abc import Mapping, Sequence
 from typing import Any, Optional
@@ -35,6 +36,9 @@ AGENT = re.compile(r"(-javaagent:[^=]+)=(.+)", re.DOTALL)
 JMX_AGENT = re.compile(r"-javaagent:[^=]*jmx_prometheus[^=]*=(?:.*:)?(\d+):[^:]+")
 # A file that Java reads, although its name contains "jaas" or looks like a secret.
 LOGIN_FILE = "-Djava.security.auth.login.config"
+FOR_TAKEOVER = ("pid", "user", "unit", "is_packaged", "host_name", "version", "metadata_log_dir", "log_dirs")
+# What a takeover must not change.
+KEPT = (*NETWORK, "advertised.listeners", "authorizer.class.name")
 
 
 def read_link(path: str) -> str:
@@ -118,7 +122,8 @@ def find_directories(properties: Mapping[str, str], folder: str) -> tuple[str, l
     """Return the directory of a node's metadata log, and those of its data; by default, the first of these has the log."""
     data = split_list(properties.get("log.dirs") or properties.get("log.dir") or DEFAULT_LOG_DIR)
     metadata = properties.get("metadata.log.dir") or data[0]
-    return os.path.join(folder, metadata), [os.path.join(folder, path) for path in data]
+    metadata, *data = (os.path.normpath(os.path.join(folder, path)) for path in (metadata, *data))
+    return metadata, data
 
 
 def is_newer(path: str, pid: int) -> bool:
@@ -154,6 +159,9 @@ def describe_process(pid: int, words: Sequence[str]) -> dict[str, Any]:
         "pid": pid,
         "user": find_user(pid),
         "unit": unit_of(pid),
+        "is_packaged": not os.path.exists(os.path.join(OWN_UNITS, unit_of(pid))),
+        # What a listener without an address advertises.
+        "host_name": socket.getfqdn(),
         "own": OWN_OPTIONS in words,
         "version": kafka_version(pid) or find_library(find_class_path(options, environment)),
         "java_home": find_java_home(pid, words[0]),
@@ -172,9 +180,8 @@ def find_others() -> list[dict[str, Any]]:
     found = [describe_process(pid, words) for pid, words in find_processes().items() if OWN_OPTIONS not in words]
     return [
         {
-            **{key: process[key] for key in ("pid", "user", "unit", "version", "metadata_log_dir", "log_dirs")},
-            "network": {key: process["properties"][key] for key in NETWORK if key in process["properties"]},
-            "is_packaged": not os.path.exists(os.path.join(OWN_UNITS, process["unit"])),
+            **{key: process[key] for key in FOR_TAKEOVER},
+            "network": {key: process["properties"][key] for key in KEPT if key in process["properties"]},
         }
         for process in found
     ]
@@ -183,4 +190,4 @@ def find_others() -> list[dict[str, Any]]:
 def find_predecessor(report: Mapping[str, Any]) -> Optional[dict[str, Any]]:
     """Return which of the `others` in a host's report uses the directories of the node, or None."""
     paths = {item["path"] for item in report["directories"]}
-    return next((other for other in report["others"] if other["metadata_log_dir"] in paths), None)
+    return next((other for other in report["others"] if os.path.normpath(other["metadata_log_dir"]) in paths), None)

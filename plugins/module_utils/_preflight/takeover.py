@@ -7,11 +7,13 @@ A node is taken over at its turn in a rolling restart. Until all have had theirs
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from .._base.endpoint import Endpoint
+from .._base.addresses import normalize_host
 from .._base.problems import Problem
+from .._config.foreign_listeners import find_advertised_hosts, find_losses, read_bound
 from .._config.listeners import CLIENT, CONTROLLER, name_listener
 from .._host.installation import find_predecessor
 from .._model.model import Cluster, Node
@@ -47,37 +49,41 @@ def check_takeover(cluster: Cluster, node: Node, report: Report, allowed: bool, 
     if allowed and bare:
         why = f"cannot be replaced yet: the gate asks the other nodes, and this run does not set up {', '.join(bare)}"
         obstacles.append((why, "Run without --limit. kafka_roll_max_nodes=1 takes over a single node"))
-    return [Problem(node.name, name, "", why, fix) for why, fix in obstacles]
+    losses = [Problem(node.name, *loss) for loss in find_losses(process["network"])]
+    return losses + [Problem(node.name, name, "", why, fix) for why, fix in obstacles]
+
+
+def check_unit(process: Mapping[str, Any]) -> Iterable[tuple[str, str]]:
+    """Yield why a node could not return to the way in which it was started, and what to do."""
+    if not process["unit"]:
+        why = "runs the node without a service, so it could not be started again"
+        yield why, "Start Kafka as a systemd service first"
+    if process["unit"] == UNIT and process.get("is_packaged"):
+        yield "runs the node, and its unit belongs to a package", f"Copy the unit to /etc/systemd/system/{UNIT} first"
 
 
 def _find_obstacles(cluster: Cluster, node: Node, process: Process, allowed: bool) -> Iterable[tuple[str, str]]:
     """Yield why, and what to do."""
     if not allowed:
         yield "runs the node, and this collection has not taken it over yet", "Run site.yml first"
-    if not process["unit"]:
-        yield (
-            "runs the node without a service, so it could not be started again",
-            "Start Kafka as a systemd service first",
-        )
-    if process["unit"] == UNIT and process["is_packaged"]:
-        yield "runs the node, and its unit belongs to a package", f"Copy the unit to /etc/systemd/system/{UNIT} first"
-    if node.is_broker and sorted(process["log_dirs"]) != sorted(node.log_dirs):
+    yield from check_unit(process)
+    if node.is_broker and sorted(map(posixpath.normpath, process["log_dirs"])) != sorted(node.log_dirs):
         yield f"stores data in {', '.join(process['log_dirs'])}", "Set kafka_log_dirs to the same directories"
-    if process["metadata_log_dir"] != node.metadata_log_dir:
+    if posixpath.normpath(process["metadata_log_dir"]) != node.metadata_log_dir:
         yield (
             f"has its metadata log in {process['metadata_log_dir']}",
             "Set kafka_metadata_log_dir to the same directory",
         )
-    found, wanted = read_listeners(process["network"]), list_listeners(cluster, node)
+    advertised = find_advertised_hosts(process["network"], process.get("host_name", ""), bool(cluster.quorum_voters))
+    for host in dict.fromkeys(
+        host for host in advertised.values() if normalize_host(host) != normalize_host(node.address)
+    ):
+        yield f"advertises {host}, but the node would advertise {node.address}", f"Set kafka_address: {host}"
+    found = {listener.name: listener.port for listener in read_bound(process["network"])}
+    wanted = list_listeners(cluster, node)
     if found != wanted:
         why = f"listens as {describe_listeners(found)}, but the inventory says {describe_listeners(wanted)}"
         yield why, "Other nodes would lose it. Correct kafka_listener_names and the ports, or change the node first"
-
-
-def read_listeners(network: Mapping[str, str]) -> dict[str, int]:
-    """Return the port of each listener of a process."""
-    pairs = (item.strip().partition("://") for item in network.get("listeners", "PLAINTEXT://:9092").split(","))
-    return {name: Endpoint.parse(place).port for name, _slashes, place in pairs}
 
 
 def list_listeners(cluster: Cluster, node: Node) -> dict[str, int]:

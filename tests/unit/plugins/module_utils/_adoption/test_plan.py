@@ -207,20 +207,84 @@ def test_a_community_build_of_confluent_is_replaced_by_the_same_line_of_apache()
     assert "  bus-1, bus-2, bus-3: version: 7.9.1-ccs → 3.9.2" in plan.lines
 
 
-def test_a_cluster_with_tls_keeps_its_ports() -> None:
+def with_properties(properties: dict[str, str], **values: Any) -> dict[str, Process]:
+    """Return three combined nodes with other properties; HOST stands for the name of each."""
     found = make_combined()
-    for number, process in enumerate(found.values(), 1):
-        process["properties"].update(
-            {
-                "listeners": "BETWEEN://:9193,CLIENTS://:9194,CONTROLLER://:9195",
-                "advertised.listeners": f"BETWEEN://bus-{number}:9193,CLIENTS://bus-{number}.example.com:9194",
-                "listener.security.protocol.map": "BETWEEN:SSL,CLIENTS:SASL_SSL,CONTROLLER:SSL",
-                "inter.broker.listener.name": "BETWEEN",
-            }
-        )
-    common = adopt(found).files["group_vars/kafka.yml"]
-    names = ("kafka_security", "kafka_internal_port", "kafka_tls_port", "kafka_controller_tls_port")
-    assert [common[name] for name in names] == ["tls+scram", 9193, 9194, 9195]
+    for host, process in found.items():
+        process["properties"].update({key: value.replace("HOST", host) for key, value in properties.items()})
+        process.update(values)
+    return found
+
+
+PROTOCOLS = "listener.security.protocol.map"
+
+
+@pytest.mark.parametrize(
+    ("found", "expected"),
+    [
+        (
+            with_properties({PROTOCOLS: "PLAINTEXT:sasl_ssl,CONTROLLER:PLAINTEXT"}),
+            "= PLAINTEXT:SASL_SSL: a takeover would remove TLS",
+        ),
+        (
+            with_properties({PROTOCOLS: "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL"}),
+            "= CONTROLLER:SSL: a takeover would remove TLS",
+        ),
+        (
+            with_properties({"authorizer.class.name": "acme.Guard"}),
+            "= acme.Guard: a takeover would switch all ACLs off",
+        ),
+        (
+            with_properties({"listeners": "PLAINTEXT://:9092,OUT://:9094,CONTROLLER://:9093"}),
+            "= PLAINTEXT,OUT: a takeover keeps only one",
+        ),
+        (
+            with_properties({"advertised.listeners": "PLAINTEXT://HOST:19092"}),
+            "bus-1:19092: a takeover would advertise port 9092",
+        ),
+        (
+            with_properties(
+                {"advertised.listeners": "PLAINTEXT://HOST:9092,CONTROLLER://HOST.inner:9093"}, static_quorum=False
+            ),
+            "CONTROLLER at bus-1.inner: a takeover advertises one address",
+        ),
+        (with_properties({}, unit=""), "runs the node without a service"),
+        (with_properties({}, log_dirs=["/srv/my data"]), "= /srv/my data: a path with characters"),
+    ],
+)
+def test_what_a_takeover_cannot_keep(found: dict[str, Process], expected: str) -> None:
+    plan = adopt(found)
+    assert expected in " ".join(plan.problems)
+    assert plan.files == {}
+
+
+SAMPLE = {"offsets.topic.replication.factor": "1", "default.replication.factor": "1", "min.insync.replicas": "1"}
+
+
+@pytest.mark.parametrize(
+    ("found", "line"),
+    [
+        (
+            with_properties({}, user="kafka", jvm_options=["-Dkafka.logs.dir=/opt/kafka/bin/../logs"]),
+            "logs → /var/log/kafka",
+        ),
+        (with_properties(SAMPLE), "offsets.topic.replication.factor: is 1, so consumers lose"),
+        (with_properties({"controller.quorum.voters": "1@bus-1:9093, 2@bus-2:9093, 3@bus-3:9093"}), "3 nodes"),
+    ],
+)
+def test_usual_installations_give_an_inventory_that_validates(found: dict[str, Process], line: str) -> None:
+    plan = adopt(found)
+    assert list(render(plan.files)) == list(found)
+    assert line in " ".join(plan.lines)
+
+
+def test_a_listener_without_an_address_goes_on_advertising_the_name_of_its_host() -> None:
+    found = with_properties({"advertised.listeners": ""})
+    for host, process in found.items():
+        process["host_name"] = f"{host}.example.test"
+    assert render(adopt(found).files)["bus-2"]["advertised.listeners"].startswith(
+        "PLAINTEXT://bus-2.example.test:9092,"
+    )
 
 
 def test_an_address_is_declared_only_if_ansible_uses_another_one() -> None:

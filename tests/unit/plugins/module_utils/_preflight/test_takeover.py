@@ -115,3 +115,24 @@ def test_a_static_quorum(old: Any) -> None:
     assert old.problems() == []
     old.wipe("controller-2")
     assert [line for line in old.problems() if "is a blank controller, and a static quorum cannot get new ones" in line]
+
+
+@pytest.mark.parametrize(
+    ("network", "expected"),
+    [
+        ({"listener.security.protocol.map": "PLAINTEXT:SASL_SSL"}, "a takeover would remove TLS and logins"),
+        ({"controller.listener.names": "SSL"}, "a takeover would remove TLS and logins"),
+        ({"authorizer.class.name": "acme.Guard"}, "a takeover would switch all ACLs off"),
+        ({"advertised.listeners": "PLAINTEXT://broker-2:19092"}, "a takeover would advertise port 9092"),
+        ({"advertised.listeners": "PLAINTEXT://203.0.113.2:9092"}, "Set kafka_address: 203.0.113.2"),
+    ],
+)
+def test_clients_keep_protocol_address_and_authorizer(old: Any, network: dict[str, str], expected: str) -> None:
+    old.reports["broker-2"]["others"][0]["network"] = {**BROKER, **network}
+    [line] = old.problems()
+    assert expected in line
+
+
+def test_a_directory_with_a_slash_at_its_end(old: Any) -> None:
+    old.reports["broker-2"]["others"][0].update(metadata_log_dir=f"{METADATA}/", log_dirs=[f"{DATA}/"])
+    assert old.problems() == []
