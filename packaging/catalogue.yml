@@ -2,6 +2,7 @@
 # The one place that says where each artifact comes from. packaging/README.md says how to add a version.
 #
 #   address + file   the official address; a mirror serves the same file name under its own base address
+#   faster           beginnings of addresses, each with that of a server that is asked first
 #   digests          per architecture (any, amd64, arm64), as "sha256:…" or "sha512:…"; without one nothing is installed
 #   published        where the publisher says the digest of the official file; read, from there only, where `digests` has none
 #   kind             tar, wheel (a zip) or file (installed as `install_as`)
@@ -15,8 +16,9 @@
 components:
 
   kafka:
-    # The archive keeps every version for ever; the download servers drop old ones.
+    # The archive keeps every version for ever, but slows down and bans heavy users; the download network drops old versions.
     address: https://archive.apache.org/dist/kafka/{version}/
+    faster: {"https://archive.apache.org/dist/": "https://dlcdn.apache.org/"}
     file: kafka_2.13-{version}.tgz
     kind: tar
     strip: 1
@@ -37,8 +39,9 @@ components:
         digests: {}  # in no public table yet
         recipe: &log4j2_25_5
           extra_coordinates: ["org.apache.logging.log4j:log4j-slf4j-impl:2.25.5", "org.apache.logging.log4j:log4j-1.2-api:2.25.5"]
-      "4.3.2":
-        digests: {}  # in no public table yet
+      "4.3.2":  # three unrelated public projects that pin it
+        digests:
+          any: sha512:c2063485f90312bba795052df3e49b8eea337adf97f1111b946c60771c7a2f088055d2ccc7221d72fe30bd6a3f7a58348f14e14240eaddfe60446ea1c033618b
         recipe: *log4j2_25_5
       "4.3.1":  # strimzi-kafka-operator, kafka-versions.yaml; Scoop, bucket/kafka.json; as SHA-256: Homebrew, nixpkgs
         digests:
@@ -104,7 +107,10 @@ components:
       programs: {node_exporter: "."}
       ldflags: -s -w -X github.com/prometheus/common/version.Version={version}
     versions:
-      "1.12.1": {digests: {amd64: "sha256:b51d8a76aa2a9156a55d501aca6276fae09e262259a5e4e831d2c2222f084e63"}}
+      "1.12.1":
+        digests:
+          amd64: sha256:b51d8a76aa2a9156a55d501aca6276fae09e262259a5e4e831d2c2222f084e63
+          arm64: sha256:ad35b605f9954b9f1ffddf5ba054bdc5a98d790b9eae5291e1eeb83f1ecbd0e7
       "1.11.1": {digests: {amd64: "sha256:9f5ea48e5bc7b656f8a91a32e7d7deb89f70f73dabd0d974418aca15f37d6810"}}
       "1.9.1": {digests: {amd64: "sha256:becb950ee80daa8ae7331d77966d94a611af79ad0d3307380907e0ec08f5b4e8"}}
 
@@ -180,7 +186,9 @@ components:
         digests: {amd64: "sha256:f665c6da19eb7ba399c915d30c7d9793c9b417bf8a749b504bc470678631478d"}
         recipe: {module_version: v0.314.0}
       "3.13.4":
-        digests: {amd64: "sha256:87f21a66f96c597a189cef8d640e8921b621fc17a9feff707c332c4f3b3ddd56"}
+        digests:
+          amd64: sha256:87f21a66f96c597a189cef8d640e8921b621fc17a9feff707c332c4f3b3ddd56
+          arm64: sha256:ffa86c7d6e7f7e7dc8a79c81c5c2a6c9164464b79335f25613f4327c863b8489
         recipe: {module_version: v0.313.4}
       "3.13.2":
         digests: {amd64: "sha256:0e8c4d46101bd025ea8265e377d2caabc57f488fc1be1c367f37db69ea41be6f"}
@@ -202,7 +210,10 @@ components:
       # The module leaves out the built web pages that the program embeds.
       stubs: {ui/app/dist/index.html: "<!doctype html><title>Alertmanager</title><p>This build has no web pages; its API works.</p>\n"}
     versions:
-      "0.34.1": {digests: {amd64: "sha256:265b9d1e55ef0d5306a436018af6d2b686c2ce051f03d968f7464ecb1372a7e8"}}
+      "0.34.1":
+        digests:
+          amd64: sha256:265b9d1e55ef0d5306a436018af6d2b686c2ce051f03d968f7464ecb1372a7e8
+          arm64: sha256:d98d6cbaf52151c7e76e24355fec88b11cebcb9875d4cdd8b76ddce7a7e5535c
       "0.34.0":
         digests:
           amd64: sha256:19c75a11d8c03dc4ade7abdbddfb3a8f28c9e7b000d0849cda0cd71dffd74a03

@@ -14,7 +14,7 @@ from ansible.module_utils.urls import open_url
 
 from ansible_collections.kraftops.kafka.packaging.recipes import Made
 from ansible_collections.kraftops.kafka.packaging.store import Wanted, file_digest
-from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.catalogue import ArtifactError
+from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.catalogue import ArtifactError, find_faster
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.fetch import fetch_file
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.install import InstallError
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.published_digest import published_digest
@@ -67,7 +67,7 @@ def official(wanted: Wanted, work: Path, say: Callable[[str], None]) -> Made:
             say(f"{wanted.label}: {done / 1e6:.0f} of {expected / 1e6:.0f} MB")
 
     try:
-        fetch_file(address, str(path), tick)
+        fetch_file(address, str(path), tick, faster=find_faster(wanted.entry))
     except InstallError as error:
         raise ArtifactError(str(error)) from error
     made = Made(path, address, [path.name])

@@ -22,7 +22,7 @@ sys.path.append(str(ROOT))
 
 from tools import interpreters
 
-TESTS = ("tests/unit/plugins/filter", "tests/unit/playbooks")
+TESTS = ("tests/unit/plugins/filter", "tests/unit/plugins/plugin_utils", "tests/unit/playbooks")
 # One line that the check of each inventory must print.
 ANSWERS = {
     "combined": "small: tolerates the loss of 1 of 3 controllers (majority 2).",

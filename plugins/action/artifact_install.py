@@ -22,6 +22,7 @@ ARGUMENTS = {
     "catalogue": {"type": "dict", "default": {}},
     "optional": {"type": "bool", "default": False},
     "root": {"type": "path", "default": "/opt"},
+    "proxy": {"type": "str", "no_log": True},
 }
 
 
@@ -34,6 +35,9 @@ class ActionModule(ActionBase):
         _result, given = self.validate_argument_spec(argument_spec=ARGUMENTS)
         # Plain copies, because templated values may be lazy or tagged.
         arguments: dict[str, Any] = json.loads(json.dumps(given, default=str))
+        proxy = arguments.pop("proxy") or (task_vars or {}).get("host_download_proxy")
+        if proxy:
+            arguments["proxy"] = str(given["proxy"] or self._templar.template(proxy))
         try:
             arguments["plan"], warnings = plan_artifact(arguments)
             result: dict[str, Any] = self._execute_module(MODULE, module_args=arguments, task_vars=task_vars)

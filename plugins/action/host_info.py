@@ -12,6 +12,7 @@ from typing import Any
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 
+from ..module_utils._files.lasting_folder import find_obstacle
 from ..plugin_utils._authority import read_authority
 from ..plugin_utils._chain import describe_installed
 from ..plugin_utils._supplied import inspect_certificate
@@ -58,4 +59,9 @@ class ActionModule(ActionBase):
             return []
         read, now = make_reader(self, task_vars), datetime.datetime.now(datetime.timezone.utc)
         installed = [describe_installed(item.pop("certificate"), item["trusted"]) for item in certificates]
-        return [{**item, **inspect_certificate(item, read, now), **has} for item, has in zip(certificates, installed)]
+        found = [{**item, **inspect_certificate(item, read, now), **has} for item, has in zip(certificates, installed)]
+        for item in found:
+            is_new = item["mode"] == "own" and not item["authorities"] and not item["trusted"]
+            if is_new and (obstacle := find_obstacle(item["folder"], task_vars or {})):
+                item["findings"].append((item["folder"], obstacle.why, obstacle.fix))
+        return found

@@ -11,12 +11,12 @@ from typing import Any
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
-from ..plugin_utils._authority import KEY, NEXT_KEY, create_authority, read_authority, sign_request
+from ..module_utils._base.identity import DAYS
+from ..plugin_utils._authority import KEY, NEXT_KEY, create_authority, read_authority, require_lasting, sign_request
 from ..plugin_utils._supplied import find_files, read_key, read_public
 from ..plugin_utils._vault import make_reader
 
 MODULE = "kraftops.kafka.kafka_certificates"
-DAYS = 397
 CREATED = (
     "Created a certificate authority in {folder}. Back up this folder, and keep it out of version control, or encrypt ca.key "
     "with Ansible Vault."
@@ -41,6 +41,8 @@ class ActionModule(ActionBase):
         """Sign what the host requests."""
         folder, days = arguments["folder"], int(arguments.get("days", DAYS))
         missing = not self._task.check_mode and not read_authority(folder)
+        if missing:
+            require_lasting(folder, task_vars)
         created = missing and create_authority(folder, arguments["cluster"], days)
         arguments["authority"] = read_authority(folder)
         result = self._module(arguments, task_vars)

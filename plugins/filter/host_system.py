@@ -28,7 +28,7 @@ RETURN = r"""
 _value:
   description: >-
     C(java_packages), the packages with Java for Kafka, and C(java_home), where they install it. Both are empty on an unsupported
-    system.
+    system. C(mtail_has_limit) and C(mtail_hides_profiler) say what its mtail can do.
   type: dict
 """
 
@@ -43,8 +43,13 @@ def host_system(report: Any) -> dict[str, Any]:
     release, machine = untag_value(report["os"]), str(report["machine"])
     system = find_system(release["id"], release["version"])
     if system is None:
-        return {"java_packages": [], "java_home": ""}
-    return {"java_packages": [system.java_package], "java_home": system.java_home(machine)}
+        return {"java_packages": [], "java_home": "", "mtail_has_limit": True, "mtail_hides_profiler": False}
+    return {
+        "java_packages": [system.java_package],
+        "java_home": system.java_home(machine),
+        "mtail_has_limit": system.mtail_has_limit,
+        "mtail_hides_profiler": system.mtail_hides_profiler,
+    }
 
 
 class FilterModule:

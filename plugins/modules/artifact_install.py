@@ -48,6 +48,9 @@ options:
     description: Folder that holds the components.
     type: path
     default: /opt
+  proxy:
+    description: Address of the HTTP proxy through which the host downloads. By default, the variable C(host_download_proxy).
+    type: str
   plan:
     description: The installation plan for each architecture. Set by the action plugin.
     type: dict
@@ -118,6 +121,8 @@ digest:
   sample: {prometheus: 87f21a66f96c597a189cef8d640e8921b621fc17a9feff707c332c4f3b3ddd56}
 """
 
+import os
+
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._artifact.install import InstallError
@@ -129,6 +134,10 @@ def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENTS, supports_check_mode=True)
     if not module.params["plan"]:
         module.fail_json(msg="kraftops.kafka.artifact_install runs through its action plugin only.")
+    # Not in the task's environment, which is a part of the command line: the address may have a password.
+    os.environ.update(
+        dict.fromkeys(("http_proxy", "https_proxy"), module.params["proxy"]) if module.params["proxy"] else {}
+    )
     try:
         module.exit_json(**install_component(module.params, module.check_mode))
     except (InstallError, OSError) as error:

@@ -7,10 +7,11 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kafka_authority
-short_description: Take a step to replace a cluster's certificate authority
+short_description: Take a step to create or replace a cluster's certificate authority
 version_added: 0.1.0
 description:
   - Changes only the folder of the authority on the control node. M(kraftops.kafka.kafka_certificates) brings the hosts up to date.
+  - Refuses a folder that vanishes with a job of AWX or CI.
   - Does not check whether the hosts are ready for the step; P(kraftops.kafka.preflight#filter) does.
 extends_documentation_fragment: [kraftops.kafka.attributes]
 options:
@@ -19,10 +20,11 @@ options:
   days: {description: Lifetime of the certificates in days. The authority lives ten times as long., type: int, required: true}
   step:
     description:
+      - V(create) creates the first authority, unless the folder has one.
       - V(add) creates a new authority, which hosts then trust too. V(use) lets it sign.
       - V(drop) removes the previous one.
     type: str
-    choices: [add, use, drop]
+    choices: [create, add, use, drop]
     required: true
 author: The kraftops.kafka maintainers (@kraftops)
 """

@@ -10,12 +10,15 @@ import ipaddress
 import os
 import shutil
 import tempfile
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
+from ansible.errors import AnsibleActionFail
+
 from ..module_utils._base.identity import list_certificates
 from ..module_utils._files.atomic import replace_file
+from ..module_utils._files.lasting_folder import find_obstacle
 from ._chain import find_path, format_pem, format_public, is_root, parse_chain
 from ._pem import VAULT, read_pem
 
@@ -52,6 +55,13 @@ def read_authority(folder: str) -> str:
     if text.startswith(VAULT):
         raise ValueError("Ansible Vault has encrypted it, but it is public and clients need it")
     return "".join(dict.fromkeys(map(format_pem, parse_chain(text))))
+
+
+def require_lasting(folder: str, variables: Mapping[str, Any] | None) -> None:
+    """Fail before a key is written into a folder that will vanish, or cannot be written."""
+    obstacle = find_obstacle(folder, variables or {})
+    if obstacle:
+        raise AnsibleActionFail(f"{folder} {obstacle.why}. {obstacle.fix}.")
 
 
 def create_authority(folder: str, cluster: str, days: int) -> bool:

@@ -48,7 +48,8 @@ MEMBERS = replace(
             states=STATES,
         ),
         Query(
-            f"max by (consumergroup) (kafka_consumergroup_members{{{GROUP}}}) "
+            # kafka_exporter says 0 for a KIP-848 group that is at work.
+            f"(max by (consumergroup) (kafka_consumergroup_members{{{GROUP}}}) unless {COMMITS} > {HAS_MEMBERS}) "
             f"or count by (consumergroup) (count by (consumergroup, consumer_id) ({READERS}))",
             "Members",
         ),

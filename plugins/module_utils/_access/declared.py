@@ -8,13 +8,16 @@ client's address), an operation that a resource does not have. All of it is refu
 
 from __future__ import annotations
 
+import difflib
 import re
-from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from .._admin.access import DEFAULT, QuotaEntity
 from .._base.addresses import ip_of
+from .._base.endpoint import ANY_IPV4, ANY_IPV6
+from .._base.subjects import COMMAND, is_subject, spell_name
 
 PRESENT, ABSENT = "present", "absent"
 LITERAL, PREFIXED = "literal", "prefixed"
@@ -39,9 +42,11 @@ WHOLE_QUOTAS = ("producer_byte_rate", "consumer_byte_rate", *ADDRESS_QUOTAS)
 USER_KEYS = ("password", "state", "produce", "consume", "transactional", "quota")
 ACL_KEYS = ("principal", "permission", "operation", "host", *OPERATIONS)
 NAME = re.compile(r"[A-Za-z0-9._-]{1,64}")
-# The subject of a client's certificate, as Kafka spells it (RFC 2253): without spaces between its parts.
-_PART = r"[A-Za-z]+=(?!\s)(?:[^,=;*\\]|\\.)+(?<!\s)"
-SUBJECT = re.compile(f"{_PART}(,{_PART})*")
+# Topic.validate.
+TOPIC_NAME = re.compile(r"[A-Za-z0-9._-]{1,249}")
+# Kafka compares the type of a principal too, and knows only User.
+OTHER_TYPE = re.compile(r"(user|group|role)s?\s*:", re.IGNORECASE)
+NO = ("", "false", "no", "off", "0", "none")
 SHORTEST_PASSWORD = 12
 DEFAULT_PASSWORDS = re.compile(
     r"(admin|kafka|secret|password|changeme|change-me|test|user|123456)[-_.0-9a-z]{0,10}", re.I
@@ -101,26 +106,27 @@ class Access:
         return {f"User:{user.name}" for user in self.users} | {acl.principal for acl in self.acls}
 
 
-def is_subject(name: str) -> bool:
-    """Return whether a user's name is the subject of a certificate."""
-    return "=" in name
-
-
 def parse_access(
     users: Mapping[str, Any], acls: Iterable[Mapping[str, Any]], quotas: Iterable[Mapping[str, Any]] = ()
 ) -> Access:
     """Return users, ACLs and quotas without problems (find_problems)."""
+    users = {spell_name(str(name)): item for name, item in users.items()}
     found = [
         User(name, str(item.get("password", "")), item.get("state", PRESENT), _parse_quotas(item.get("quota") or {}))
         for name, item in users.items()
     ]
     own = {acl for name, item in users.items() if item.get("state") != ABSENT for acl in _expand_user(name, item)}
     limits = {_parse_entity(item): _parse_quotas(item.get("quota") or {}) for item in quotas}
-    return Access(tuple(found), frozenset(own | {_parse_acl(acl) for acl in acls}), limits)
+    return Access(tuple(found), frozenset(own | {parse_acl(acl) for acl in acls}), limits)
 
 
 def _parse_entity(given: Mapping[str, Any]) -> QuotaEntity:
-    return QuotaEntity(*(str(given.get(kind, "")) for kind in QuotaEntity._fields))
+    entity = QuotaEntity(*(str(given.get(kind, "")) for kind in QuotaEntity._fields))
+    return entity._replace(user=_spell_if_valid(entity.user))
+
+
+def _spell_if_valid(name: str) -> str:
+    return name if any(_check_subject(name)) else spell_name(name)
 
 
 def _parse_quotas(given: Mapping[str, Any]) -> dict[str, float]:
@@ -145,13 +151,22 @@ def parse_pattern(text: str) -> tuple[str, str]:
     return (PREFIXED, text[:-1]) if text.endswith("*") and text != "*" else (LITERAL, text)
 
 
-def _parse_acl(given: Mapping[str, Any]) -> Acl:
+def parse_acl(given: Mapping[str, Any]) -> Acl:
+    """Return a valid ACL as Kafka compares it."""
     resource = next(kind for kind in OPERATIONS if kind in given)
     pattern, name = (LITERAL, CLUSTER_NAME) if resource == CLUSTER else parse_pattern(str(given[resource]))
-    principal = str(given["principal"])
-    principal = principal if principal.startswith("User:") else f"User:{principal}"
-    host = str(given.get("host", "*"))
+    principal = f"User:{spell_name(str(given['principal']).removeprefix('User:'))}"
+    host = _spell_address(str(given.get("host", "*")))
     return Acl(principal, resource, pattern, name, given["operation"], given.get("permission", ALLOW), host)
+
+
+def _spell_address(text: str) -> str:
+    """Return an address as Java writes that of a client: the authorizer compares the texts."""
+    address = ip_of(text)
+    if address is None or address.version == 4:
+        return text
+    groups = (f"{int(address) >> shift & 0xFFFF:x}" for shift in range(112, -1, -16))
+    return str(getattr(address, "ipv4_mapped", None) or ":".join(groups))
 
 
 def find_problems(users: Any, acls: Any, quotas: Iterable[Any] = ()) -> list[str]:
@@ -160,13 +175,36 @@ def find_problems(users: Any, acls: Any, quotas: Iterable[Any] = ()) -> list[str
         return ["kafka_users: must be a mapping. Use user names as keys"]
     if not isinstance(acls, list):
         return ["kafka_acls: must be a list. Start each ACL with a hyphen"]
-    found = [f"{name}: {why}" for name, item in users.items() for why in _check_user(str(name), item)]
+    found = [f"{_show_name(str(name))}: {why}" for name, item in users.items() for why in _check_user(str(name), item)]
     found += [f"kafka_acls[{number}]: {why}" for number, acl in enumerate(acls, 1) for why in _check_acl(acl)]
-    taken = {QuotaEntity(str(name)) for name in users}
+    taken: set[QuotaEntity] = set()
+    for name in map(str, users):
+        entity = QuotaEntity(_spell_if_valid(name))
+        found += [f"{name}: is declared already, in another spelling. Keep one"] if entity in taken else []
+        taken.add(entity)
     for number, item in enumerate(quotas, 1):
         found += [f"kafka_quotas[{number}]: {why}" for why in _check_entity(item, taken)]
         taken |= {_parse_entity(item)} if isinstance(item, Mapping) else set()
-    return found
+    return found or list(_find_contradictions(users, acls, quotas))
+
+
+def _find_contradictions(users: Mapping[str, Any], acls: list[Any], quotas: Iterable[Any]) -> Iterator[str]:
+    """Yield which declarations, each valid by itself, cannot all hold."""
+    absent = {spell_name(str(name)) for name, item in users.items() if item.get("state") == ABSENT}
+    numbers = {parse_acl(given): number for number, given in enumerate(acls, 1)}
+    for acl, number in numbers.items():
+        if acl.permission == ALLOW and acl.principal.removeprefix("User:") in absent:
+            yield f"kafka_acls[{number}]: {acl}, but that user has state: absent. Remove this ACL"
+        elif acl.permission == ALLOW and (other := numbers.get(replace(acl, permission=DENY))):
+            yield f"kafka_acls[{number}]: {acl}, but kafka_acls[{other}] denies the same. Remove one of them"
+    for number, item in enumerate(quotas, 1):
+        if item.get("quota") and _parse_entity(item).user in absent:
+            yield f"kafka_quotas[{number}]: limits {item['user']}, but that user has state: absent. Set state: absent here too"
+
+
+def _show_name(name: str) -> str:
+    """Return a user's name; without a blank after its colon, YAML takes the password for a part of it."""
+    return name if is_subject(name.partition(":")[0]) else re.sub(":.+", ":...", name)
 
 
 def _check_entity(item: Any, taken: set[QuotaEntity]) -> Iterator[str]:
@@ -177,10 +215,14 @@ def _check_entity(item: Any, taken: set[QuotaEntity]) -> Iterator[str]:
     entity, names = _parse_entity(item), [item[kind] for kind in QuotaEntity._fields if kind in item]
     if not names or (entity.ip and len(names) > 1):
         yield "does not say whom it limits. Use user, client_id, both of them, or only ip"
-    elif not all(isinstance(name, str) and name and (name == DEFAULT or "*" not in name) for name in names):
+    elif not all(isinstance(name, str) and name and not _is_pattern(name) for name in names):
         yield 'needs names as text, and Kafka has no patterns for them. Use one name, or "*" for each that has no quota of its own'
     elif entity.ip not in ("", DEFAULT) and ip_of(entity.ip) is None:
         yield f'ip {entity.ip} is not an IP address. Use one address, or "*"'
+    elif entity.user.startswith("User:"):
+        yield f"user {entity.user} would limit nobody, because quotas name users without a type. Remove User:"
+    elif any(_check_subject(entity.user)):
+        yield from (f"user {entity.user} is {why}" for why in _check_subject(entity.user))
     elif entity in taken:
         yield f"{entity} is declared already, here or in kafka_users. Set all its quotas in one place"
     if item.get("state", PRESENT) != (PRESENT if item.get("quota") else ABSENT):
@@ -188,12 +230,17 @@ def _check_entity(item: Any, taken: set[QuotaEntity]) -> Iterator[str]:
     yield from _check_quotas(item.get("quota") or {}, ADDRESS_QUOTAS if entity.ip else QUOTAS)
 
 
+def _is_pattern(name: str) -> bool:
+    """Return whether a name has a * that Kafka would not take for "all". In a subject it is that of a wildcard certificate."""
+    return name != DEFAULT and "*" in (name.replace("=*.", "") if is_subject(name) else name)
+
+
 def _check_user(name: str, item: Any) -> Iterator[str]:
     yield from _check_name(name)
     if not isinstance(item, Mapping):
         yield "must be a mapping. Set at least its password or, for the subject of a certificate, what it may do"
         return
-    yield from _check_keys(item, USER_KEYS)
+    yield from _check_keys(item, USER_KEYS, may_be_secret="password" in item)
     if item.get("state", PRESENT) not in (PRESENT, ABSENT):
         yield "invalid state. Use present or absent"
     if item.get("state") != ABSENT:
@@ -206,23 +253,32 @@ def _check_user(name: str, item: Any) -> Iterator[str]:
         yield "consume needs both topics and groups, because consumers join a group. Add what is missing"
     lists = {"produce": item.get("produce"), "transactional": item.get("transactional"), **consume}
     for key, names in lists.items():
-        yield from _check_patterns(key, names or [])
+        yield from _check_patterns(key, names or [], are_topics=key in ("produce", "topics"))
     yield from _check_quotas(item.get("quota") or {})
 
 
 def _check_name(name: str) -> Iterator[str]:
     if not is_subject(name) and (not NAME.fullmatch(name) or name == "ANONYMOUS"):
         yield "not a valid user name. Use 1 to 64 letters, digits, `.`, `_` and `-`, or the subject of a certificate"
-    if is_subject(name) and not SUBJECT.fullmatch(name):
-        yield (
-            "not the subject of a certificate as Kafka spells it. Use what this prints: "
-            "openssl x509 -noout -subject -nameopt RFC2253 -in client.crt"
-        )
+    yield from _check_subject(name)
+    if is_subject(name) and _is_pattern(name):
+        yield "has a *, and Kafka has no patterns for users. Use the whole subject"
 
 
-def _check_keys(item: Mapping[str, Any], known: Iterable[str]) -> Iterator[str]:
+def _check_subject(name: str) -> Iterator[str]:
+    try:
+        spell_name(name)
+    except ValueError:
+        yield f"not the subject of a certificate as Kafka spells it. Use what this prints: {COMMAND}"
+
+
+def _check_keys(item: Mapping[str, Any], known: Collection[str], may_be_secret: bool = False) -> Iterator[str]:
+    """Yield the unknown keys. Beside a password, one may be its end, so only typing errors are shown."""
     for key in sorted(str(key) for key in item if key not in known):
-        yield f"unknown key {key}. Use {', '.join(known)}"
+        if may_be_secret and not difflib.get_close_matches(key, known, cutoff=0.7):
+            yield f"unknown key, which may be a part of its password. Quote the password, and use {', '.join(known)}"
+        else:
+            yield f"unknown key {key}. Use {', '.join(known)}"
 
 
 def _check_password(name: str, password: Any) -> Iterator[str]:
@@ -242,13 +298,17 @@ def _check_password(name: str, password: Any) -> Iterator[str]:
         yield f"its password is easy to guess. {MAKE_ONE}"
 
 
-def _check_patterns(key: str, names: Any) -> Iterator[str]:
+def _check_patterns(key: str, names: Any, are_topics: bool) -> Iterator[str]:
     if not isinstance(names, list) or not all(isinstance(name, str) and name for name in names):
         yield f"{key} must be a list of names. Use [orders] or, for all that start with orders-, [orders-*]"
         return
     for name in names:
         if "*" in name[:-1]:
             yield f"{key}: {name} has a * that is not at its end. Kafka supports only prefixes, such as orders-*"
+        elif name == ".*":
+            yield f"{key}: {name} means names that start with a dot, because Kafka has no regular expressions. Use * for all"
+        elif are_topics and name != "*" and not TOPIC_NAME.fullmatch(name.removesuffix("*")):
+            yield f"{key}: no topic can have the name '{name}'. Name each topic by itself, with letters, digits, `.`, `_` and `-`"
 
 
 def _check_quotas(quotas: Any, known: tuple[str, ...] = QUOTAS) -> Iterator[str]:
@@ -277,11 +337,27 @@ def _check_acl(acl: Any) -> Iterator[str]:
         yield f"a {resource.replace('_', ' ')} has no operation {acl.get('operation')}. Use one of {', '.join(OPERATIONS[resource])}"
     if acl.get("permission", ALLOW) not in (ALLOW, DENY):
         yield "invalid permission. Use allow or deny"
-    principal = str(acl.get("principal") or "")
-    if not principal or ("*" in principal and principal not in ("*", "User:*")):
-        yield "needs a principal: one user, or * for all. Kafka has no patterns for users"
+    yield from _check_principal(acl.get("principal"))
+    target = acl[resource]
     if resource != CLUSTER:
-        yield from _check_patterns(resource, [acl[resource]])
+        yield from _check_patterns(resource, [target], are_topics=resource == TOPIC)
+    elif str(target).lower() in NO:
+        yield f"cluster: {target} does not switch it off. Remove the ACL, or use cluster: true"
+    is_denied_text = acl.get("permission") == DENY and resource in (GROUP, TRANSACTIONAL_ID) and isinstance(target, str)
+    if is_denied_text and ("," in target or target != target.strip()):
+        yield f"{resource}: '{target}' is one name to Kafka, with its commas and blanks. Write one ACL for each"
     host = str(acl.get("host", "*"))
-    if host != "*" and ip_of(host) is None:
-        yield "host must be one IP address or *. Kafka compares it with the client's address, not with a name or network"
+    if host != "*" and (ip_of(host) is None or "%" in host or host in (ANY_IPV4, ANY_IPV6)):
+        yield f"host {host} must be one IP address or *. Kafka compares it with the client's address, not with a name or network"
+
+
+def _check_principal(principal: Any) -> Iterator[str]:
+    name = str(principal or "").removeprefix("User:")
+    if not name or _is_pattern(name):
+        yield f"needs a principal{f' other than {name}' if name else ''}: one user, or * for all. Kafka has no patterns for users"
+    elif isinstance(principal, (list, Mapping, bool)) or ("," in name and not is_subject(name)):
+        yield f"principal {principal} is not one name. Write one ACL for each user"
+    elif OTHER_TYPE.match(name) or name != name.strip():
+        yield f"principal '{principal}' matches nobody. Use the user's name alone, or with User: directly before it"
+    else:
+        yield from (f"principal {name} is {why}" for why in _check_subject(name))

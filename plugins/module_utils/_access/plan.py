@@ -63,8 +63,10 @@ def plan_access(declared: Access, seen: Seen, remove_acls: bool = False) -> Acce
     """Compare the declared users with the existing ones."""
     present = [user for user in declared.users if user.state == PRESENT and not user.has_certificate]
     gone = [user.name for user in declared.users if user.state == ABSENT]
-    of_gone = {acl for acl in seen.acls if acl.principal in {f"User:{name}" for name in gone}}
-    extra = {acl for acl in seen.acls - declared.acls if acl.principal in declared.principals} - of_gone
+    locked_out, principals = {f"User:{name}" for name in gone}, declared.principals
+    # A declared denial stays: it keeps a certificate from what everyone may do.
+    of_gone = {acl for acl in seen.acls - declared.acls if acl.principal in locked_out}
+    extra = {acl for acl in seen.acls - declared.acls if acl.principal in principals} - of_gone
     revoked = of_gone | (extra if remove_acls else set())
     return AccessPlan(
         create=tuple(user for user in present if user.name not in seen.users),

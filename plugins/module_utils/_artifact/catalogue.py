@@ -21,6 +21,7 @@ FIELDS = {
     "no_recipe": (str,),
     "digests": (dict,),
     "published": (str,),
+    "faster": (dict,),
 }
 KINDS = ("tar", "wheel", "file")
 _DIGEST = re.compile(r"^(sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128})$")
@@ -86,6 +87,15 @@ def fill_placeholders(entry: dict[str, Any], version: str, arch: str) -> dict[st
     filled["strip"] = int(entry.get("strip") or 0)
     filled["verify"] = filled.get("verify") or filled["key_files"]
     return filled
+
+
+def find_faster(entry: dict[str, Any]) -> str:
+    """Return where to ask for the official file first, from an entry without placeholders; empty if there is no such server."""
+    address = entry["address"] + entry["file"]
+    found = (
+        other + address[len(start) :] for start, other in entry.get("faster", {}).items() if address.startswith(start)
+    )
+    return next(found, "")
 
 
 def no_digest(component: str, version: str, arch: str, entry: dict[str, Any]) -> ArtifactError:

@@ -18,6 +18,10 @@ MANIFEST = "manifest.json"
 LAYOUT = ("kind", "strip", "install_as", "key_files", "verify", "file")
 
 
+class DeclaredMissingError(ArtifactError):
+    """A folder's manifest says that an artifact cannot be had; an optional one is then skipped."""
+
+
 def plan_sources(known: dict[str, Any], component: str, version: str, source: str) -> dict[str, dict[str, Any]]:
     """Return the plan for each architecture: `error`, `reason` (it is unavailable), or `digest` with `url` or `local`.
 
@@ -55,7 +59,7 @@ def find_refusal(
         except ArtifactError as error:
             refused.append(error)
         else:
-            refused += [ArtifactError(step["reason"])] if "reason" in step else []
+            refused += [DeclaredMissingError(step["reason"])] if "reason" in step else []
     return refused[0] if len(refused) == len(architectures) else None
 
 
@@ -78,9 +82,10 @@ def _where(entry: dict[str, Any], component: str, version: str, arch: str, sourc
 def _official(entry: dict[str, Any], component: str, version: str) -> dict[str, str]:
     if entry["address"]:
         address = entry["address"] + entry["file"]
+        faster = {"faster": first} if (first := catalogue.find_faster(entry)) else {}
         if entry.get("published") and not entry["digest"]:
-            return {"url": address, "origin": address, "digest": "", "published": entry["published"]}
-        return _url(entry, address)
+            return {"url": address, "origin": address, "digest": "", "published": entry["published"], **faster}
+        return {**_url(entry, address), **faster}
     recipe = entry.get("recipe") or {}
     if recipe.get("type") == "pip":
         package = f"{recipe['package']}=={version}"

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import fcntl
 import hashlib
+import importlib.util
 import os
 import shutil
 import subprocess
@@ -14,11 +15,21 @@ import tempfile
 
 from .catalogue import ArtifactError
 
+NO_PIP = f"the control node needs pip to download the admin library, but {sys.executable} has none"
+INSTALL_PIP = (
+    "Install it (apt install python3-pip, or python -m ensurepip), or point kafka_artifacts to a mirror or directory"
+)
+
 
 def cache_folder() -> str:
     """Return the directory that keeps wheels between runs."""
     base = os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache")
     return os.path.join(base, "kraftops.kafka", "wheels")
+
+
+def is_obtainable(file: str) -> bool:
+    """Return whether a wheel is in the cache, or Ansible's Python has the pip that downloads it."""
+    return os.path.exists(os.path.join(cache_folder(), file)) or importlib.util.find_spec("pip") is not None
 
 
 def get_wheel(package: str, file: str, digest: str) -> str:
@@ -35,6 +46,8 @@ def get_wheel(package: str, file: str, digest: str) -> str:
 
 
 def _download(package: str, path: str, digest: str) -> None:
+    if importlib.util.find_spec("pip") is None:
+        raise ArtifactError(NO_PIP, INSTALL_PIP)
     work = tempfile.mkdtemp(dir=os.path.dirname(path))
     pip = [sys.executable, "-m", "pip", "download", "--quiet", "--no-deps", "--only-binary=:all:"]
     try:

@@ -16,6 +16,8 @@ CLIENT_FILE = "/etc/kafka/client.properties"
 
 # Common names. Brokers and controllers share one, so that a new node changes no other node's list of super users.
 NODE, ADMIN, MONITOR = "kafka-node", "kraftops-admin", "kraftops-monitor"
+# The lifetime of certificates, where no variable sets it.
+DAYS = 397
 
 BEGIN, END = "-----BEGIN CERTIFICATE-----", "-----END CERTIFICATE-----"
 _CERTIFICATE = re.compile(f"{BEGIN}(.+?){END}", re.DOTALL)

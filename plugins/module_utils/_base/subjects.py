@@ -52,13 +52,24 @@ def spell_name(name: str) -> str:
 
     Spellings with blanks or slashes are refused, because tools that print them disagree about the order of the parts.
     """
-    spelled, at = "", 0
+    relatives: list[list[str]] = [[]]
+    at = 0
     while is_subject(name) and at < len(name):
         found = _PART.match(name, at)
         if not found:
             raise ValueError(name)
-        spelled, at = spelled + _spell_part(found.group(1), found.group(2)) + found.group(3), found.end()
-    return spelled or name
+        relatives[-1].append(_spell_part(found.group(1), found.group(2)))
+        relatives += [[]] if found.group(3) == "," else []
+        at = found.end()
+    return ",".join("+".join(sorted(parts, key=_find_place)) for parts in relatives) or name
+
+
+def _find_place(part: str) -> tuple[int, list[int], str]:
+    """Order parts that + joins as the certificate does, the shortest encoding first. Java keeps that order, OpenSSL reverses it."""
+    kind, _equals, value = part.partition("=")
+    numbers = [int(number) for number in NUMBERS.get(kind, kind).split(".")]
+    size = len(_ESCAPE.sub(b"x", value.encode())) + 2 if kind in NUMBERS else len(value) // 2
+    return size + sum(max(1, -(-number.bit_length() // 7)) for number in numbers), numbers, value
 
 
 def _spell_part(kind: str, value: str) -> str:

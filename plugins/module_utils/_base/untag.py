@@ -16,10 +16,10 @@ class UnreadableError(ValueError):
     """A value that cannot be read: an undefined variable inside it, or a vault without its password."""
 
 
-def untag_value(value: Any, templated: bool = True) -> Any:
+def untag_value(value: Any, templated: bool = False) -> Any:
     """Return a plain copy of a value; raise UnreadableError if it cannot be read.
 
-    `templated`: braces in a string are an unresolved template. In a module's result they are just text.
+    `templated`: braces in a string are an unresolved template. Otherwise they are just text.
     """
     if value is None or type(value) in (bool, int, float):
         return value

@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from . import addresses, units
+from . import addresses, subjects, units
 from .versions import SUPPORTED, is_known
 
 LEVELS = ("FATAL", "ERROR", "WARN", "INFO", "DEBUG", "TRACE")
@@ -226,6 +226,18 @@ def parse_source(value: Any) -> str:
     return _parsed(addresses.parse_mirror, found)
 
 
+def parse_proxy(value: Any) -> str:
+    """Return the address of an HTTP proxy, which may have a name and a password, or empty."""
+    try:
+        found = parse_text(value)
+        if found:
+            addresses.parse_web_address(re.sub("(?<=://)[^/]*@", "", found, count=1))
+    except (BadValueError, addresses.AddressError) as bad:
+        fix = "Use http://proxy:3128 or http://name:password@proxy:3128, with special characters percent-encoded"
+        raise BadValueError("not the address of a proxy", fix, secret=True) from bad
+    return found
+
+
 def artifacts_catalogue(value: Any) -> dict[str, Any]:
     """Return the user's additions to the catalogue, by component; their fields are checked when a version is requested."""
     found = parse_mapping(value)
@@ -291,7 +303,11 @@ def parse_principal(value: Any) -> str:
         raise BadValueError("would include everyone", "Name one user, or the subject of one certificate")
     if ";" in name:
         raise BadValueError("has a semicolon, which separates names in Kafka's super.users", "Use a list in YAML")
-    return name
+    try:
+        return subjects.spell_name(name)
+    except ValueError as bad:
+        why = "not the subject of a certificate as Kafka spells it"
+        raise BadValueError(why, f"Use what this prints: {subjects.COMMAND}") from bad
 
 
 def quorum_sizes(value: Any) -> list[int]:
@@ -448,7 +464,7 @@ def parse_listener_names(value: Any) -> dict[str, str]:
 def parse_voters(value: Any) -> str:
     """Return the voters of a static quorum, verbatim; empty for a dynamic one."""
     found = parse_text(value)
-    if found and not all(_VOTER.fullmatch(voter) for voter in found.split(",")):
+    if found and not all(_VOTER.fullmatch(voter.strip()) for voter in found.split(",")):
         raise BadValueError("not a list of voters", "Use controller.quorum.voters of the nodes, as adopt.yml writes it")
     return found
 
@@ -464,17 +480,19 @@ def _listener_name(name: str) -> str:
 
 def _listener(name: str, value: Any) -> dict[str, Any]:
     found = parse_mapping(value)
-    if "port" not in found or not found.keys() <= {"port", "address", "protocol"}:
+    if "port" not in found or not found.keys() <= {"port", "address", "advertised_port", "protocol"}:
         raise BadValueError(
-            f"{name}: needs a port, and may have an address and a protocol",
-            f"Write {name}: {{port: 9097, address: kafka.example.com}}",
+            f"{name}: needs a port, and may have an address, an advertised_port and a protocol",
+            f"Write {name}: {{port: 9097, address: broker-1.example.com}}",
         )
     protocol = str(found.get("protocol", "SASL_SSL")).upper()
     if protocol not in ("SASL_SSL", "SSL"):
         why = f"{name}: {protocol} is not a protocol of listeners for clients"
         raise BadValueError(why, "Use SASL_SSL (clients with passwords) or SSL (clients with certificates)")
     address = parse_address(found["address"]) if "address" in found else ""
-    return {"port": parse_port(found["port"]), "address": address, "protocol": protocol}
+    port = parse_port(found["port"])
+    advertised = parse_port(found.get("advertised_port", port))
+    return {"port": port, "address": address, "advertised_port": advertised, "protocol": protocol}
 
 
 def parse_logger(name: str) -> str:

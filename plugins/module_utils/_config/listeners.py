@@ -96,6 +96,14 @@ def find_named(node: Node) -> dict[str, dict[str, Any]]:
     return node.listeners if node.step != PLAINTEXT else {}
 
 
+def find_advertised(node: Node, name: str) -> Endpoint:
+    """Return where a node tells clients and other nodes to reach one of its listeners."""
+    if name not in node.listeners:
+        return Endpoint(node.address, node.ports[name])
+    listener = node.listeners[name]
+    return Endpoint(listener["address"] or node.address, listener.get("advertised_port", listener["port"]))
+
+
 def build_listeners(model: Model, host: str) -> dict[str, str]:
     """Return the properties that name a node's listeners, and those of other nodes that it uses."""
     node = model.nodes[host]
@@ -110,10 +118,7 @@ def build_listeners(model: Model, host: str) -> dict[str, str]:
     found = {
         # Bound to every address of the host, because the exporters and tools on it use the loopback one.
         "listeners": ",".join(f"{label(name)}://{Endpoint('', port)}" for name, port in ports.items()),
-        "advertised.listeners": ",".join(
-            f"{label(name)}://{Endpoint(more.get(name, {}).get('address') or node.address, port)}"
-            for name, port in ports.items()
-        ),
+        "advertised.listeners": ",".join(f"{label(name)}://{find_advertised(node, name)}" for name in ports),
         "listener.security.protocol.map": ",".join(f"{label(name)}:{protocol}" for name, protocol in protocols.items()),
         "controller.listener.names": ",".join(map(label, controllers)),
         # With the other one, the nodes of a static quorum would have no voters.

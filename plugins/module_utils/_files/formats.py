@@ -8,6 +8,7 @@ Text that needs no quoting is written verbatim: a file must not change only beca
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Callable
 
@@ -91,6 +92,13 @@ def rainer_expression(text: str) -> str:
     return rainer_string(text).replace("$", "\\$")
 
 
+def yaml_string(text: str) -> str:
+    """Return a string for YAML in ASCII. It is JSON, but for characters such as emoji, whose surrogate pairs YAML refuses."""
+    parts = re.split("([\U00010000-\U0010ffff])", text)
+    escaped = (f"\\U{ord(part):08x}" if index % 2 else json.dumps(part)[1:-1] for index, part in enumerate(parts))
+    return f'"{"".join(escaped)}"'
+
+
 def _escaped(text: str, letters: dict[str, str]) -> str:
     """Escape quotes and backslashes, and control characters by their letters."""
     escapes = {'"': '"', "\\": "\\", **letters}
@@ -106,4 +114,5 @@ WRITERS: dict[str, Callable[[str], str]] = {
     "ini_name": ini_name,
     "rainer_string": rainer_string,
     "rainer_expression": rainer_expression,
+    "yaml_string": yaml_string,
 }

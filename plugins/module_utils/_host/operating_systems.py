@@ -25,6 +25,12 @@ class System:
     version: str
     codename: str
     java: int
+    can_ship_logs: bool = True
+    """Whether its rsyslog is 8.2206 or newer. Older ones send a document type, which search servers refuse."""
+    mtail_has_limit: bool = True
+    """Whether its mtail is 3.0.0-rc49 or newer, and knows the keyword `limit`."""
+    mtail_hides_profiler: bool = False
+    """Whether its mtail is known to have the option http_debugging_endpoint, as 3.0.9 has."""
 
     @property
     def java_package(self) -> str:
@@ -39,10 +45,10 @@ class System:
 
 SYSTEMS = (
     System("debian", "Debian", "12", "bookworm", 17),
-    System("debian", "Debian", "13", "trixie", 21),
-    System("ubuntu", "Ubuntu", "22.04", "jammy", 17),
+    System("debian", "Debian", "13", "trixie", 21, mtail_hides_profiler=True),
+    System("ubuntu", "Ubuntu", "22.04", "jammy", 17, can_ship_logs=False, mtail_has_limit=False),
     System("ubuntu", "Ubuntu", "24.04", "noble", 21),
-    System("ubuntu", "Ubuntu", "26.04", "resolute", 21),
+    System("ubuntu", "Ubuntu", "26.04", "resolute", 21, mtail_hides_profiler=True),
 )
 
 

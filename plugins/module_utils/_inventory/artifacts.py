@@ -11,14 +11,15 @@ from __future__ import annotations
 import json
 from collections import Counter
 from collections.abc import Container, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from typing import Any, Callable, Optional
 
 from .._admin.node import LIBRARY
 from .._artifact.catalogue import ARCHITECTURES, VARIABLE, ArtifactError
-from .._artifact.source import find_refusal
+from .._artifact.source import DeclaredMissingError, find_refusal
+from .._artifact.wheel import INSTALL_PIP, NO_PIP, is_obtainable
 from .._base import values
-from .._base.problems import Findings
+from .._base.problems import Findings, Problem
 from .._base.untag import untag_value
 from .reader import HostReader, Readable
 
@@ -29,6 +30,8 @@ READERS: Readable = {
     VARIABLE: (values.artifacts_catalogue, {}),
     IMPLEMENTATION: (values.parse_text, "danielqsj"),
     "alertmanager_install": (values.yes_or_no, True),
+    "grafana_install": (values.yes_or_no, True),
+    "grafana_version": (values.parse_text, ""),
     "node_exporter_install": (values.yes_or_no, True),
     "prometheus_install": (values.yes_or_no, True),
     "kafka_version": (values.parse_version, ""),
@@ -40,6 +43,9 @@ READERS: Readable = {
     "prometheus_version": (values.parse_text, ""),
 }
 KAFKA_PYTHON = LIBRARY.rpartition("-")[2]
+GRAFANA_PASSWORD = "grafana_admin_password"  # noqa: S105 - its name
+# In place of an architecture: problems that apply only to a host that was never set up.
+BLANK = "blank"
 Components = dict[str, Any]
 Missing = dict[str, dict[str, list[dict[str, str]]]]
 """Problems by host and architecture."""
@@ -74,6 +80,19 @@ class Reader(HostReader):
             version = self.get("kafka_exporter_klag_version")
             return [*found, Wanted("kafka_exporter_klag_version", version, "klag_exporter", version)]
         return [*found, *self._versions("kafka_exporter")]
+
+    def warn_about_grafana(self, refusals: Refusals) -> None:
+        """Warn about what would fail the set-up of Grafana. Kafka is set up all the same, and other playbooks do not need it."""
+        where = self.get(SOURCE)
+        for program in (program for program in self._unless_kept("grafana") if program.version):
+            error = refusals.find(program, where, self.get(VARIABLE))
+            if error and not isinstance(error, DeclaredMissingError):
+                why = f"Grafana cannot be installed: {error.why.rstrip('.')}"
+                fix = error.fix.replace('"', "'") or "Add it there, or set grafana_install: false"
+                self._findings.warning((self.host, program.variable), program.value, why, fix)
+            elif not error and self.written(GRAFANA_PASSWORD) in (None, ""):
+                why, fix = "missing, so Grafana cannot be set up", "Set it, from a vault, or set grafana_install: false"
+                self._findings.warning((self.host, GRAFANA_PASSWORD), None, why, fix)
 
     def _unless_kept(self, component: str) -> list[Wanted]:
         return self._versions(component) if self.get(f"{component}_install") else []
@@ -162,6 +181,13 @@ def check_artifacts(
             reader = Reader(host, hostvars[host], known, findings)
             programs = list_programs(reader)
             reader.check(programs, refusals)
+            if list_programs is Reader.monitoring:
+                reader.warn_about_grafana(refusals)
+            elif reader.get(SOURCE) == "official" and not is_obtainable(
+                f"kafka_python-{KAFKA_PYTHON}-py3-none-any.whl"
+            ):
+                findings.warning((host, SOURCE), "official", NO_PIP, INSTALL_PIP)
+                missing.setdefault(host, {})[BLANK] = [asdict(Problem(host, SOURCE, "official", NO_PIP, INSTALL_PIP))]
             for architecture, narrower in by_architecture.items():
                 if problems := reader.find_problems(programs, narrower):
                     missing.setdefault(host, {}).setdefault(architecture, []).extend(problems)

@@ -14,6 +14,7 @@ from .._logging.config import describe_log_limits
 from .._model.model import Model, to_plain
 from . import alertmanager as _alertmanager_input
 from . import artifacts as _artifact_input
+from . import limits as _limits
 from . import log_levels as _log_levels_input
 from . import log_shipper as _log_shipper_input
 from . import loggers as _loggers
@@ -24,12 +25,13 @@ from . import topology as _topology
 from . import unread_variables as _unread_variables
 from . import users as _users_input
 from . import variable_types as _variable_types
+from .authority_folders import check_folders
 from .fault_tolerance import describe_tolerance
 from .quorum import check_quorum
 from .reader import READERS, HostReader
 from .secret_references import with_references
 
-SECRETS = ("grafana_admin_password", "log_shipper_password")
+SECRETS = ("grafana_admin_password", "grafana_logs_password", "log_shipper_password")
 
 
 def inventory_check(
@@ -47,6 +49,8 @@ def inventory_check(
     """
     # Ansible recomputes all variables of a host on every access.
     hosts = dict.fromkeys(host for group in _topology.GROUPS for host in groups.get(group) or [] if host in hostvars)
+    if len(hosts) > _limits.HOSTS:
+        return _refuse_size(len(hosts))
     hostvars = {str(host): hostvars[host] for host in hosts}
     model, topology, readers = _topology.build_model(groups, hostvars, defaults)
     run, other = Findings(), Findings()
@@ -62,6 +66,7 @@ def inventory_check(
     _topics_input.check_topics(model, readers, refused, run)
     _users_input.check_users(model, readers, refused, run)
     _alertmanager_input.check_receivers(model.monitoring_nodes, readers, refused, run)
+    check_folders(model, readers, run)
     properties = _check_properties(model)
     _loggers.warn_unknown(model, readers, log_levels["override"], run)
     quorum, placement = check_quorum(model)[1], _placement.check_placement(model, refused)
@@ -77,6 +82,14 @@ def inventory_check(
         "answers": notes,
         "lines": _lines(problems, warnings, notes),
     }
+
+
+def _refuse_size(hosts: int) -> dict[str, Any]:
+    findings = Findings()
+    why = f"kafka and monitoring have {hosts} hosts, but at most {_limits.HOSTS} are supported"
+    findings.problem(("", "groups"), None, why, "Give each cluster its own inventory")
+    found = findings.plain()
+    return {**found, "model": {}, "log_levels": {}, "answers": {}, "lines": _lines(found["problems"], [], {})}
 
 
 def _check_properties(model: Model) -> Findings:

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 from .._base.addresses import is_loopback, normalize_host
 from .._base.problems import Findings
+from .._config.listeners import find_advertised, target_step
 from .._model.model import UNKNOWN_ID, Model, Node
 from .._model.service import Service
 
@@ -27,6 +28,7 @@ def find_conflicts(model: Model, findings: Findings) -> None:
         _ids(model.nodes_of(cluster), findings)
         _loopback(model.nodes_of(cluster), findings)
         _listeners(model.brokers_of(cluster), findings)
+    _advertised(model, findings)
     claims = {host: _claims(services) for host, services in model.services.items()}
     for host, wanted in claims.items():
         _ports(host, wanted, findings)
@@ -62,6 +64,24 @@ def _listeners(brokers: list[Node], findings: Findings) -> None:
             findings.problem(
                 (broker.name, "kafka_listeners"), None, why, "Give every broker of the cluster the same listeners"
             )
+
+
+def _advertised(model: Model, findings: Findings) -> None:
+    """Report an address and port that several listeners advertise: a client must reach the one broker that leads a partition."""
+    owner: dict[tuple[str, int], str] = {}
+    for node in model.nodes.values():
+        if node.listeners and not target_step(model.clusters[node.cluster]):
+            why = "not opened with kafka_security: plaintext, because these listeners always have TLS"
+            findings.warning((node.name, "kafka_listeners"), None, why, "Secure the cluster, or remove it")
+        for name in node.listeners:
+            endpoint = find_advertised(node, name)
+            first = owner.setdefault((normalize_host(endpoint.host), endpoint.port), f"{name.lower()} of {node.name}")
+            # Ports of the host itself are compared with all its others.
+            is_bound = (endpoint.host, endpoint.port) == (node.address, node.listeners[name]["port"])
+            if first != f"{name.lower()} of {node.name}" and not is_bound:
+                why = f"already advertised by {first}, but clients must reach each broker by itself"
+                fix = "Give each broker its own address or, behind one load balancer, its own advertised_port"
+                findings.problem((node.name, f"kafka_listeners[{name.lower()}]"), str(endpoint), why, fix)
 
 
 def _claims(services: list[Service]) -> list[Claim]:

@@ -14,7 +14,7 @@ from .._model.model import MonitoringTls
 from .components import JMX_PROXY
 from .reader import HostReader
 
-SWITCH = "monitoring_tls"
+SWITCH, FOLDER = "monitoring_tls", "monitoring_tls_dir"
 ARGUMENTS = ("alertmanager_arguments", "node_exporter_arguments", "prometheus_arguments")
 AGENT_ADDRESS = "jmx_exporter_bind_address"
 OPTION = "--web.config.file"
@@ -31,7 +31,10 @@ def read_monitoring_tls(readers: Mapping[str, HostReader], findings: Findings) -
         findings.problem(("", SWITCH), None, why, "Set it once for all hosts, in the group all")
     for host in secured:
         _check_arguments(readers[host], findings)
-    return MonitoringTls(_find_folder(readers[secured[0]]), HOST_FILE, TRUST_FILE, WEB_FILE, GROUP)
+    folders = sorted({readers[host].get(FOLDER) for host in secured})
+    if len(folders) > 1:
+        findings.problem(("", FOLDER), folders, "differs between hosts", "Set it once for all hosts, in the group all")
+    return MonitoringTls(folders[-1] or _find_folder(readers[secured[0]]), HOST_FILE, TRUST_FILE, WEB_FILE, GROUP)
 
 
 def check_jmx_proxy(reader: HostReader, findings: Findings) -> None:

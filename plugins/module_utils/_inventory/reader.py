@@ -5,15 +5,19 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Mapping
-from typing import Any
+from functools import partial
+from typing import Any, Optional
 
+from .._access.declared import USER_KEYS
 from .._base import values
 from .._base.problems import HIDDEN, Findings
 from .._base.secrets import SECRET_NAME
-from .._base.untag import is_secret, refers_to_secret, template_words, untag_value, words_behind
+from .._base.untag import words_behind
 from .._config.property_check import BadElementsError
 from . import reserved_properties as rules
 from .components import COMPONENTS
+from .limits import check_size
+from .shared_values import SharedValues
 
 # The parser of each variable, and the fallback for one with neither a valid value nor a default.
 Readable = Mapping[str, tuple[Callable[[Any], Any], Any]]
@@ -26,6 +30,7 @@ ADDRESSES: Readable = {
     "grafana_logs_url": (values.parse_web_link, ""),
     "grafana_prometheus_url": (values.parse_url, ""),
     "grafana_root_url": (values.root_url, ""),
+    "host_download_proxy": (values.parse_proxy, ""),
     "jmx_exporter_bind_address": (values.bind_address, ""),
     "kafka_artifacts": (values.parse_source, "official"),
     # klag-exporter accepts no host name.
@@ -83,6 +88,7 @@ READERS: Readable = {
     "kafka_tls_mode": (values.one_of("own", "csr", "files"), "own"),
     "kafka_version": (values.parse_version, ""),
     "monitoring_tls": (values.yes_or_no, False),
+    "monitoring_tls_dir": (values.parse_folder, ""),
     "monitoring_tls_jmx": (values.yes_or_no, False),
     "prometheus_retention_size": (values.prometheus_size, "0"),
 }
@@ -99,6 +105,7 @@ OPTIONAL = (
     "host_keep_kafka_user",
     "kafka_address",
     "kafka_rack",
+    "monitoring_tls_dir",
 )
 # The model holds the parsed values of these, without surrounding whitespace. All others reach a program verbatim.
 IN_MODEL = frozenset(
@@ -108,6 +115,7 @@ IN_MODEL -= {"kafka_exporter_port"}
 # Texts in which a trailing line break is harmless.
 LINES = ("log_shipper_ca",)
 PROPERTY_VARIABLES = ("kafka_properties", "kafka_controller_properties", "kafka_broker_properties")
+SETTING = re.compile("[a-z_]+")
 OWN_ADDRESS = "Set it to the name or address that other hosts connect to, or use that as the inventory name"
 
 
@@ -116,8 +124,16 @@ class HostReader:
 
     readable: Readable = READERS
 
-    def __init__(self, host: str, own: Mapping[str, Any], defaults: dict[str, Any], findings: Findings) -> None:
+    def __init__(
+        self,
+        host: str,
+        own: Mapping[str, Any],
+        defaults: dict[str, Any],
+        findings: Findings,
+        shared: Optional[SharedValues] = None,
+    ) -> None:
         """Remember where to look and where to report."""
+        self.shared = shared or SharedValues()
         self.host = host
         self.refused: set[str] = set()
         self._own = own
@@ -247,12 +263,8 @@ class HostReader:
                 self._check_type(name, value, readable[name][0])
 
     def _check_type(self, name: str, value: Any, parse: Callable[[Any], Any]) -> None:
-        try:
-            if value is None and name not in IN_MODEL:
-                raise no_value()
-            _check_ends(name, value)
-            parse(value)
-        except values.BadValueError as bad:
+        bad = self.shared.remember(("type", name), value, partial(_find_fault, name, parse))
+        if bad:
             self._refuse(name, value, bad)
 
     def names(self) -> list[str]:
@@ -262,17 +274,23 @@ class HostReader:
     def used_in_templates(self) -> set[str]:
         """Return the words in the templates of the host's variables: a variable named there is in use."""
         raw = getattr(self._own, "_vars", self._own)
-        return {word for name in raw for word in template_words(raw.get(name))}
+        return {word for name in raw for word in self.shared.find_words(raw.get(name))}
 
     def _raw(self, name: str, needed: bool = True) -> tuple[bool, Any]:
         """Return whether there is a readable value, and the value; report one that is needed but unreadable."""
         if name not in self._own:
             return False, None
         try:
-            value = self._own[name]
-            if is_secret(value) or refers_to_secret(name, getattr(self._own, "_vars", {})):
+            check_size(name, self.written(name))
+            value, is_secret = self.shared.read(name, self._own)
+            if is_secret:
                 self._findings.hide(self.host, name)
-            return True, untag_value(value)
+            check_size(name, value)
+            self.shared.remember(("commas", name), value, partial(_check_commas, name))
+            return True, value
+        except values.BadValueError as bad:
+            if needed:
+                self.report(name, None, bad)
         except Exception as error:  # whatever the templating raises, undefined variables and vaults included
             if needed:
                 why, fix = explain_unreadable(error, words_behind(name, getattr(self._own, "_vars", {})))
@@ -289,6 +307,37 @@ class HostReader:
         elif name not in OPTIONAL and not self.has(name):
             self._findings.problem((self.host, name), None, "no value and no default", "Set it in the inventory")
         return stand_in
+
+
+def _find_fault(name: str, parse: Callable[[Any], Any], value: Any) -> Optional[values.BadValueError]:
+    try:
+        if value is None and name not in IN_MODEL:
+            raise no_value()
+        _check_ends(name, value)
+        parse(value)
+    except values.BadValueError as bad:
+        return bad
+    return None
+
+
+def _check_commas(name: str, value: Any, place: str = "") -> None:
+    """Reject a secret that YAML has cut at a comma: in {password: a,b}, b is a key without a value, which messages would show."""
+    if isinstance(value, list):
+        for item in value:
+            _check_commas(name, item, place)
+    elif isinstance(value, dict):
+        for (before, secret), (key, item) in zip(value.items(), list(value.items())[1:]):
+            may_be_empty = key in USER_KEYS or (name not in PROPERTY_VARIABLES and SETTING.fullmatch(str(key)))
+            if item is None and secret is not None and SECRET_NAME.search(str(before)) and not may_be_empty:
+                why = f"{place}{before} is followed by a key without a value, so YAML may have cut it at a comma"
+                raise values.BadValueError(why, "Quote it")
+        for key, item in value.items():
+            before, colon, _rest = str(key).partition(":")
+            if item is None and colon and SECRET_NAME.search(before):
+                raise values.BadValueError(
+                    f"{place}{before} has no blank after its colon", "Add one, and quote the value"
+                )
+            _check_commas(name, item, f"{place}{key}: ")
 
 
 def no_value() -> values.BadValueError:

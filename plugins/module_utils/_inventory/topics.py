@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Container, Mapping
+from functools import partial
 
 from .._base.errors import InputError
 from .._base.problems import Findings
@@ -21,16 +21,13 @@ def check_topics(
     model: Model, readers: Mapping[str, HostReader], refused: Container[tuple[str, str]], findings: Findings
 ) -> None:
     """Check the topics of each host; values in `refused` are already reported."""
-    hosts_by_value: dict[str, list[str]] = {}
     for host, reader in readers.items():
         if not reader.has(VARIABLE) or (host, VARIABLE) in refused:
             continue
         given = reader.given(VARIABLE) or []
         cluster = model.clusters[model.nodes[host].cluster] if host in model.nodes else None
-        text = json.dumps([given, cluster.name if cluster else ""], default=str)
-        if text not in hosts_by_value:
-            hosts_by_value[text] = _problems(given, cluster)
-        for problem in hosts_by_value[text]:
+        what = (VARIABLE, cluster.name if cluster else "")
+        for problem in reader.shared.remember(what, given, partial(_problems, cluster=cluster)):
             why, _point, fix = problem.partition(". ")
             findings.problem((host, VARIABLE), None, why, fix or "Correct it")
 

@@ -24,6 +24,7 @@ from . import conflicts
 from .components import BROKERS, COMPONENTS, CONTROLLERS, KAFKA, Settings, find_services
 from .monitoring_tls import check_jmx_proxy, read_monitoring_tls
 from .reader import READERS, HostReader
+from .shared_values import SharedValues
 
 # Must be the same on all nodes of a cluster.
 CLUSTER_WIDE = (
@@ -56,7 +57,8 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
     _check_groups(members, findings)
     known = {str(name): value for name, value in untag_value(defaults).items() if name in READERS}
     hosts = dict.fromkeys(host for group in GROUPS if group != KAFKA for host in members[group])
-    readers = {host: HostReader(host, hostvars[host], known, findings) for host in hosts}
+    shared = SharedValues()
+    readers = {host: HostReader(host, hostvars[host], known, findings, shared) for host in hosts}
     nodes = _nodes(readers, members, findings)
     _check_ip_stack(readers, nodes, findings)
     monitoring = {host: _monitoring_node(readers[host]) for host in sorted(members["monitoring"])}

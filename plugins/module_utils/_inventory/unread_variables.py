@@ -140,6 +140,8 @@ _RECEIVER = re.compile(r"mail|notif|opsgenie|pagerduty|receiver|route|slack|team
 SHARED = ("", "host_")
 CLOSE, ALIKE, ALMOST = 0.85, 0.72, 0.9
 NAMED = 3
+# More unknown names than this are passwords in a vault. It is then cheaper to leave out first those that templates use.
+MANY = 200
 CHOICE = "kafka_cluster"
 RENAME = "Rename it, or use another prefix"
 # What an ignored variable breaks silently.
@@ -221,6 +223,10 @@ def warn_unread(readers: Mapping[str, HostReader], known: Collection[str], findi
     hosts: dict[str, list[str]] = {}
     # Most variables are set for a group, and each lookup compares all names.
     unknown_names = {name for reader in readers.values() for name in reader.names() if name not in known}
+    if len(unknown_names) > MANY:
+        unknown_names &= {
+            name for reader in readers.values() for name in {*reader.names()} - reader.used_in_templates()
+        }
     worth = {name for name in unknown_names if _is_worth_a_word(name, known)}
     for host, reader in readers.items():
         unread = [name for name in reader.names() if name in worth]

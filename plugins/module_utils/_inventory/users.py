@@ -4,46 +4,130 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping
-from typing import Any
+from collections.abc import Container, Iterator, Mapping
+from typing import Any, Optional
 
-from .._access.declared import ABSENT, find_problems, is_subject
-from .._base.problems import Findings
+from .._access.declared import ABSENT, ALLOW, DENY, Access, find_problems, parse_access
+from .._admin.access import DEFAULT
+from .._base.problems import Findings, list_hosts
+from .._base.subjects import is_subject
+from .._base.text import shorten_names
 from .._config.listeners import find_client_ports, target_step
+from .._config.security import ANONYMOUS, find_super_users
 from .._model.model import Cluster, Model, Node
+from .principals import check_own_names, find_renamed
 from .reader import HostReader
 
 VARIABLES = USERS, ACLS, QUOTAS = "kafka_users", "kafka_acls", "kafka_quotas"
+Finding = tuple[str, str, str]
+"""Variable, why, and what to do."""
+
+
+class Declaration:
+    """Users, ACLs and quotas, checked once for all nodes that have the same."""
+
+    def __init__(self, cluster: Cluster, given: Mapping[str, Any]) -> None:
+        """Find the problems and the warnings."""
+        self.given = given
+        lists = given.get(USERS) or {}, given.get(ACLS) or [], given.get(QUOTAS) or []
+        self.problems = [_split_problem(problem) for problem in find_problems(*lists)]
+        self.access: Optional[Access] = None if self.problems else parse_access(*lists)
+        self.problems += _find_ineffective(cluster, self.access) if self.access else ()
+        self.warnings = list(_find_undeclared(cluster, self.access)) if self.access else []
+        present = [
+            str(name) for name, item in lists[0].items() if not isinstance(item, Mapping) or item.get("state") != ABSENT
+        ]
+        self.examples = {is_subject(name): name for name in reversed(present)}
+        names = (principal.removeprefix("User:") for principal in (self.access.principals if self.access else ()))
+        self.subjects = sorted(set(filter(is_subject, names)) - {cluster.monitor_principal})
 
 
 def check_users(
     model: Model, readers: Mapping[str, HostReader], refused: Container[tuple[str, str]], findings: Findings
 ) -> None:
     """Check the users of each node; values in `refused` are already reported."""
-    for host, node in model.nodes.items():
-        reader = readers[host]
-        given = {name: reader.given(name) for name in VARIABLES if reader.has(name) and (host, name) not in refused}
-        if any(given.values()) and not target_step(model.clusters[node.cluster]):
-            why = "has no effect with kafka_security: plaintext, where everybody may do everything"
-            findings.problem(
-                (host, next(filter(given.get, given))), None, why, "Set kafka_security: tls+scram, or remove it"
-            )
-            continue
-        if node.is_broker:
-            _check_listeners(model.clusters[node.cluster], node, given.get(USERS) or {}, findings)
-        for problem in find_problems(given.get(USERS) or {}, given.get(ACLS) or [], given.get(QUOTAS) or []):
-            why, _point, fix = problem.partition(". ")
-            variable = next((name for name in VARIABLES if why.startswith(name)), USERS)
-            findings.problem((host, variable), None, why, fix)
+    for cluster in model.clusters.values():
+        known: list[Declaration] = []
+        brokers: dict[Declaration, list[str]] = {}
+        for node in model.nodes_of(cluster.name):
+            host, reader = node.name, readers[node.name]
+            given = {name: value for name in VARIABLES if (host, name) not in refused and (value := reader.given(name))}
+            if not target_step(cluster):
+                why = "has no effect with kafka_security: plaintext, where everybody may do everything"
+                for name in list(given)[:1]:
+                    findings.problem((host, name), None, why, "Set kafka_security: tls+scram, or remove it")
+                continue
+            declaration = next((item for item in known if item.given == given), None)
+            if declaration is None:
+                known.append(declaration := Declaration(cluster, given))
+            _report(cluster, node, declaration, findings)
+            if node.is_broker and not any((host, name) in refused for name in VARIABLES):
+                brokers.setdefault(declaration, []).append(host)
+        _check_agreement(brokers, findings)
 
 
-def _check_listeners(cluster: Cluster, broker: Node, users: Mapping[str, Any], findings: Findings) -> None:
-    """Check that a broker has a listener on which each kind of user can log in."""
-    present = [
-        str(name) for name, item in users.items() if not isinstance(item, Mapping) or item.get("state") != ABSENT
-    ]
+def _report(cluster: Cluster, node: Node, declaration: Declaration, findings: Findings) -> None:
+    check_own_names(cluster, node, findings)
+    if node.is_broker:
+        _check_listeners(cluster, node, declaration, findings)
+    for variable, why, fix in declaration.problems:
+        findings.problem((node.name, variable), None, why, fix)
+    for variable, why, fix in declaration.warnings:
+        findings.warning((node.name, variable), None, why, fix)
+
+
+def _split_problem(problem: str) -> Finding:
+    why, _point, fix = problem.rpartition(". ")
+    return next((name for name in VARIABLES if why.startswith(name)), USERS), why, fix
+
+
+def _check_agreement(brokers: Mapping[Declaration, list[str]], findings: Findings) -> None:
+    """Report brokers with different declarations: any one of them applies its own to the whole cluster."""
+    for name in VARIABLES:
+        values = [declaration.given.get(name) for declaration in brokers]
+        if any(value != values[0] for value in values):
+            why = f"differs between brokers: {' / '.join(map(list_hosts, brokers.values()))}"
+            findings.problem(("", name), None, why, "Set it once for the whole cluster")
+
+
+def _find_ineffective(cluster: Cluster, access: Access) -> Iterator[Finding]:
+    """Yield denials and lockouts of those whom the inventory gives rights elsewhere."""
+    super_users = {f"User:{name}" for name in find_super_users(cluster)}
+    for acl in sorted(acl for acl in access.acls if acl.permission == DENY and acl.principal in super_users):
+        yield ACLS, f"'{acl}' would deny nothing, because that is a super user", "Remove the ACL, or the super user"
+    for name in (user.name for user in access.users if user.state == ABSENT):
+        if name == cluster.monitor_principal or (is_subject(name) and f"User:{name}" in super_users):
+            why = f"{name}: has state: absent, but keeps its rights as a super user or as the lag exporter"
+            yield USERS, why, "Remove it here, or from kafka_super_users or kafka_monitor_principal"
+
+
+def _find_undeclared(cluster: Cluster, access: Access) -> Iterator[Finding]:
+    """Yield which names may be typing errors, and who is not locked out completely."""
+    known = {DEFAULT, "", ANONYMOUS, cluster.monitor_principal, *find_super_users(cluster)}
+    known |= {user.name for user in access.users}
+    named = {
+        ACLS: {acl.principal.removeprefix("User:") for acl in access.acls},
+        QUOTAS: {entity.user for entity, quotas in access.quotas.items() if quotas},
+    }
+    for variable, names in named.items():
+        if names - known:
+            why = f"names {shorten_names(sorted(names - known))}, which {USERS} does not declare"
+            yield variable, why, "Check the spelling: Kafka compares it exactly, and accepts any name"
+    denied = {acl.principal for acl in access.acls if acl.permission == DENY}
+    absent = [user.name for user in access.users if user.state == ABSENT and user.has_certificate]
+    left = [name for name in absent if f"User:{name}" not in denied]
+    if left and any(acl.principal == "User:*" and acl.permission == ALLOW for acl in access.acls):
+        why = f"{shorten_names(left)}: has state: absent, but its certificate may still do what * may"
+        yield USERS, why, f"Add a denial to {ACLS}"
+
+
+def _check_listeners(cluster: Cluster, broker: Node, declaration: Declaration, findings: Findings) -> None:
+    """Check that a broker has a listener on which each kind of user can log in, under the declared name."""
     for protocol, what, by_subject in (("SSL", "certificates", True), ("SASL_SSL", "passwords", False)):
-        names = [name for name in present if is_subject(name) == by_subject]
-        if names and not find_client_ports(cluster, broker, protocol):
+        name = declaration.examples.get(by_subject)
+        if name and not find_client_ports(cluster, broker, protocol):
             fix = f"Add one: kafka_listeners: {{partners: {{port: 9097, protocol: {protocol}}}}}"
-            findings.problem((broker.name, USERS), None, f"{names[0]}: no listener accepts {what} of clients", fix)
+            findings.problem((broker.name, USERS), None, f"{name}: no listener accepts {what} of clients", fix)
+    for subject, name in list(find_renamed(cluster, broker, declaration.subjects).items())[:1]:
+        why = f"ssl.principal.mapping.rules turn {subject} into {name}, so its permissions and denials would not apply"
+        findings.problem((broker.name, USERS), None, why, f"Use that name in {ACLS}, or change the rules")

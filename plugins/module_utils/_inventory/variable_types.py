@@ -34,7 +34,7 @@ PREFIXES = (
 )
 # Used only on hosts of the group monitoring. node_exporter is on all hosts, and Grafana links to the shipped logs.
 MONITORING = ("alertmanager_", "grafana_", "kafka_exporter_", "prometheus_")
-EVERYWHERE = ("node_exporter_", "log_shipper_", "kafka_artifacts", "monitoring_tls")
+EVERYWHERE = ("node_exporter_", "log_shipper_", "kafka_artifacts", "monitoring_tls", "host_download_proxy")
 
 
 def prefix_of(name: str) -> str:

@@ -14,6 +14,17 @@ from typing import Any, Optional
 
 # Defaults that the server adds to a template, or that a template may omit.
 DEFAULTS: dict[str, Any] = {"composed_of": [], "_meta": {}, "ignore_missing_component_templates": []}
+# What a request can set. Servers add keys of their own, such as created_date_millis since Elasticsearch 9.2.
+SETTABLE = (
+    *DEFAULTS,
+    "index_patterns",
+    "template",
+    "data_stream",
+    "priority",
+    "version",
+    "allow_auto_create",
+    "deprecated",
+)
 
 
 class UnreachableError(Exception):
@@ -94,13 +105,21 @@ class Search:
             request.add_header("Content-Type", "application/json")
         handlers: list[urllib.request.BaseHandler] = [urllib.request.ProxyHandler({})]
         if url.startswith("https:"):
-            context = ssl.create_default_context(cafile=self._ca_file or None)
+            context = make_context(self._ca_file)
             handlers.append(urllib.request.HTTPSHandler(context=context))
         try:
             with urllib.request.build_opener(*handlers).open(request, timeout=self._timeout) as response:
                 return response.status, _parsed(response.read())
         except urllib.error.HTTPError as error:
             return error.code, _parsed(error.read())
+
+
+def make_context(ca_file: str) -> ssl.SSLContext:
+    """Return what verifies a server. By default, Python 3.13 refuses a CA without a key usage, as Elasticsearch made them until 2025."""
+    context = ssl.create_default_context(cafile=ca_file or None)
+    if ca_file:
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+    return context
 
 
 def _distrust(url: str, why: str) -> str:
@@ -121,7 +140,7 @@ def _reason(answer: Any) -> str:
 
 def same_words(template: Mapping[str, Any]) -> dict[str, Any]:
     """Return a template in a canonical form for comparison."""
-    body = {key: value for key, value in template.items() if key not in DEFAULTS or value != DEFAULTS[key]}
+    body = {key: value for key, value in template.items() if not _is_added(key, value)}
     inner = dict(body.get("template") or {})
     settings = {
         name if name.startswith("index.") else f"index.{name}": value
@@ -135,6 +154,10 @@ def same_words(template: Mapping[str, Any]) -> dict[str, Any]:
         "data_stream": "data_stream" in template,
         "priority": int(template.get("priority") or 0),
     }
+
+
+def _is_added(key: str, value: Any) -> bool:
+    return key not in SETTABLE or (key in DEFAULTS and value == DEFAULTS[key])
 
 
 def flatten_settings(settings: Mapping[str, Any], prefix: str = "") -> dict[str, str]:

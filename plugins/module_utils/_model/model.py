@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field
 from functools import lru_cache
@@ -178,6 +179,8 @@ class Model:
         return [self.nodes[name] for name in self.clusters[cluster].brokers]
 
 
+# Only the strings of JSON can have these. Before 2.19, ansible-core would take them for templates in a fact.
+_OPENING = re.compile(r"\{(?=[{%#])")
 _ONLY_FOR_PYTHON = {"services", "missing_programs", "properties", "log_levels", "listeners", "ports"}
 
 
@@ -189,7 +192,7 @@ def to_plain(model: Model) -> dict[str, Any]:
     whole = asdict(model)
     nodes = {name: {key: node[key] for key in node.keys() - _ONLY_FOR_PYTHON} for name, node in whole["nodes"].items()}
     others = {name: value for name, value in whole.items() if name not in _ONLY_FOR_PYTHON}
-    return {**others, "nodes": nodes, "text": json.dumps(whole)}
+    return {**others, "nodes": nodes, "text": _OPENING.sub(r"\\u007b", json.dumps(whole))}
 
 
 def read_plain(data: Mapping[str, Any]) -> dict[str, Any]:

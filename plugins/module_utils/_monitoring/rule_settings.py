@@ -14,6 +14,9 @@ from .patterns import find_fault
 
 PROFILES = ("core", "full")
 SCALES = (0.02, 10.0)
+# kafka_exporter asks for each partition of each group while it is scraped, and waits 30 s for a silent broker. The rules need a sample
+# every minute.
+LAG_FACTOR, LONGEST_LAG_MS = 3, 60_000
 SHORTEST_MS = 1000
 LISTED = "docs/alerts.md lists all thresholds with unit and default"
 
@@ -113,4 +116,7 @@ def scale_pace(given: Mapping[str, Any], scale: float, findings: Findings) -> di
         findings.problem(
             ("", "prometheus_scrape_timeout"), given["scrape_timeout"], "must not be above the scrape interval", fix
         )
+    if "scrape_interval" in found:
+        factor = max(1, min(LAG_FACTOR, LONGEST_LAG_MS / max(1, text.parse_duration(found["scrape_interval"]))))
+        found["lag_scrape_interval"] = text.scale_duration(found["scrape_interval"], factor)
     return found

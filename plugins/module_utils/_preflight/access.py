@@ -55,7 +55,8 @@ KNOWN: tuple[tuple[str, Cause], ...] = (
         r"waiting for (privilege|become)",
         Cause(
             "sudo timed out",
-            "Check sudo on the host (slow DNS or directory services), or raise ansible_timeout",
+            "On Ubuntu 26.04, set ansible_become_exe: sudo.ws, because Ansible does not know the prompt of sudo-rs. Elsewhere, check sudo "
+            "on the host (slow DNS or directory services), or raise ansible_timeout",
             True,
         ),
     ),

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any
 
 from .._base.problems import Problem
@@ -41,6 +42,19 @@ def check_system(node: Node, report: Report) -> list[Problem]:
         why = f"no programs exist for this architecture; supported are {' and '.join(ARCHITECTURES)}"
         return [Problem(node["name"], "architecture", report["machine"], why, "Use a host with one of these")]
     return []
+
+
+def check_shipper(node: Node, report: Report, services: Iterable[Service]) -> list[Problem]:
+    """Check that the system's rsyslog can send to a search server, if it is to."""
+    system = find_system(report["os"]["id"], report["os"]["version"])
+    if system is None or system.can_ship_logs or not any(service.user == "log_shipper" for service in services):
+        return []
+    why = f"the rsyslog of {system.title} {system.version} is too old for Elasticsearch 8 and OpenSearch 2"
+    return [
+        Problem(
+            node["name"], "log_shipper_enabled", "true", why, "Set it to false for this host, or upgrade its system"
+        )
+    ]
 
 
 def check_java(node: Node, report: Report, version: str) -> list[Problem]:
@@ -172,7 +186,7 @@ def check_node(
     """Return problems and warnings of one host that was read, except about its identity."""
     problems = check_system(node, report) + check_memory(node, report)
     problems += check_java(node, report, version) + check_ports(node["name"], services, report)
-    problems += check_listeners(node, report)
+    problems += check_listeners(node, report) + check_shipper(node, report, services)
     logs = node["app_log_dir"]
     problems += [
         Problem(node["name"], "kafka_app_log_dir", logs, why, fix)

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import os
 import platform
+from functools import partial
 from typing import Any
 
 from .._artifact.fetch import fetch_file
@@ -17,6 +18,7 @@ ARGUMENTS: dict[str, dict[str, Any]] = {
     "catalogue": {"type": "dict", "default": {}},
     "optional": {"type": "bool", "default": False},
     "root": {"type": "path", "default": "/opt"},
+    "proxy": {"type": "str", "no_log": True},
     "plan": {"type": "dict"},
     "upload": {"type": "path"},
 }
@@ -50,7 +52,7 @@ def install_component(params: dict[str, Any], check_mode: bool) -> dict[str, Any
         if not check_mode:
             if not step.get("url") and not params["upload"]:
                 return {**result, "changed": False, "upload_for": arch}
-            marker = install_artifact(target, params["upload"], fetch_file)
+            marker = install_artifact(target, params["upload"], partial(fetch_file, faster=step.get("faster", "")))
     if marker and not (reasons and check_mode):
         result["digest"] = {name: file["sha256"] for name, file in marker["files"].items()}
     return result

@@ -21,6 +21,9 @@ grafana_scrape_interval: 15s
 # Data source type for the logs in log_shipper_urls (docs/logs.md): elasticsearch, which is built in, or
 # grafana-opensearch-datasource, a plugin that must be installed.
 grafana_logs_datasource: elasticsearch
+# Account with which Grafana reads the logs; empty for that of the log shipper. Store the password in a vault.
+grafana_logs_user: ""
+grafana_logs_password: ""
 # Link from a node in the dashboards to a search of its logs, with Grafana's placeholders: ${__field.labels.instance} is the node,
 # ${__from:date:iso} and ${__to:date:iso} the time range. Empty for Grafana's Explore if log_shipper_urls is set, else no link.
 grafana_logs_url: ""

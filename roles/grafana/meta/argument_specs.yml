@@ -47,6 +47,14 @@ argument_specs:
           that must be installed.
         choices: [elasticsearch, grafana-opensearch-datasource]
         default: elasticsearch
+      grafana_logs_user:
+        type: str
+        description: Account with which Grafana reads the logs; empty for that of the log shipper.
+        default: ""
+      grafana_logs_password:
+        type: str
+        description: Password of grafana_logs_user. Store it in a vault.
+        default: ""
       grafana_logs_url:
         type: str
         description: >-

@@ -35,8 +35,8 @@ __grafana_content: "{{ grafana_content_dir or (role_path ~ '/../../templates/das
 __grafana_runs: "{{ grafana_install | bool and (__grafana_artifact.available | default(false)) }}"
 # Shared with the role log_shipper.
 __grafana_logs_urls: "{{ log_shipper_urls | default([], true) }}"
-__grafana_logs_user: "{{ log_shipper_user | default('', true) }}"
-__grafana_logs_password: "{{ log_shipper_password | default('', true) }}"
+__grafana_logs_user: "{{ grafana_logs_user or log_shipper_user | default('', true) }}"
+__grafana_logs_password: "{{ grafana_logs_password if grafana_logs_user else log_shipper_password | default('', true) }}"
 __grafana_logs_ca: "{{ log_shipper_ca | default('', true) }}"
 # An existing Grafana may run in a container, so that this host does not have its group.
 __grafana_group: "{{ 'grafana' if __grafana_runs or __grafana_group_entry.ansible_facts.getent_group.grafana else 'root' }}"

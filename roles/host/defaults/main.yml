@@ -21,3 +21,6 @@ host_kafka_gid: 0
 # Run Kafka as an existing user kafka even if it differs from ours (ids, primary group, home or shell), and leave it unchanged. By default,
 # the preflight refuses such a host.
 host_keep_kafka_user: false
+
+# HTTP proxy through which hosts download Kafka and the monitoring programs (http://proxy:3128); empty for none. apt has its own setting.
+host_download_proxy: ""

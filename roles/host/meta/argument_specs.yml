@@ -38,3 +38,8 @@ argument_specs:
           - By default, the preflight refuses such a host. An existing user or group is never changed.
         type: bool
         default: false
+      host_download_proxy:
+        description: HTTP proxy through which hosts download Kafka and the monitoring programs (http://proxy:3128); empty for none. apt has its
+          own setting.
+        type: str
+        default: ""

@@ -12,6 +12,10 @@ argument_specs:
           Set it for all hosts.
         type: bool
         default: false
+      monitoring_tls_dir:
+        description: Folder on the control node with the CA of these certificates; empty for .kafka_tls/_monitoring beside the inventory.
+        type: str
+        default: ''
       monitoring_tls_jmx:
         description: TLS for Kafka's own metrics too, through a proxy in front of the JMX exporter. Needs monitoring_tls.
         type: bool

@@ -10,6 +10,7 @@ import jinja2
 import yaml
 
 from ansible_collections.kraftops.kafka.plugins.filter.logs_link import COUNTED, logs_link
+from ansible_collections.kraftops.kafka.plugins.filter.written_as import written_as
 
 ROOT = Path(__file__).resolve().parents[3]
 DASHBOARDS = ROOT / "templates" / "dashboards"
@@ -36,6 +37,7 @@ def installed(url: str, **variables: str) -> dict[str, str]:
     )
     engine.filters.update(to_json=json.dumps, basename=lambda path: Path(path).name)
     engine.filters["kraftops.kafka.logs_link"] = logs_link
+    engine.filters["kraftops.kafka.written_as"] = written_as
     engine.globals["lookup"] = lookup
     text = engine.get_template("files.yml.j2").render(
         __grafana_content=str(DASHBOARDS),

@@ -18,8 +18,11 @@ from ansible.plugins.filter.core import to_bool
 
 from ansible_collections.kraftops.kafka.plugins.filter.advertised_address import advertised_address
 from ansible_collections.kraftops.kafka.plugins.filter.endpoint import endpoint
+from ansible_collections.kraftops.kafka.plugins.filter.host_system import host_system
 from ansible_collections.kraftops.kafka.plugins.filter.written_as import written_as
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.monitoring_tls import HOST_FILE, TRUST_FILE
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import Findings
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.rule_settings import scale_pace
 
 ROOT = Path(__file__).resolve().parents[3]
 ROLES = ROOT / "roles"
@@ -207,11 +210,44 @@ def test_grafana_data_source_of_the_logs(kind: str) -> None:
     assert entry["secureJsonData"] == {"basicAuthPassword": 'a$$b"c', "tlsCACert": "-----BEGIN\nx\n"}
     assert entry["jsonData"]["tlsAuthWithCACert"] is True
     assert entry["jsonData"]["index" if kind == "elasticsearch" else "database"] == "logs-kafka.*"
+    assert ("version" in entry["jsonData"]) == (kind != "elasticsearch")
     nobody = {"__grafana_logs_user": "", "__grafana_logs_password": "", "__grafana_logs_ca": ""}
     (entry,) = yaml.safe_load(render("grafana", "logs_datasource.yml.j2", **names, **nobody))["datasources"]
     assert not {"basicAuth", "basicAuthUser"} & set(entry)
     assert "tlsAuthWithCACert" not in entry["jsonData"]
     assert set(entry["secureJsonData"].values()) == {""}
+
+
+@pytest.mark.parametrize(
+    ("name", "version", "has_limit", "hides"),
+    [("ubuntu", "22.04", False, False), ("debian", "12", True, False), ("debian", "13", True, True)],
+)
+def test_mtail_gets_only_what_its_version_knows(name: str, version: str, has_limit: bool, hides: bool) -> None:
+    names = {"__mtail_node": {"app_log_dir": "/l"}, "__mtail_programs": "/m", "__mtail_logs": "", "__mtail_hidden": []}
+    system = host_system({"os": {"id": name, "version": version}, "machine": "x86_64"})
+    program, unit = (
+        render("mtail", f"kafka_{file}.j2", __mtail_system=system, **names) for file in ("log.mtail", "mtail.service")
+    )
+    assert (" limit " in program, "--http_debugging_endpoint=false" in unit) == (has_limit, hides)
+
+
+@pytest.mark.parametrize(
+    ("interval", "implementation", "expected"),
+    [
+        ("15s", "danielqsj", "45s"),
+        ("30s", "danielqsj", "60s"),
+        ("2m", "danielqsj", "2m"),
+        ("15s", "klag-exporter", None),
+    ],
+)
+def test_an_exporter_that_reads_while_it_is_scraped_gets_more_time(
+    interval: str, implementation: str, expected: Any
+) -> None:
+    pace = scale_pace({"scrape_interval": interval, "scrape_timeout": "10s"}, 1, Findings())
+    names = {"__prometheus_jobs": {"kafka_exporter": []}, "__prometheus_rules": pace, "__prometheus_prefix": ""}
+    text = render("prometheus", "scrape.yml.j2", kafka_exporter_implementation=implementation, **names)
+    [job] = yaml.safe_load(text)["scrape_configs"]
+    assert (job.get("scrape_interval"), job.get("scrape_timeout")) == (expected, expected)
 
 
 def prometheus_files(**variables: Any) -> dict[str, str]:
@@ -391,6 +427,7 @@ UNITS: list[tuple[str, str, dict[str, Any], str]] = [
             "__mtail_programs": "/m",
             "__mtail_logs": "/l/a.log",
             "__mtail_hidden": ["/x"],
+            "__mtail_system": {"mtail_hides_profiler": True},
         },
         "mtail_arguments",
     ),

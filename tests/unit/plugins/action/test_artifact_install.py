@@ -115,16 +115,16 @@ def test_published_digest(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> No
     digest = hashlib.sha512(b"official").hexdigest()
     address = f"file://{tmp_path}/kafka.tgz.sha512"
     (tmp_path / "kafka.tgz.sha512").write_text(f"kafka.tgz: {digest.upper()}\n")
-    own = {"kafka": {"published": address, "versions": {"4.3.2": {}}}}
-    asked = {"component": "kafka", "version": "4.3.2", "source": "official", "catalogue": own}
+    own = {"kafka": {"published": address, "versions": {"4.4.0": {}}}}
+    asked = {"component": "kafka", "version": "4.4.0", "source": "official", "catalogue": own}
     steps, said = plan_artifact(asked)
     assert {arch: step["digest"] for arch, step in steps.items()} == dict.fromkeys(steps, f"sha512:{digest}")
     assert not [step for step in steps.values() if "published" in step]
     assert said == [
-        f"kafka 4.3.2: its digest is not pinned; it was read from {address}. To add it, set kafka_artifacts_catalogue: {{kafka: "
-        f'{{versions: {{"4.3.2": {{digests: {{any: "sha512:{digest}"}}}}}}}}}}.'
+        f"kafka 4.4.0: its digest is not pinned; it was read from {address}. To add it, set kafka_artifacts_catalogue: {{kafka: "
+        f'{{versions: {{"4.4.0": {{digests: {{any: "sha512:{digest}"}}}}}}}}}}.'
     ]
-    pinned = {"kafka": {"versions": {"4.3.2": {"digests": {"any": f"sha512:{'0' * 128}"}}}}}
+    pinned = {"kafka": {"versions": {"4.4.0": {"digests": {"any": f"sha512:{'0' * 128}"}}}}}
     steps, said = plan_artifact({**asked, "catalogue": pinned})
     assert (steps["arm64"]["digest"], said) == (f"sha512:{'0' * 128}", [])
 

@@ -69,13 +69,13 @@ def test_own_catalogue(inventory: Any, versions: dict[str, Any]) -> None:
 @pytest.mark.parametrize("source", ["https://mirror.example/k", "file:///srv/k"])
 def test_mirror_without_digest(inventory: Any, versions: dict[str, Any], source: str) -> None:
     """A mirror is not the publisher: its file is installed with the user's own digest only."""
-    said = problems(inventory.set("all", kafka_artifacts=source), versions)
+    said = problems(inventory.set("all", kafka_artifacts=source, kafka_version="4.4.0"), versions)
     assert said == [
-        f"{SIX}: kafka_version = 4.3.2: no known digest, and nothing is installed without a check ({source}/kafka_2.13-4.3.2.tgz). "
-        f"{ADD}{{kafka: {{versions: {{'4.3.2': {{digests: {{any: 'sha512:…'}}}}}}}}}}, with the digest published at "
-        "https://archive.apache.org/dist/kafka/4.3.2/kafka_2.13-4.3.2.tgz.sha512."
+        f"{SIX}: kafka_version = 4.4.0: no known digest, and nothing is installed without a check ({source}/kafka_2.13-4.4.0.tgz). "
+        f"{ADD}{{kafka: {{versions: {{'4.4.0': {{digests: {{any: 'sha512:…'}}}}}}}}}}, with the digest published at "
+        "https://archive.apache.org/dist/kafka/4.4.0/kafka_2.13-4.4.0.tgz.sha512."
     ]
-    own = {"kafka": {"versions": {"4.3.2": {"digests": {"any": DIGEST}}}}}
+    own = {"kafka": {"versions": {"4.4.0": {"digests": {"any": DIGEST}}}}}
     assert problems(inventory.set("all", kafka_artifacts_catalogue=own), versions) == []
 
 
@@ -119,9 +119,9 @@ def test_folder(inventory: Any, versions: dict[str, Any], tmp_path: Path) -> Non
     """What a folder lacks is named, each under the variable that asks for it; what its manifest lists is found."""
     groups, hosts = inventory.groups, inventory.hostvars
     groups.update(kafka=["broker-1"], kafka_brokers=["broker-1"], kafka_controllers=[], monitoring=[])
-    hosts["broker-1"]["kafka_artifacts"] = str(tmp_path)
+    hosts["broker-1"].update(kafka_artifacts=str(tmp_path), kafka_version="4.4.0")
     wanted = {
-        "kafka_version": "kafka_2.13-4.3.2.tgz",
+        "kafka_version": "kafka_2.13-4.4.0.tgz",
         "jmx_exporter_version": "jmx_prometheus_javaagent-1.6.0.jar",
         "kafka_artifacts": f"kafka_python-{_artifact_input.KAFKA_PYTHON}-py3-none-any.whl",
         "node_exporter_version": "node_exporter-1.12.1.linux-amd64.tar.gz",
@@ -134,8 +134,8 @@ def test_folder(inventory: Any, versions: dict[str, Any], tmp_path: Path) -> Non
     for file in wanted.values():
         (tmp_path / file).touch()
     digestless = [one for one in problems(inventory, versions) if "kafka_version" in one]
-    assert [f"{tmp_path}/kafka_2.13-4.3.2.tgz). {ADD}" in one for one in digestless] == [True]
-    item = {"name": "kafka", "version": "4.3.2", "arch": "any", "file": wanted["kafka_version"], "digest": DIGEST}
+    assert [f"{tmp_path}/kafka_2.13-4.4.0.tgz). {ADD}" in one for one in digestless] == [True]
+    item = {"name": "kafka", "version": "4.4.0", "arch": "any", "file": wanted["kafka_version"], "digest": DIGEST}
     manifest = {"artifacts": [{**item, "origin": "Maven"}], "missing": []}
     (tmp_path / "manifest.json").write_text(json.dumps(manifest))
     assert [one for one in problems(inventory, versions) if "kafka_artifacts" in one] == []

@@ -17,9 +17,12 @@ BAD = [
     ),
     (
         {"external": {"address": "a"}},
-        "external: needs a port, and may have an address and a protocol. Write external: {port: 9097, address: ",
+        "external: needs a port, and may have an address, an advertised_port and a protocol. Write external: {port: 9097, address: ",
     ),
-    ({"external": {"port": 9097, "host": "a"}}, "external: needs a port, and may have an address and a protocol."),
+    (
+        {"external": {"port": 9097, "host": "a"}},
+        "external: needs a port, and may have an address, an advertised_port and a protocol.",
+    ),
     (
         {"external": {"port": 9097, "protocol": "PLAINTEXT"}},
         "external: PLAINTEXT is not a protocol of listeners for clients.",

@@ -4,15 +4,21 @@ from __future__ import annotations
 
 import base64
 import json
+import ssl
 import threading
 from collections.abc import Iterator
+from datetime import datetime, timezone
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 from typing import Any
 
 import pytest
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._log_shipping.search import Search
 from ansible_collections.kraftops.kafka.plugins.modules import search_index_template
+from tests.unit.plugins.company import Company
+from tests.unit.plugins.https_server import serve_https
 
 TEMPLATE = {
     "index_patterns": ["logs-kafka.*-*"],
@@ -23,10 +29,12 @@ TEMPLATE = {
         "mappings": {"properties": {"a": {"type": "date"}}},
     },
 }
-# As OpenSearch 2.19 gives it back.
+# As OpenSearch 2.19 gives it back, with the dates that Elasticsearch 9 adds.
 STORED = {
     **TEMPLATE,
     "composed_of": [],
+    "created_date_millis": 1795405095000,
+    "modified_date_millis": 1795405095000,
     "data_stream": {"timestamp_field": {"name": "@timestamp"}},
     "template": {
         "settings": {"index": {"number_of_shards": "1", "lifecycle": {"name": "x"}}},
@@ -147,3 +155,12 @@ def test_nobody_answers(put: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     assert str(said).count("No search server answered: http://127.0.0.1:1 (") == 1
     asked = put(urls=["http://127.0.0.1:1"], require=True)
     assert asked["failed"] and asked["msg"].endswith("log_shipper_require is true, so this is an error.")
+
+
+def test_a_ca_without_a_key_usage(tmp_path: Path) -> None:
+    """As Elasticsearch made them; the strict mode of Python 3.13 refuses it."""
+    Company(now=datetime.now(timezone.utc)).supply(tmp_path, "search", names=("127.0.0.1",))
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(tmp_path / "search.crt", tmp_path / "search.key")
+    with serve_https(context, json.dumps({"index_templates": [{"index_template": STORED}]})) as port:
+        assert Search([f"https://127.0.0.1:{port}"], "", "", str(tmp_path / "ca.crt"), 30).template("x") == STORED

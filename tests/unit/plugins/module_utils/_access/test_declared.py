@@ -55,7 +55,7 @@ def test_the_subject_of_a_certificate_needs_no_password() -> None:
 
 SPELLING = (
     "not the subject of a certificate as Kafka spells it. Use what this prints: "
-    "openssl x509 -noout -subject -nameopt RFC2253 -in client.crt"
+    "openssl x509 -noout -subject -nameopt RFC2253,oid,dump_all -in client.crt"
 )
 REFUSED: list[tuple[Any, str]] = [
     (
@@ -121,7 +121,7 @@ def test_a_user_is_refused(users: Any, problem: str) -> None:
     assert find_problems(users, []) == [problem]
 
 
-HOST = "host must be one IP address or *. Kafka compares it with the client's address, not with a name or network"
+HOST = "host {} must be one IP address or *. Kafka compares it with the client's address, not with a name or network"
 WRONG_ACLS: list[tuple[dict[str, Any], str]] = [
     ({"operation": "read"}, "needs exactly one resource. Use one of topic, group, cluster, transactional_id"),
     (
@@ -133,12 +133,12 @@ WRONG_ACLS: list[tuple[dict[str, Any], str]] = [
         "a topic has no operation idempotent_write. Use one of all, read, write, create, describe, delete, alter, describe_configs, "
         "alter_configs",
     ),
-    ({"operation": "read", "topic": "a", "host": "client.example"}, HOST),
-    ({"operation": "read", "topic": "a", "host": "10.0.0.0/8"}, HOST),
+    ({"operation": "read", "topic": "a", "host": "client.example"}, HOST.format("client.example")),
+    ({"operation": "read", "topic": "a", "host": "10.0.0.0/8"}, HOST.format("10.0.0.0/8")),
     ({"operation": "read", "topic": "a", "permission": "grant"}, "invalid permission. Use allow or deny"),
     (
         {"operation": "read", "topic": "a", "principal": "bob*"},
-        "needs a principal: one user, or * for all. Kafka has no patterns for users",
+        "needs a principal other than bob*: one user, or * for all. Kafka has no patterns for users",
     ),
 ]
 

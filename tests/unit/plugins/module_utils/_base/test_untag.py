@@ -59,7 +59,7 @@ def test_plain(value: Any, expected: Any) -> None:
     assert kinds(untag_value(value)) == kinds(expected)
 
 
-@pytest.mark.parametrize("value", [Undefined(name="x"), {"a": [Undefined(name="x")]}, "{{ x }}"])
+@pytest.mark.parametrize("value", [Undefined(name="x"), {"a": [Undefined(name="x")]}])
 def test_unreadable(value: Any) -> None:
     with pytest.raises(UnreadableError):
         untag_value(value)
@@ -78,8 +78,8 @@ def test_secret_inside() -> None:
     assert not is_secret({"a": ["x"]})
 
 
-def test_braces_are_a_template_unless_a_module_returned_them() -> None:
+def test_braces_are_text_unless_they_are_known_to_be_a_template() -> None:
     braces = {"text": ["a = {{ b }}"]}
     with pytest.raises(UnreadableError):
-        untag_value(braces)
-    assert untag_value(braces, templated=False) == braces
+        untag_value(braces, templated=True)
+    assert untag_value(braces) == braces

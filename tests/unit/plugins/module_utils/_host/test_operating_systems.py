@@ -55,4 +55,4 @@ REPORTS = [
 def test_the_filter(name: str, version: str, machine: str, package: str, home: str) -> None:
     report = {"os": {"id": name, "version": version}, "machine": machine}
     found = FilterModule().filters()["host_system"](report)
-    assert found == {"java_packages": [package] if package else [], "java_home": home}
+    assert (found["java_packages"], found["java_home"]) == ([package] if package else [], home)

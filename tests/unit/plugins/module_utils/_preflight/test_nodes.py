@@ -317,3 +317,13 @@ def test_no_advice_in_containers_but_on_network_file_systems(fleet: Any) -> None
     assert findings(fleet, "warnings") == [
         f"{NAME}: kafka_metadata_log_dir = {METADATA}: is on nfs, a network file system. Use a local disk with XFS or ext4."
     ]
+
+
+@pytest.mark.parametrize(("version", "count"), [("22.04", 1), ("24.04", 0)])
+def test_log_shipping_needs_a_recent_rsyslog(fleet: Any, version: str, count: int) -> None:
+    fleet.reports[NAME]["os"] = {"id": "ubuntu", "version": version, "name": ""}
+    assert findings(fleet) == []
+    fleet.settings[NAME] = {"log_shipper_enabled": True}
+    assert [line.startswith(f"{NAME}: log_shipper_enabled = true: the rsyslog of") for line in findings(fleet)] == [
+        True
+    ] * count

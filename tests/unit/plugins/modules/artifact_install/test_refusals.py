@@ -6,6 +6,7 @@ import hashlib
 import os
 import platform
 import time
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -67,9 +68,7 @@ def test_passing_fault(host: Host, server: Server, monkeypatch: pytest.MonkeyPat
         slept.append(seconds)
         server.status = 0
 
-    monkeypatch.setattr(
-        artifact_install, "fetch_file", lambda address, path: _artifact_fetch.fetch_file(address, path, sleep=recover)
-    )
+    monkeypatch.setattr(artifact_install, "fetch_file", partial(_artifact_fetch.fetch_file, sleep=recover))
     assert host.run()["changed"]
     assert len(slept) == 1
 

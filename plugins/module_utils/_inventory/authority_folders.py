@@ -1,0 +1,47 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Check the folders of the control node that hold the CAs, before any host is contacted."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping
+
+from .._base.problems import Findings
+from .._config.certificate_owners import find_owners
+from .._config.listeners import target_step
+from .._files.lasting_folder import AWX_VARIABLES, find_obstacle
+from .._model.model import Model
+from .reader import HostReader
+
+CERTIFICATE = "ca.crt"
+
+
+def check_folders(model: Model, readers: Mapping[str, HostReader], findings: Findings) -> None:
+    """Report where a CA would have to be created and must not be, and files of another CA that are missing."""
+    for cluster in filter(target_step, model.clusters.values()):
+        where = (cluster.name, "kafka_tls_dir")
+        if cluster.tls_mode == "own":
+            _check_new(where, cluster.tls_dir, readers[cluster.nodes[0]], findings)
+        elif not os.path.exists(os.path.join(cluster.tls_dir, CERTIFICATE)):
+            findings.warning(
+                where, cluster.tls_dir, f"has no {CERTIFICATE}", "Put the certificate of your root CA there"
+            )
+    for owner in (owner for owner in find_owners(model) if owner.mode == "files"):
+        if not any(os.path.exists(os.path.join(owner.folder, f"{owner.file}.{end}")) for end in ("crt", "pem")):
+            fix = "Put <host>.crt and <host>.key there, and the same for kafka_exporter"
+            findings.warning((owner.file, "kafka_tls_dir"), owner.folder, "has no certificate", fix)
+    if model.monitoring_tls:
+        _check_new(("", "monitoring_tls_dir"), model.monitoring_tls.folder, next(iter(readers.values())), findings)
+
+
+def _check_new(where: tuple[str, str], folder: str, reader: HostReader, findings: Findings) -> None:
+    """A CI job may only check the inventory, so it gets a warning; a run is refused later."""
+    if os.path.exists(os.path.join(folder, CERTIFICATE)):
+        return
+    variables = {name: reader.given(name) for name in ("inventory_dir", *AWX_VARIABLES) if reader.has(name)}
+    if "inventory_dir" in variables and not os.path.isabs(folder):
+        why = "missing, and the hosts come from no inventory file beside which the CA could be kept"
+        findings.problem(where, None, why, f"Set {where[1]} to a folder on the control node")
+    elif obstacle := find_obstacle(folder, variables):
+        (findings.problem if obstacle.is_awx else findings.warning)(where, folder, obstacle.why, obstacle.fix)
