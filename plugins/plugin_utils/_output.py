@@ -13,6 +13,7 @@ from ..module_utils._base.text_block import text_block
 PLAIN, CHANGED, FAILED, UNREACHABLE, WAITING = "plain", "changed", "failed", "unreachable", "waiting"
 # Seconds of silence before a line says what the run waits for. For the same task, the pauses double up to the longest.
 FIRST_PAUSE, LONGEST_PAUSE = 10, 60
+MANY_SHORT = 30  # the same, if no single task is slow
 NAMED_HOSTS, NAMED_TASKS = 3, 3
 INDENT = " " * 8
 
@@ -97,7 +98,9 @@ class Output:
 
     def show_note(self, now: float, host: str, text: str) -> None:
         """Print what a task has to say, unless it has printed the same."""
-        self._show_once(now, PLAIN, host, [f"{host}: {text}" if host and host not in text else text], text)
+        self._show_once(
+            now, PLAIN, host, [f"{host}: {text}" if host and host not in text else text], text.replace(host, "")
+        )
 
     def show_unreachable(self, now: float, host: str, text: str) -> None:
         """Print why a host cannot be reached, once in a run: later stages try it again."""
@@ -123,7 +126,8 @@ class Output:
     def show_progress(self, now: float) -> None:
         """Say what the run waits for, if it has been silent for too long."""
         task = self._task
-        if not task.running or now - self._last_line < task.pause:
+        silence = now - self._last_line
+        if not task.running or silence < task.pause or (now - task.started < FIRST_PAUSE and silence < MANY_SHORT):
             return
         task.pause = min(2 * task.pause, LONGEST_PAUSE)
         self._show_stage(now)

@@ -34,6 +34,7 @@ def typed(tmp_path_factory):
         shutil.copy(inventory, folder / "inventory")
     path = os.pathsep.join([str(programs), str(Path(sys.executable).parent), os.environ["PATH"]])
     environment = {"HOME": str(home), "PATH": path, "LANG": "C.UTF-8"}
+    environment["ANSIBLE_TIMEOUT"] = "120"  # on a busy machine, sudo takes longer than ten seconds
 
     def run(command):
         streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}

@@ -52,10 +52,18 @@ def format_components(components: Mapping[str, Mapping[str, list[str]]]) -> list
     """Return the differences for people, with one file on a line; hosts with the same ones share them."""
     hosts: dict[tuple[str, tuple[str, ...]], list[str]] = {}
     for host, found in components.items():
-        for name, lines in found.items():
+        for name, lines in (_summarize_new(found) or found).items():
             if lines:
                 hosts.setdefault((name, tuple(lines)), []).append(host)
     return [line for (name, own), names in hosts.items() for line in _format_component(names, name, own)]
+
+
+def _summarize_new(components: Mapping[str, list[str]]) -> dict[str, list[str]]:
+    """Return one line for a host that lacks the users of several components, with what is formatted; nothing for other hosts."""
+    if sum(any(line.startswith("create ") for line in lines) for lines in components.values()) < 2:
+        return {}
+    formats = [line for lines in components.values() for line in lines if line.startswith("format ")]
+    return {"new": [f"set up {', '.join(components)}", *formats]}
 
 
 def _format_component(hosts: list[str], name: str, lines: tuple[str, ...]) -> list[str]:

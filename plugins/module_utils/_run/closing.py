@@ -22,28 +22,33 @@ LOGINS = {"SASL_SSL": "SASL_SSL, with the mechanism SCRAM-SHA-512", "SSL": "SSL,
 def describe_run(model: Model, report: Mapping[str, Any], results: RunResults) -> list[str]:
     """Return the last lines; `report` is the document of the run."""
     check, lines, access = report["check_mode"], [], []
+    # Of these hosts, the report says what went wrong.
+    failed = {host for host in results if any(line.startswith(f"{host}: ") for line in report["undone"])}
+    monitoring = {host: results[host] for host in model.monitoring if host in results and host not in failed}
     for name, cluster in model.clusters.items():
-        lines += describe_cluster(cluster, report["clusters"][name], results, check)
-        if not check and is_first_start(report["clusters"][name], results):
+        lines += describe_cluster(cluster, report["clusters"][name], results, check, not report["undone"])
+        if not check and is_first_start(cluster, report["clusters"][name], results):
             answers = find_decision(results, "check")["answers"][name]
             access += ["", *answers, "", *describe_access(cluster, results)]
-    lines += describe_monitoring(model, results, check)
-    addresses = describe_addresses(model, results)
+    lines += describe_monitoring(model, monitoring, check)
+    addresses = describe_addresses(model, monitoring)
     if access:
         sources = " ".join(f"-i {shlex.quote(source)}" for source in next(iter(results.values())).inventories)
         return [*lines, *access, *addresses, "Next:", f"  ansible-playbook {sources} kraftops.kafka.status"]
-    return lines + (addresses if not check and find_set_up(model.monitoring, results) else [])
+    return lines + (addresses if not check and find_set_up(model.monitoring, monitoring) else [])
 
 
-def is_first_start(report: Mapping[str, Any], results: RunResults) -> bool:
-    """Return whether this run has started all nodes of a cluster, none of which had ever started before."""
-    if any(node["result"] != STARTED for node in report["nodes"].values()):
+def is_first_start(cluster: Cluster, report: Mapping[str, Any], results: RunResults) -> bool:
+    """Return whether this run has started all brokers for the first time; an interrupted one may have started the controllers."""
+    if any(report["nodes"][host]["result"] != STARTED for host in cluster.brokers):
         return False
-    return not any(results[host].read_part("preflight", "nodes", host, "started") for host in report["nodes"])
+    return not all(results[host].read_part("preflight", "nodes", host, "started") for host in cluster.brokers)
 
 
-def describe_cluster(cluster: Cluster, report: Mapping[str, Any], results: RunResults, check: bool) -> list[str]:
-    """Return what the run did to a cluster, in one line; nothing if it had no plan for it."""
+def describe_cluster(
+    cluster: Cluster, report: Mapping[str, Any], results: RunResults, check: bool, complete: bool
+) -> list[str]:
+    """Return what the run did to a cluster, in one line; nothing if it has compared none of its nodes."""
     hosts = [host for host in cluster.nodes if host in results]
     if not any(results[host].compared for host in hosts):
         return []
@@ -54,7 +59,7 @@ def describe_cluster(cluster: Cluster, report: Mapping[str, Any], results: RunRe
     if counts[CHANGED]:
         parts.append(f"files {CHANGED} on {count_things(counts[CHANGED], 'node')}")
     if components := find_set_up(hosts, results):
-        parts.append(f"{', '.join(components)} set up")
+        parts.append(f"{', '.join(components)} set up{'' if complete else ', except as listed below'}")
     if any(read_result(results[host].users_done).get("changed") for host in hosts):
         parts.append("users changed")
     if topics := _collect(cluster, results, "topics_created", "created"):
@@ -83,7 +88,7 @@ def describe_monitoring(model: Model, results: RunResults, check: bool) -> list[
 
 
 def _is_monitoring(host: str, results: RunResults) -> bool:
-    return "prometheus" in results[host].compared.get("components", {}) and not results[host].failure("monitoring")
+    return "prometheus" in results[host].compared.get("components", {})
 
 
 def describe_access(cluster: Cluster, results: RunResults) -> list[str]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.filter.run_outcome import run_outcome
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.components import format_components
 
 
 def compared(**components):
@@ -15,7 +16,7 @@ def compared(**components):
 def outcome(inventory):
     """Return the lines of a run whose nodes all have one result; `more` has further results by host."""
 
-    def run(result, *, new=False, check=False, live=(), **more):
+    def run(result, *, new=False, check=False, live=(), undone=(), **more):
         checked = inventory.check()
         nodes = list(checked["model"]["nodes"])
         common = {
@@ -28,7 +29,9 @@ def outcome(inventory):
         for host, results in more.items():
             hostvars[host.replace("_", "-")].update(results)
         cluster = {"nodes": {host: {"result": result} for host in nodes}, "live": [{"key": key} for key in live]}
-        return run_outcome(checked["model"], hostvars, {"check_mode": check, "clusters": {"orders": cluster}})
+        return run_outcome(
+            checked["model"], hostvars, {"check_mode": check, "undone": undone, "clusters": {"orders": cluster}}
+        )
 
     return run
 
@@ -57,7 +60,8 @@ def test_a_first_start_ends_with_what_applications_need(inventory, outcome):
 
 def test_what_is_not_there_is_not_promised(inventory, outcome):
     inventory.set("all", kafka_security="plaintext")
-    text = "\n".join(outcome("started", new=True, monitor_1={"__kafka_monitoring_undone": "no disk"}))
+    text = "\n".join(outcome("started", new=True, undone=["monitor-1: dropped out of this run"]))
+    assert "kafka set up, except as listed below" in text
     assert "broker-1:9092" in text
     assert "PLAINTEXT: everyone on the network may do everything" in text
     assert [word for word in ("ca.", "Grafana", "Prometheus", "monitor-1") if word in text] == []
@@ -75,3 +79,12 @@ def test_what_is_not_there_is_not_promised(inventory, outcome):
 def test_other_runs_have_one_line_for_a_cluster_and_one_for_a_monitoring_host(outcome, result, options, line):
     first, second = outcome(result, **options)
     assert (first, second.partition(":")[0]) == (line, "monitor-1")
+
+
+def test_new_hosts_share_one_line_of_the_plan():
+    new = {"host": ["create user kafka", "write /a"], "kafka_tls": ["create group x"], "kafka": ["format /d"]}
+    assert format_components({"a": new, "b": new, "c": {"host": new["host"]}}) == [
+        "a, b: new: set up host, kafka_tls, kafka; format /d",
+        "c: host: create user kafka",
+        "  write /a",
+    ]
