@@ -34,6 +34,8 @@ processes:
     user: {description: Its user., type: str}
     unit: {description: "Its systemd service, or empty.", type: str}
     unit_path: {description: "The file of that service, or empty.", type: str}
+    is_packaged: {description: Whether that file is not in /etc/systemd/system., type: bool}
+    host_name: {description: "The host's full name, which a listener without an address advertises.", type: str}
     own: {description: Whether the unit of this collection has started it., type: bool}
     version: {description: "The version that runs; Confluent's builds end in C(-ccs) or C(-ce). Empty if unknown.", type: str}
     java_home: {description: "The Java installation, or empty.", type: str}

@@ -23,7 +23,7 @@ def test_no_mode_comes_from_the_umask(live: Live) -> None:
 
 def test_a_library_update_restarts_other_services_but_not_kafka(live: Live) -> None:
     """Both have loaded zlib. The decoy shows that needrestart was at work."""
-    host, pid = live.controllers[-1].name, "systemctl show -P MainPID {}"
+    host, pid = next(iter(live.nodes)), "systemctl show -P MainPID {}"
     live.run(host, f"systemd-run --quiet --unit={DECOY} /usr/bin/python3 -c 'import zlib, time; time.sleep(3600)'")
     try:
         live.run(host, "apt-get update")

@@ -21,7 +21,12 @@ def find_questions(name: str, nodes: Sequence[FoundNode], found: Mapping[str, So
     for host, text in about_hosts:
         hosts.setdefault(text, []).append(host)
     named = f"kafka_cluster_name: it is {name}, like the folder. Change it now if you prefer another one."
-    return [named, *_ask_for_racks(nodes), *(f"{shorten_names(names)}: {text}" for text, names in hosts.items())]
+    return [
+        named,
+        *_ask_for_racks(nodes),
+        *_ask_for_replicas(nodes),
+        *(f"{shorten_names(names)}: {text}" for text, names in hosts.items()),
+    ]
 
 
 def _ask_for_racks(nodes: Sequence[FoundNode]) -> Iterable[str]:
@@ -30,6 +35,13 @@ def _ask_for_racks(nodes: Sequence[FoundNode]) -> Iterable[str]:
         yield "kafka_rack: no node has one. Set it on all hosts if they are in different failure zones."
     elif without:
         yield f"kafka_rack: Kafka knows none for {shorten_names(without)}. Set it, as on the other hosts."
+
+
+def _ask_for_replicas(nodes: Sequence[FoundNode]) -> Iterable[str]:
+    factors = [node.properties.get("offsets.topic.replication.factor") for node in nodes if node.is_broker]
+    if len(factors) > 1 and "1" in factors:
+        why = "consumers cannot commit while their broker restarts"
+        yield f"offsets.topic.replication.factor: is 1, so {why}. Give __consumer_offsets more replicas first."
 
 
 def _ask_about(node: FoundNode, found: SortedProperties) -> Iterable[Question]:
@@ -47,12 +59,6 @@ def _ask_about(node: FoundNode, found: SortedProperties) -> Iterable[Question]:
         yield (
             node.host,
             "config.providers: make sure that kafka.service has what they read, such as environment variables.",
-        )
-    if node.is_broker and node.properties.get("offsets.topic.replication.factor") == "1":
-        why = "consumers lose their offsets while their broker restarts"
-        yield (
-            node.host,
-            f"offsets.topic.replication.factor: is 1, so {why}. Give __consumer_offsets more replicas first.",
         )
     if find_heap(node.process["jvm_options"]) is None:
         yield node.host, "kafka_heap: no option sets the size of the heap. Set it; the default is 1g."

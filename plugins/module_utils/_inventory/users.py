@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterator, Mapping
 from typing import Any, Optional
 
-from .._access.declared import ABSENT, ALLOW, DENY, Access, find_problems, parse_access
+from .._access.declared import ABSENT, ALLOW, CLUSTER_NAME, DENY, Access, find_problems, parse_access
 from .._admin.access import DEFAULT
 from .._base.problems import Findings, list_hosts
 from .._base.subjects import is_subject
@@ -95,6 +95,12 @@ def _find_ineffective(cluster: Cluster, access: Access) -> Iterator[Finding]:
     super_users = {f"User:{name}" for name in find_super_users(cluster)}
     for acl in sorted(acl for acl in access.acls if acl.permission == DENY and acl.principal in super_users):
         yield ACLS, f"'{acl}' would deny nothing, because that is a super user", "Remove the ACL, or the super user"
+    monitor = f"User:{cluster.monitor_principal}"
+    for acl in sorted(acl for acl in access.acls if (acl.principal, acl.permission) == (monitor, DENY)):
+        if (acl.operation, acl.host) == ("describe", "*") and acl.name in ("*", CLUSTER_NAME):
+            yield ACLS, f"'{acl}', but the lag exporter needs that", "Remove the ACL"
+    for problem in find_problems({}, [{"principal": monitor, "operation": "describe", "cluster": True}]):
+        yield "kafka_monitor_principal", *_split_problem(problem.partition(": ")[2])[1:]
     for name in (user.name for user in access.users if user.state == ABSENT):
         if name == cluster.monitor_principal or (is_subject(name) and f"User:{name}" in super_users):
             why = f"{name}: has state: absent, but keeps its rights as a super user or as the lag exporter"

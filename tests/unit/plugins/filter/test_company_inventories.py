@@ -58,6 +58,11 @@ REFUSED: list[tuple[dict[str, Any], str]] = [
     ({"kafka_users": {"CN=kraftops-admin,O=orders": {"state": "absent"}}}, "keeps its rights as a super user"),
     ({"kafka_users": {"CN=ü": {}, r"CN=\C3\BC": {}}}, "is declared already, in another spelling"),
     ({"kafka_quotas": [{"user": "User:shop", "state": "absent"}]}, "user User:shop would limit nobody"),
+    ({"kafka_monitor_principal": "CN=monitor-*"}, "kafka_monitor_principal: needs a principal other than CN=monitor-*"),
+    (
+        {"kafka_acls": [acl(principal="CN=kraftops-monitor,O=orders", operation="describe", topic="*")]},
+        "but the lag exporter needs that",
+    ),
     ({"kafka_super_users": ["CN=b1, O=Example"]}, "= CN=b1, O=Example: not the subject of a certificate"),
     ({"kafka_properties": {RULES: COMMON_NAME}}, "would give the name kafka-node to CN=kafka-node,O=orders"),
     ({"kafka_properties": {RULES: "RULE:^CN=app$/app/"}}, "would refuse the login of CN=kafka-node,O=orders"),

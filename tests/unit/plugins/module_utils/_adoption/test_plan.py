@@ -268,7 +268,7 @@ SAMPLE = {"offsets.topic.replication.factor": "1", "default.replication.factor":
             with_properties({}, user="kafka", jvm_options=["-Dkafka.logs.dir=/opt/kafka/bin/../logs"]),
             "logs → /var/log/kafka",
         ),
-        (with_properties(SAMPLE), "offsets.topic.replication.factor: is 1, so consumers lose"),
+        (with_properties(SAMPLE), "offsets.topic.replication.factor: is 1, so consumers cannot commit"),
         (with_properties({"controller.quorum.voters": "1@bus-1:9093, 2@bus-2:9093, 3@bus-3:9093"}), "3 nodes"),
     ],
 )
