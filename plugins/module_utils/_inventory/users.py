@@ -99,7 +99,9 @@ def _find_ineffective(cluster: Cluster, access: Access) -> Iterator[Finding]:
     for acl in sorted(acl for acl in access.acls if (acl.principal, acl.permission) == (monitor, DENY)):
         if (acl.operation, acl.host) == ("describe", "*") and acl.name in ("*", CLUSTER_NAME):
             yield ACLS, f"'{acl}', but the lag exporter needs that", "Remove the ACL"
-    for problem in find_problems({}, [{"principal": monitor, "operation": "describe", "cluster": True}]):
+    # By default it has the cluster's name, which is empty if that was refused.
+    needed = [{"principal": monitor, "operation": "describe", "cluster": True}] if cluster.name else []
+    for problem in find_problems({}, needed):
         yield "kafka_monitor_principal", *_split_problem(problem.partition(": ")[2])[1:]
     for name in (user.name for user in access.users if user.state == ABSENT):
         if name == cluster.monitor_principal or (is_subject(name) and f"User:{name}" in super_users):

@@ -41,9 +41,10 @@ kafka:
         broker-3: {ansible_host: 192.0.2.6, kafka_node_id: 13, kafka_tls_port: 9404, kafka_por: 9092, kafka_properties: {listeners: x}}
 monitoring:
   hosts:
-    monitor-1: {ansible_host: 192.0.2.7, prometheus_port: 9100}
+    monitor-1: {ansible_host: 192.0.2.7, prometheus_port: 9100, grafana_admin_password: Zq8vN2xLr7Tk4w}
 """
 VERSIONS = "3.9.2, 4.0.1, 4.0.2, 4.1.2, 4.2.1, 4.2.2, 4.3.1, 4.3.2, 4.4.0"
+GRAFANA = ("-e", "grafana_admin_password=Zq8vN2xLr7Tk4w")
 SEVEN = "controller-1, controller-2, controller-3 and 4 more"
 NUMBER = "Use a number from 0 to 2147483647"
 BAD_LINES = [
@@ -147,7 +148,7 @@ GOOD = [
 
 @pytest.mark.parametrize(("name", "warnings", "first", "racks"), GOOD)
 def test_inventories(validate: Any, name: str, warnings: list[str], first: str, racks: str) -> None:
-    done = validate(ROOT / "inventories" / name)
+    done = validate(ROOT / "inventories" / name, *GRAFANA)
     heading = {0: [], 1: ["1 warning:"]}.get(len(warnings), [f"{len(warnings)} warnings:"])
     start = [*heading, *warnings, first]
     assert done.lines[: len(start)] == start
@@ -357,7 +358,7 @@ def vaulted_inventory(tmp_path: Path) -> tuple[Path, Path]:
 
 def test_group_vars_templates_and_vaults(validate: Any, tmp_path: Path) -> None:
     inventory, password = vaulted_inventory(tmp_path)
-    done = validate(inventory, "--vault-password-file", str(password))
+    done = validate(inventory, "--vault-password-file", str(password), *GRAFANA)
     six = "controller-1, controller-2, controller-3 and 3 more"
     needs = "Provide what it needs, or set the value directly."
     three = [line for line in done.lines if "kafka_heap" not in line]
