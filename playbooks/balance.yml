@@ -1,7 +1,7 @@
 ---
 # Report the balance of partitions over the brokers, and plan how to restore it. Moves nothing without -e kafka_balance_execute=true.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Find the brokers that answer
   ansible.builtin.import_playbook: stages/reach.yml
@@ -9,12 +9,13 @@
 # Two runs that move partitions would remove each other's throttles, and a rolling restart would stop the moves.
 - name: Lock the clusters
   ansible.builtin.import_playbook: stages/lock.yml
-  when: kafka_balance_execute | default(false) | bool or kafka_balance_cancel | default(false) | bool
+  when: query('kraftops.kafka.confirmed', 'kafka_balance_execute', 'kafka_balance_cancel') is any
 
 - name: Report and plan, and move partitions if requested
   hosts: kafka_reached
   gather_facts: false
   become: true
+  tags: [kafka]
   tasks:
     - name: Balance
       ansible.builtin.import_role:
@@ -22,4 +23,4 @@
 
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml
-  when: kafka_balance_execute | default(false) | bool or kafka_balance_cancel | default(false) | bool
+  when: query('kraftops.kafka.confirmed', 'kafka_balance_execute', 'kafka_balance_cancel') is any

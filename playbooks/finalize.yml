@@ -2,19 +2,20 @@
 # After an upgrade: show which features the new version adds, what each means, and whether there is a way back. Finalizes them only with
 # -e kafka_finalize=<release>, such as 4.4. With kraft.version instead, a static quorum becomes dynamic. See docs/lifecycle.md.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Check the hosts
   ansible.builtin.import_playbook: stages/preflight.yml
 
 - name: Lock the clusters
   ansible.builtin.import_playbook: stages/lock.yml
-  when: kafka_finalize | default('') | string | length > 0
+  when: lookup('kraftops.kafka.confirmed', 'kafka_finalize') | length > 0
 
 - name: Finalize the features
   hosts: kafka_checked
   become: true
   gather_facts: false
+  tags: [kafka]
   tasks:
     - name: Features
       ansible.builtin.import_role:
@@ -22,4 +23,4 @@
 
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml
-  when: kafka_finalize | default('') | string | length > 0
+  when: lookup('kraftops.kafka.confirmed', 'kafka_finalize') | length > 0

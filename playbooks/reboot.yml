@@ -1,8 +1,8 @@
 ---
 # Reboot every Kafka host (or those of --limit), one at a time and with the same gates as a rolling restart; -e kafka_reboot_upgrade=true
-# upgrades the packages before. See docs/lifecycle.md.
+# upgrades the packages before. Run it again to resume. See docs/lifecycle.md.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Check the hosts
   ansible.builtin.import_playbook: stages/preflight.yml
@@ -13,7 +13,7 @@
 - name: Plan
   ansible.builtin.import_playbook: stages/plan_changes.yml
   vars:
-    kafka_restart_all: true
+    __kafka_request: reboot
     __kafka_set_up: false
 
 - name: Accept the plan
@@ -23,6 +23,7 @@
   ansible.builtin.import_playbook: stages/change.yml
   vars:
     __kafka_reboot: true
+    __kafka_request: reboot
 
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml

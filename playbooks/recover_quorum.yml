@@ -3,7 +3,7 @@
 # Recovers the quorum only with -e kafka_recover_from=<host>. Run it again to resume: each step depends on what the hosts say now. See
 # docs/lifecycle.md.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Look at the quorum
   hosts: kafka
@@ -15,12 +15,21 @@
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_recovery
 
+    # Not the hosts of other clusters: one that does not answer would end the next play after the controllers have stopped.
+    - name: Recovery | Group the hosts of the cluster
+      ansible.builtin.add_host:
+        name: "{{ item }}"
+        groups: [kafka_recovering]
+      loop: "{{ __kafka_recovery.hosts | select('in', ansible_play_hosts) | list }}"
+      changed_when: false
+      run_once: true
+
 - name: Lock the clusters
   ansible.builtin.import_playbook: stages/lock.yml
-  when: kafka_recover_from | default('') | length > 0
+  when: lookup('kraftops.kafka.confirmed', 'kafka_recover_from') | length > 0
 
 - name: Recover the quorum
-  hosts: kafka
+  hosts: "{{ groups['kafka_recovering'] | default([]) }}"
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -38,4 +47,4 @@
 
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml
-  when: kafka_recover_from | default('') | length > 0
+  when: lookup('kraftops.kafka.confirmed', 'kafka_recover_from') | length > 0

@@ -2,10 +2,12 @@
 # Remove nodes from their cluster, with their replicas moved to the others: -e kafka_remove=<host>,<host>. Run it again to resume; with
 # --check it only shows the steps. See docs/lifecycle.md.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Check the hosts
   ansible.builtin.import_playbook: stages/preflight.yml
+  vars:
+    __kafka_leaving: "{{ lookup('kraftops.kafka.confirmed', 'kafka_remove') }}"
 
 - name: Lock the clusters
   ansible.builtin.import_playbook: stages/lock.yml
@@ -15,6 +17,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
+  tags: [kafka]
   tasks:
     - name: Plan
       ansible.builtin.import_role:
@@ -30,19 +33,12 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
+  tags: [kafka]
   tasks:
-    - name: Cordon
-      ansible.builtin.include_role:
-        name: kraftops.kafka.kafka_removal
-        tasks_from: cordon.yml
-      when: inventory_hostname == __kafka_removal.through
-
     - name: Drain
       ansible.builtin.include_role:
-        name: kraftops.kafka.kafka_balance
-      vars:
-        kafka_balance_drain: "{{ __kafka_removal.drain }}"
-        kafka_balance_execute: "{{ not ansible_check_mode }}"
+        name: kraftops.kafka.kafka_removal
+        tasks_from: drain.yml
       when:
         - inventory_hostname == __kafka_removal.through
         - __kafka_removal.drain | length > 0
@@ -52,6 +48,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
+  tags: [kafka]
   tasks:
     - name: Leave
       ansible.builtin.include_role:
@@ -64,6 +61,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
+  tags: [kafka]
   tasks:
     - name: Silence their alerts
       ansible.builtin.import_role:
@@ -80,6 +78,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
+  tags: [kafka]
   tasks:
     - name: Unregister
       ansible.builtin.include_role:

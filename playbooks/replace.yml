@@ -6,16 +6,20 @@
   become: false
   any_errors_fatal: true
   tags: [always]
+  vars:
+    __kafka_replaced: "{{ lookup('kraftops.kafka.confirmed', 'kafka_replace') }}"
   tasks:
     - name: Replace | Check the name of the node
       ansible.builtin.assert:
-        that: kafka_replace | default('', true) in groups['kafka'] | default([])
-        fail_msg: "kafka_replace = {{ kafka_replace | default('', true) }}: must be one host of group kafka. Nothing was changed."
+        that: __kafka_replaced in groups['kafka'] | default([])
+        fail_msg: >-
+          kafka_replace = {{ __kafka_replaced }}: must be one host of group kafka. Nothing was changed.
+          Use -e kafka_replace=<host>; in the inventory, it does not count.
         quiet: true
       run_once: true
 
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Check which nodes take part
   hosts: kafka:monitoring

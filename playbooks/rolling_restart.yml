@@ -1,8 +1,8 @@
 ---
 # Restart every node, one at a time and with the same gates as for any change, for example after an update of Java. Use --limit to restart
-# only some nodes.
+# only some nodes. Run it again to resume.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Check the hosts
   ansible.builtin.import_playbook: stages/preflight.yml
@@ -13,7 +13,7 @@
 - name: Plan
   ansible.builtin.import_playbook: stages/plan_changes.yml
   vars:
-    kafka_restart_all: true
+    __kafka_request: restart
     __kafka_set_up: false
 
 - name: Accept the plan
@@ -21,6 +21,8 @@
 
 - name: Restart the nodes
   ansible.builtin.import_playbook: stages/change.yml
+  vars:
+    __kafka_request: restart
 
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml

@@ -1,7 +1,7 @@
 ---
 # Manage the topics declared in kafka_topics. Undeclared topics are never changed.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Find the brokers that answer
   ansible.builtin.import_playbook: stages/reach.yml
@@ -13,6 +13,7 @@
   hosts: kafka_reached
   gather_facts: false
   become: true
+  tags: [kafka]
   tasks:
     - name: Topics
       ansible.builtin.import_role:

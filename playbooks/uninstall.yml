@@ -2,10 +2,12 @@
 # Remove Kafka and its exporters from all hosts of a cluster: -e kafka_uninstall=<cluster>. Keeps the data, unless -e
 # kafka_uninstall_data=<cluster> is given too. See docs/lifecycle.md.
 - name: Check the inventory
-  ansible.builtin.import_playbook: validate.yml
+  ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Check the hosts
   ansible.builtin.import_playbook: stages/preflight.yml
+  vars:
+    __kafka_leaving: "{{ __kafka_model.clusters[lookup('kraftops.kafka.confirmed', 'kafka_uninstall')].nodes | default([]) }}"
 
 - name: Lock the clusters
   ansible.builtin.import_playbook: stages/lock.yml
@@ -15,12 +17,25 @@
   gather_facts: false
   become: false
   any_errors_fatal: true
+  tags: [kafka]
+  vars:
+    __kafka_retired: "{{ lookup('kraftops.kafka.confirmed', 'kafka_uninstall') }}"
+    __kafka_erased: "{{ lookup('kraftops.kafka.confirmed', 'kafka_uninstall_data') }}"
   tasks:
     - name: Uninstall | Check the name of the cluster
       ansible.builtin.assert:
-        that: kafka_uninstall | default('') in __kafka_model.clusters
+        that: __kafka_retired in __kafka_model.clusters
         fail_msg: >-
-          kafka_uninstall = {{ kafka_uninstall | default('') }}: must be one of {{ __kafka_model.clusters.keys() | join(', ') }}. Nothing was changed.
+          kafka_uninstall = {{ __kafka_retired }}: must be one of {{ __kafka_model.clusters.keys() | join(', ') }}. Nothing was changed.
+        quiet: true
+      run_once: true
+
+    - name: Uninstall | Check the confirmation for the data
+      ansible.builtin.assert:
+        that: __kafka_erased in ['', __kafka_retired]
+        fail_msg: >-
+          kafka_uninstall_data = {{ __kafka_erased }}: must be {{ __kafka_retired }} to delete the data. To keep the data, leave it out.
+          Nothing was changed.
         quiet: true
       run_once: true
 
@@ -57,6 +72,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
+  tags: [kafka]
   tasks:
     - name: Stop
       ansible.builtin.import_role:
@@ -68,6 +84,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
+  tags: [kafka]
   tasks:
     - name: Stop
       ansible.builtin.import_role:
@@ -79,6 +96,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
+  tags: [kafka]
   tasks:
     - name: Load the variables of the roles
       ansible.builtin.import_tasks: stages/tasks/load_node_roles.yml

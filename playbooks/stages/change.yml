@@ -25,6 +25,9 @@
       loop: "{{ __kafka_turns.last }}"
       changed_when: false
 
+- name: Note a requested restart
+  ansible.builtin.import_playbook: note_request.yml
+
 - name: Restart one node at a time
   hosts: "{{ groups['kafka_roll_first'] | default([]) }}"
   become: true
@@ -57,6 +60,11 @@
   tasks:
     - name: Take the node's turn
       ansible.builtin.include_tasks: tasks/take_turn.yml
+
+- name: Note that a requested restart is complete
+  ansible.builtin.import_playbook: note_request.yml
+  vars:
+    __kafka_request_state: absent
 
 - name: Record new addresses
   ansible.builtin.import_playbook: record_addresses.yml

@@ -67,6 +67,10 @@
       run_once: true
       no_log: true
 
+    - name: Validate | Check the confirmations
+      kraftops.kafka.confirmation_check:
+      run_once: true
+
 # This does not contact a host either. These variables belong to the hosts of the group monitoring, which --limit may exclude.
 - name: Check the alert settings
   hosts: monitoring

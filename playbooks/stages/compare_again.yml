@@ -4,7 +4,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.differing_hosts(hostvars | default({})) }}"
   become: true
   gather_facts: false
-  tags: [host, exporters, kafka, log_shipper]
+  tags: [always] # the tags of the run choose the components
   tasks:
     - name: Load the variables of the roles
       ansible.builtin.include_tasks: tasks/load_node_roles.yml

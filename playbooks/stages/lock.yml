@@ -1,12 +1,12 @@
 ---
 # Only one run at a time may change a cluster. The lock is taken before planning, so that no other run changes the state that the plan is
-# based on. Every playbook that changes something imports this file; its tags are those of all changes.
+# based on. Every playbook that changes something imports this file, and no choice of tags skips it.
 - name: Lock the clusters
   hosts: kafka:monitoring
   become: true
   gather_facts: false
   any_errors_fatal: true
-  tags: [host, exporters, kafka, monitoring, log_shipper]
+  tags: [always]
   tasks:
     - name: Take the locks
       ansible.builtin.include_role:

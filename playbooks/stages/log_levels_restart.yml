@@ -7,7 +7,7 @@
 - name: Plan
   ansible.builtin.import_playbook: plan_changes.yml
   vars:
-    kafka_restart_all: true
+    __kafka_request: anew # each of these nodes, even if it has served an earlier request
     __kafka_set_up: false
 
 - name: Accept the plan

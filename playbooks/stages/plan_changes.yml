@@ -6,7 +6,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  tags: [host, exporters, kafka, log_shipper]
+  tags: [always] # the tags of the run choose the components; with them here, skipping one would skip all
   tasks:
     - name: Load the variables of the roles
       ansible.builtin.import_tasks: tasks/load_node_roles.yml

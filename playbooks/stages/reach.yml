@@ -4,6 +4,7 @@
   hosts: kafka_brokers
   gather_facts: false
   become: true
+  tags: [always]
   tasks:
     - name: Reach | Read this host
       kraftops.kafka.host_info:

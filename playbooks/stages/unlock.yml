@@ -3,7 +3,7 @@
   hosts: kafka:monitoring
   become: true
   gather_facts: false
-  tags: [host, exporters, kafka, monitoring, log_shipper]
+  tags: [always]
   tasks:
     - name: Release the locks
       ansible.builtin.include_role:

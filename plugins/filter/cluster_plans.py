@@ -18,7 +18,8 @@ options:
   hostvars: {description: The variables of all hosts., type: dict, required: true}
   hosts: {description: The nodes that answered., type: list, elements: str, required: true}
   confirm:
-    description: Properties that may be changed although that destroys data; a list, or comma-separated text.
+    description: Properties that may be changed although that destroys data; a list, or comma-separated text. One that begins with
+      C(<cluster>:) counts only for that cluster.
     type: list
     elements: str
     default: []
@@ -28,6 +29,10 @@ options:
     type: str
     default: report
   everything: {description: "Restart every running node, even without a pending change.", type: bool, default: false}
+  resume:
+    description: With O(everything), skip the nodes that have served an open request of this kind, C(restart) or C(reboot).
+    type: str
+    default: ""
   digest_key:
     description: The key of the digests that replace secrets, as returned by P(kraftops.kafka.digest_key#lookup).
     type: str
@@ -89,12 +94,12 @@ def cluster_plans(model: Any, hostvars: Any, hosts: Any, **given: Any) -> dict[s
     """Plan every cluster; see DOCUMENTATION."""
     use_key(given.pop("digest_key", ""))
     parsed = from_plain(model)
-    options = read_options(untag_value(given))
+    asked = untag_value(given)
     results, planned_clusters = read_results(hostvars, hosts), {}
     for name, cluster in parsed.clusters.items():
         answered = {host: results[host] for host in cluster.nodes if host in results}
         if answered:
-            planned_clusters[name] = plan_cluster(parsed, name, answered, options)
+            planned_clusters[name] = plan_cluster(parsed, name, answered, read_options(asked, name))
     plans = {name: planned["plan"] for name, planned in planned_clusters.items()}
     return {
         "clusters": plans,

@@ -29,6 +29,10 @@ options:
     description: Whether a majority is required. If not, only the lock of another run blocks this one, not controllers that do not answer.
     type: bool
     default: true
+  broken:
+    description: The clusters that need no majority, because the operator breaks their lock; true for all.
+    type: raw
+    default: false
 """
 
 EXAMPLES = r"""
@@ -47,16 +51,24 @@ _value:
 
 from typing import Any
 
+from ..module_utils._base.confirmations import select_confirmed
 from ..module_utils._base.untag import untag_value
 from ..module_utils._run.lock_majority import judge_answers, replaced_locks
 
 
-def lock_verdict(model: Any, results: Any, hosts: Any, majority: Any = True) -> dict[str, list[str]]:
+def lock_verdict(
+    model: Any, results: Any, hosts: Any, majority: Any = True, broken: Any = False
+) -> dict[str, list[str]]:
     """Judge the answers; see DOCUMENTATION."""
     answers = {str(result["item"]): result for result in untag_value(results) if not result.get("skipped")}
     clusters, asked = untag_value(model)["clusters"], {str(host) for host in untag_value(hosts)}
     verdicts = [
-        judge_answers(name, clusters[name]["controllers"], answers, bool(majority))
+        judge_answers(
+            name,
+            clusters[name]["controllers"],
+            answers,
+            bool(majority) and not select_confirmed("kafka_break_lock", untag_value(broken), name),
+        )
         for name in sorted(clusters)
         if asked & set(clusters[name]["controllers"])
     ]

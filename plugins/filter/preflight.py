@@ -46,6 +46,16 @@ options:
     default: false
   run_tags: {description: The tags of the run., type: list, elements: str, default: [all]}
   skip_tags: {description: The tags that the run skips., type: list, elements: str, default: []}
+  leaving:
+    description: Names or ids of the nodes that this run removes or uninstalls. Their disks need not be usable.
+    type: list
+    elements: str
+    default: []
+  confirm_data_loss:
+    description: Hosts and topics whose messages are given up when a broker starts empty, and no other has a copy.
+    type: list
+    elements: str
+    default: []
 """
 
 EXAMPLES = r"""
@@ -59,6 +69,7 @@ _value:
   description:
     - C(problems), C(warnings), C(lines) (both as text) and C(nodes), the decision for each node that answered.
     - C(certificates), by secured cluster C(lines) for people, and the next C(step) to replace its authority, explained by C(text).
+    - C(guard), by cluster the options of M(kraftops.kafka.kafka_data_guard) for the nodes that would start empty; empty if none does.
     - C(left_alone), the nodes to skip, with the reason (in maintenance, or masked unit); they are treated as unavailable.
     - C(predecessors), by host the process of another installation that runs the node until its turn.
     - C(informants), by cluster a running node, in the run or not, that is asked about the cluster if the first node of the run cannot be.
@@ -71,6 +82,7 @@ import dataclasses
 from collections.abc import Collection, Iterable
 from typing import Any
 
+from ..module_utils._base.confirmations import select_confirmed, split_items
 from ..module_utils._base.problems import Problem, format_finding, merge_findings
 from ..module_utils._base.untag import untag_value
 from ..module_utils._host.installation import find_predecessor
@@ -81,6 +93,7 @@ from ..module_utils._model.results import read_results
 from ..module_utils._preflight import cluster_identity as _identity
 from ..module_utils._preflight.answers import find_causes, find_reports, gather_answers, select_done, select_reports
 from ..module_utils._preflight.authorities import judge_certificates
+from ..module_utils._preflight.empty_starts import plan_questions
 from ..module_utils._preflight.machines import check_machines
 from ..module_utils._preflight.maintenance import advise_maintenance, left_alone
 from ..module_utils._preflight.monitoring import check_monitors
@@ -98,23 +111,31 @@ from ..module_utils._preflight.users import check_tags
 
 def confirmed(value: Any) -> frozenset[str]:
     """Parse the confirmed directories: a list or, on the command line, comma-separated text."""
-    items = value.split(",") if isinstance(value, str) else value
-    return frozenset(item.strip().rstrip("/") for item in items)
+    return frozenset(item.rstrip("/") for item in split_items(value))
 
 
 class Verdict:
     """Collects the findings about the hosts of a run."""
 
-    def __init__(self, model: dict[str, Any], hostvars: Any, replaced: str = "", take_over: bool = False) -> None:
+    def __init__(
+        self,
+        model: dict[str, Any],
+        hostvars: Any,
+        replaced: str = "",
+        take_over: bool = False,
+        leaving: Collection[str] = (),
+    ) -> None:
         """Read the answers of all hosts."""
         self.replaced, self.take_over = replaced, take_over
         self.model, self.typed = model, read_tree(model)
+        self.leaving = {name for name, node in self.typed.nodes.items() if {name, str(node.node_id)} & set(leaving)}
+        self.questions: dict[str, dict[str, Any]] = {}
         answers, self.outside = gather_answers(read_results(hostvars, model["nodes"]))
         # Clusters without a node in the run are none of its business: their hosts may be down.
         chosen = {model["nodes"][name]["cluster"] for name in answers if name not in self.outside}
         self.answers = {name: answer for name, answer in answers.items() if model["nodes"][name]["cluster"] in chosen}
         reports = find_reports(self.answers)
-        self.alone = left_alone([model["nodes"][name] for name in self.answers], reports, replaced)
+        self.alone = left_alone([model["nodes"][name] for name in self.answers], reports, {replaced, *self.leaving})
         self.reports = {name: report for name, report in reports.items() if name not in self.alone}
         found = {name: find_predecessor(report) for name, report in self.reports.items()}
         self.predecessors = {name: process for name, process in found.items() if process}
@@ -137,7 +158,8 @@ class Verdict:
                 Problem("", "kafka_replace", self.replaced, "no host in group kafka has this name", fix)
             )
         typed, monitors = self.typed, find_reports(self.monitors)
-        self.add((check_logs(typed, self.reports), advise_maintenance(self.alone)))
+        staying = {name: report for name, report in self.reports.items() if name not in self.leaving}
+        self.add((check_logs(typed, staying), advise_maintenance(self.alone)))
         self.add(check_machines({**monitors, **self.reports}))
         self.add(check_monitors(typed, monitors, find_causes(self.monitors)))
 
@@ -157,18 +179,15 @@ class Verdict:
         """Check that the programs of each host are available for its architecture."""
         for name, report in {**find_reports(self.monitors), **self.reports}.items():
             missing = self.typed.missing_programs.get(name, {}).get(ARCHITECTURES.get(report["machine"], ""), [])
+            missing = missing + (
+                [] if report["manifest"] else self.typed.missing_programs.get(name, {}).get("blank", [])
+            )
             self.problems += [Problem(**problem) for problem in missing]
 
-    def check_cluster(self, cluster: dict[str, Any], accepted: frozenset[str]) -> dict[str, Any]:
-        """Check one cluster; return the decision for each of its nodes."""
+    def check_cluster(self, cluster: dict[str, Any], accepted: frozenset[str], lost: Any = ()) -> dict[str, Any]:
+        """Check one cluster; return the decision for each of its nodes. `lost` is the data loss that the operator has confirmed."""
         nodes = [self.model["nodes"][name] for name in cluster["nodes"]]
         seen = [node for node in nodes if node["name"] not in self.alone]
-        accepted |= {
-            f"{node['name']}:{path}"
-            for node in nodes
-            if node["name"] == self.replaced
-            for path in _identity.directories_of(node)
-        }
         accepted |= {
             f"{node['name']}:{path}"
             for node in seen
@@ -177,17 +196,25 @@ class Verdict:
         }
         causes = find_causes({node["name"]: self.answers.get(node["name"], {}) for node in seen})
         reports = select_reports(self.reports, cluster["nodes"])
-        self.add(check_cluster(self.typed, cluster, seen, reports, causes, find_reports(self.monitors)))
+        problems, warnings = check_cluster(self.typed, cluster, seen, reports, causes, find_reports(self.monitors))
+        # A full or broken host is the usual reason to remove it.
+        self.add(([item for item in problems if item.host not in self.leaving & reports.keys()], warnings))
         members = [
             dataclasses.replace(
-                _identity.join_member(node, self.reports.get(node["name"]), accepted, node["name"] not in self.outside),
-                left_alone=self.alone.get(node["name"], ""),
+                _identity.join_member(
+                    node, self.reports.get(name), accepted, name not in self.outside, name == self.replaced
+                ),
+                left_alone=self.alone.get(name, ""),
+                leaves=name in self.leaving,
             )
-            for node in nodes
+            for name, node in zip(cluster["nodes"], nodes)
         ]
         decision = _identity.judge_cluster(cluster["name"], members)
         self.problems += decision.problems
-        return decision.nodes
+        staying = [] if decision.first_start else [item for item in members if not item.leaves]
+        given_up = select_confirmed("kafka_confirm_data_loss", lost, cluster["name"])
+        self.questions[cluster["name"]], own = plan_questions(staying, decision.cluster_id, given_up)
+        return {name: {**node, "guard": own.get(name, {})} for name, node in decision.nodes.items()}
 
     def find_informant(self, name: str) -> str:
         """Return a running node that this collection has set up, a broker if there is one; an empty string if there is none."""
@@ -228,10 +255,15 @@ def preflight(
     take_over: Any = False,
     run_tags: Any = ("all",),
     skip_tags: Any = (),
+    leaving: Any = (),
+    confirm_data_loss: Any = (),
 ) -> dict[str, Any]:
     """Check all hosts of the run and their clusters; see DOCUMENTATION."""
     model = read_plain(model)
-    verdict, decisions = Verdict(model, hostvars, str(untag_value(replace)), bool(take_over and not secure)), {}
+    verdict = Verdict(
+        model, hostvars, str(untag_value(replace)), bool(take_over and not secure), split_items(untag_value(leaving))
+    )
+    accepted, decisions = confirmed(untag_value(accept_new_disk or [])), {}
     verdict.check_hosts()
     verdict.check_tags(untag_value(run_tags), untag_value(skip_tags))
     verdict.check_programs()
@@ -240,7 +272,7 @@ def preflight(
         if any(name in verdict.answers for name in cluster["nodes"]):
             verdict.check_security(cluster["name"], bool(secure), str(untag_value(confirm_security)))
             verdict.check_nodes(cluster["name"])
-            decisions.update(verdict.check_cluster(cluster, confirmed(untag_value(accept_new_disk or []))))
+            decisions.update(verdict.check_cluster(cluster, accepted, untag_value(confirm_data_loss)))
     result = {
         "problems": merge_findings([dataclasses.asdict(problem) for problem in verdict.problems]),
         "warnings": merge_findings([dataclasses.asdict(warning) for warning in verdict.warnings]),
@@ -250,6 +282,7 @@ def preflight(
         **result,
         "lines": lines,
         "nodes": decisions,
+        "guard": verdict.questions,
         "left_alone": verdict.alone,
         "predecessors": verdict.predecessors,
         "informants": {name: verdict.find_informant(name) for name in model["clusters"]},

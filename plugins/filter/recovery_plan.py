@@ -30,6 +30,7 @@ _value:
   description:
     - C(lines) that explain the state, and C(problems) that prevent a recovery.
     - C(confirmed), whether to do it; C(source), the host with the copy, empty if no controller has lost its log.
+    - C(hosts), those of the cluster that answered.
     - C(voters), the hosts of all controllers; C(lost), by host the identity of each controller without a log; C(epoch) to begin with.
   type: dict
 """

@@ -33,16 +33,18 @@ RETURN = r"""
 _value:
   description:
     - The C(cluster), C(lines) that explain each step, and C(problems), with which nothing may be changed.
-    - C(brokers), C(voters) and C(controllers) are the ids of those that leave, C(drain) those with replicas, C(hosts) the names of those in
-      the inventory, and C(through) a host that stays.
+    - C(brokers), C(voters) and C(controllers) are the ids of those that leave, C(drain) those with replicas, C(hosts) the names of those
+      that the run stops, and C(through) a host that stays.
     - C(cordon) and C(uncordon) are operations for M(kraftops.kafka.kafka_configs), between which the brokers get no new replicas;
       empty before Kafka 4.3.
+    - C(undone) names the hosts that cannot be stopped, because they are down.
     - C(after) says what to do afterwards, and C(later) what to know if Kafka cannot forget the controllers yet.
   type: dict
 """
 
 from typing import Any
 
+from ..module_utils._base.confirmations import split_items
 from ..module_utils._base.untag import untag_value
 from ..module_utils._model.model import from_plain
 from ..module_utils._model.results import read_results
@@ -51,9 +53,7 @@ from ..module_utils._planning.removal import plan_removal
 
 def removal_plan(model: Any, hostvars: Any, hosts: Any, nodes: Any) -> dict[str, Any]:
     """Return the plan; see DOCUMENTATION."""
-    given = untag_value(nodes)
-    names = given if isinstance(given, list) else str(given).split(",")
-    wanted = list(dict.fromkeys(name for item in names if (name := str(item).strip())))
+    wanted = list(dict.fromkeys(split_items(untag_value(nodes))))
     return plan_removal(from_plain(model), read_results(hostvars, hosts), wanted).as_dict()
 
 

@@ -10,8 +10,8 @@ short_description: Put the first host with a running Kafka before the others
 version_added: 0.1.0
 author: The kraftops.kafka maintainers (@kraftops)
 description:
-  - Reads the result of M(kraftops.kafka.kafka_process_info), registered as C(__kafka_loaded) on each host. Hosts without a result count
-    as not running.
+  - Reads the result of M(kraftops.kafka.kafka_process_info), registered as C(__kafka_loaded) on each host, or that of
+    M(kraftops.kafka.host_info) in C(__kafka_report). Hosts without a result count as not running.
   - Otherwise keeps the order of the hosts.
 positional: hostvars, among
 options:
@@ -49,7 +49,10 @@ def running_first(hosts: Any, hostvars: Any, among: Any = None) -> list[str]:
 
 
 def _is_running(host: str, hostvars: Any) -> bool:
-    return any(result.read_part("loaded", "state", "running") for result in read_results(hostvars, [host]).values())
+    return any(
+        result.read_part("loaded", "state", "running") or result.read_part("report", "report", "kafka_active")
+        for result in read_results(hostvars, [host]).values()
+    )
 
 
 class FilterModule:

@@ -182,7 +182,7 @@ def report(module: AnsibleModule) -> dict[str, Any]:
         "names": {name: _node_report.resolve_name(name) for name in module.params["names"]},
         "listeners": _node_report.find_listeners(module.params["ports"], module.params["units"]),
         "unprivileged_port": _node_report.unprivileged_port(),
-        "directories": [_storage.describe_directory(path, table) for path in module.params["directories"]],
+        "directories": _storage.describe_directories(module.params["directories"], table),
         "log_filesystem": _log_filesystem.log_filesystem(log_dir) if log_dir else None,
         "manifest": _storage.read_manifest(),
         **state,

@@ -18,7 +18,12 @@ options:
   path: {description: Folder for all backups of this host., type: path, required: true}
   time: {description: "The time in UTC, such as C(20261224T103000Z). The name of the backup begins with it.", type: str, required: true}
   reason: {description: Why the backup is made. The name of the backup ends with it., type: str, required: true}
-  keep: {description: How many backups to keep., type: int, default: 5}
+  keep:
+    description:
+      - How many backups to keep. Those that a playbook takes before a risky step count separately for each reason, and the first of them
+        within 30 days stays too.
+    type: int
+    default: 5
   directories: {description: "The node's directories, that of the metadata log first.", type: list, elements: path, required: true}
   metadata_log: {description: Whether to save the metadata log., type: bool, default: true}
   texts: {description: "Further files by name, such as the description of the cluster.", type: dict, default: {}}

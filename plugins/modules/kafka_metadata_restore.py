@@ -25,7 +25,9 @@ options:
     description: C(cluster_id), C(node_id) and C(directory_id) of the controller. Also recorded in the node's manifest.
     type: dict
   manifest:
-    description: For a new host without a manifest, C(cluster_id), C(cluster_name) and C(initial_controllers) of the others.
+    description:
+      - C(cluster_id), C(cluster_name) and C(initial_controllers) of the other nodes, for a new host without a manifest.
+      - A directory of another cluster is refused.
     type: dict
     default: {}
 author: The kraftops.kafka maintainers (@kraftops)
@@ -50,12 +52,14 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._files.atomic import open_replacement, replace_file
+from ..module_utils._guard.actions import Known, Restore
+from ..module_utils._guard.verdict import require_safe
+from ..module_utils._host.kafka_files import META
 from ..module_utils._host.metadata_log import FOLDER, STATE
-from ..module_utils._host.storage import describe_directory, read_manifest, read_mounts
+from ..module_utils._host.storage import describe_directory, meta_properties, read_manifest, read_mounts
 from ..module_utils._steps.kafka_storage import USER, make_directories, write_manifest
 from ..module_utils._steps.step import finish_step
 
-META = "meta.properties"
 NO_DIRECTORY = "AAAAAAAAAAAAAAAAAAAAAA"
 MODE = 0o640
 
@@ -105,6 +109,10 @@ def write_identity(module: AnsibleModule, directory: str, identity: dict[str, An
 def restore_directory(module: AnsibleModule) -> dict[str, Any]:
     """Do what the options ask for."""
     directory, epoch, identity = (module.params[name] for name in ("directory", "epoch", "identity"))
+    meta = meta_properties(directory)
+    if meta:
+        expected = identity or module.params["manifest"] or read_manifest() or {}
+        require_safe(Restore(expected.get("cluster_id", ""), {directory: meta["cluster_id"]}), Known())
     if module.check_mode:
         return {"changed": True}
     if epoch and module.params["archive"]:

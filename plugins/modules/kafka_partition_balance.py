@@ -91,6 +91,7 @@ from ..module_utils._balance.report import batch_of, describe_leftovers, describ
 from ..module_utils._balance.text import describe_imbalance, describe_plan, describe_refusals, describe_remainder
 from ..module_utils._base.errors import InputError
 from ..module_utils._base.units import read_size
+from ..module_utils._guard.verdict import judge_action
 
 
 def rate(text: str) -> int:
@@ -120,11 +121,12 @@ def wishes_of(params: dict[str, Any], layout: Layout) -> Wishes:
     """Return the requested goals."""
     if not 0 <= params["tolerance"] <= 100:
         raise InputError(f"tolerance {params['tolerance']:g}: must be a percentage between 0 and 100")
-    factors_now = {partition.topic: len(partition.replicas) for partition in layout.partitions}
-    wanted = {str(topic.get("name")): topic.get("replication_factor") for topic in params["topics"]}
-    factors = {
-        name: int(count) for name, count in wanted.items() if count and factors_now.get(name, count) != int(count)
+    wanted = {str(topic.get("name")): int(topic.get("replication_factor") or 0) for topic in params["topics"]}
+    # Any partition counts: an interrupted change leaves a topic with both factors.
+    differing = {
+        item.topic for item in layout.partitions if wanted.get(item.topic) not in (None, 0, len(item.replicas))
     }
+    factors = {name: count for name, count in wanted.items() if name in differing}
     return Wishes(
         params["tolerance"] / 100,
         node_ids("kafka_balance_drain", params["drain"], layout),
@@ -144,7 +146,8 @@ def report(params: dict[str, Any], found: Found, throttle: int) -> dict[str, Any
     lines = [*left, *describe_limits(found, layout, wishes)]
     lines += faults or ["the cluster is balanced"]
     lines += ["the plan:", *doing] if doing else ["nothing to do"]
-    lines += describe_remainder(then)
+    unsafe = judge_action(steps.describe_moves(plan.moves), found.known)
+    lines += [*describe_remainder(then), *(f"refused: {text}" for text in unsafe)]
     return {
         "changed": params["execute"] and not plan.empty,
         "planned": not plan.empty,
@@ -153,7 +156,7 @@ def report(params: dict[str, Any], found: Found, throttle: int) -> dict[str, Any
         "measures": {"now": now, "planned": then},
         "plan": plain_plan(plan),
         "leftovers": left,
-        "impossible": describe_refusals(plan),
+        "impossible": [*describe_refusals(plan), *unsafe],
         "under_way": under_way(found),
         "throttled": bool(found.rates or found.throttled),
         "throttle": throttle,
@@ -223,7 +226,7 @@ def begin(params: dict[str, Any], crew: Crew, batch: Batch, found: Found) -> dic
             "problems": [],
         }
     refused = steps.find_refusal(crew, batch, throttle)
-    return {"refused": refused, "problems": [] if refused else steps.start_moves(crew, batch, throttle)}
+    return {"refused": refused, "problems": [] if refused else steps.start_moves(crew, batch, throttle, found.known)}
 
 
 def balance(module: KafkaModule) -> dict[str, Any]:

@@ -97,6 +97,7 @@ from ..module_utils._base.secrets import use_key
 from ..module_utils._host import process_state as _loaded_state
 from ..module_utils._host.info import parse_assignments, read_text
 from ..module_utils._host.installation import OWN_OPTIONS, describe_process, find_processes
+from ..module_utils._host.restart_requests import find_served, read_marks, read_requests
 
 SHOWN = (
     "ActiveState,MainPID,NRestarts,InvocationID,ExecMainStartTimestampMonotonic,"
@@ -167,6 +168,7 @@ def report(module: AnsibleModule) -> dict[str, Any]:
             **_loaded_state.read_files(folder, False, secrets),
             "appenders": _loaded_state.appenders_digest(LOG4J, read_text(f"{folder}/{LOG4J}")),
             "dynamic_keys": _loaded_state.read_dynamic_keys(folder),
+            "served": find_served(read_requests(time.time()), read_marks(state.get("InvocationID", ""))),
         },
         "unit": _loaded_state.unit_state(own, state, environment or None),
     }

@@ -45,8 +45,10 @@ from typing import Any
 
 from ..module_utils._admin.module import NODES, KafkaModule
 from ..module_utils._admin.voters import find_active
+from ..module_utils._guard.actions import RemoveVoters
+from ..module_utils._guard.verdict import judge_action
 from ..module_utils._host.storage import meta_properties
-from ..module_utils._rolling.quorum_members import DONE, Candidate, choose_step, explain_loss, join_quorum, leave_quorum
+from ..module_utils._rolling.quorum_members import DONE, Candidate, choose_step, count_voters, join_quorum, leave_quorum
 
 OPTIONS = {
     **NODES,
@@ -66,7 +68,8 @@ def change_membership(module: KafkaModule) -> dict[str, Any]:
             with find_active(controllers) as node:
                 members = node.membership()
             is_voter = any(voter.node_id == node_id for voter in members.voters)
-            return {"changed": is_voter, "msg": explain_loss(members, {node_id}) if is_voter else ""}
+            refusals = judge_action(RemoveVoters(frozenset({node_id})), count_voters(members)) if is_voter else []
+            return {"changed": is_voter, "msg": ". ".join(refusals)}
         return {"changed": leave_quorum(controllers, node_id)}
     meta = meta_properties(module.params["metadata_log_dir"])
     if meta is None:  # not formatted yet, in check mode

@@ -31,17 +31,21 @@ RETURN = r"""
 remaining: {description: Ids of controllers that stay registered., returned: always, type: list, elements: int}
 """
 
+import time
 from typing import Any
 
 from ..module_utils._admin.module import NODES, KafkaModule
 from ..module_utils._admin.node import first_current
 from ..module_utils._admin.registration import RegistrationNode
-from ..module_utils._base.errors import InputError
-from ..module_utils._base.text import shorten_names
 from ..module_utils._base.versions import METADATA
+from ..module_utils._guard.actions import Known, Unregister
+from ..module_utils._guard.known import read_known
+from ..module_utils._guard.verdict import require_safe
 
 IDS = {"type": "list", "elements": "int", "default": []}
 UNREGISTERS_CONTROLLERS = 33
+# A broker that ends without a controlled shutdown is fenced after broker.session.timeout.ms (9 s).
+FENCE_SECONDS = 20
 
 
 def unregister_nodes(module: KafkaModule) -> dict[str, Any]:
@@ -53,23 +57,19 @@ def unregister_nodes(module: KafkaModule) -> dict[str, Any]:
         remaining = [] if can_forget else controllers
         if module.check_mode:
             return {"changed": bool(brokers or controllers), "remaining": remaining}
-        check_brokers(node, brokers)
+        names = {item["node_id"]: item["name"] for item in module.params["nodes"]}
+        require_safe(Unregister(frozenset(brokers)), wait_until_fenced(node, brokers, names))
         done = [node.unregister_broker(node_id) for node_id in brokers]
         done += [node.unregister_controller(node_id) for node_id in controllers if can_forget]
     return {"changed": any(done), "remaining": remaining}
 
 
-def check_brokers(node: RegistrationNode, brokers: list[int]) -> None:
-    """Raise InputError for a broker that runs or has replicas."""
-    metadata = node.known_metadata()
-    for node_id in brokers:
-        if node_id in metadata.brokers:
-            raise InputError(f"broker {node_id} still runs. Stop it first, and disable its unit")
-        held = [partition.name for partition in metadata.partitions if node_id in partition.replicas]
-        if held:
-            raise InputError(
-                f"broker {node_id} still has replicas of {shorten_names(held)}, created meanwhile. Run again to move them"
-            )
+def wait_until_fenced(node: RegistrationNode, brokers: list[int], names: dict[int, str]) -> Known:
+    """Return what the cluster knows once it has noticed that the brokers are stopped, or should have."""
+    deadline = time.monotonic() + FENCE_SECONDS
+    while node.metadata().brokers.keys() & set(brokers) and time.monotonic() < deadline:
+        time.sleep(1)
+    return read_known(node, names)
 
 
 def main() -> None:

@@ -14,7 +14,8 @@ description:
   - The stages are barriers for the first start. Every node records the cluster's identity before any node is formatted, and every
     controller is formatted before any is started.
   - Creates a missing directory before formatting it, and makes Kafka's user its owner (a new disk belongs to root).
-  - Never formats a directory that contains a C(meta.properties).
+  - Never formats a directory that contains a C(meta.properties). Before it formats one that replaces another, it asks the other nodes, as
+    M(kraftops.kafka.kafka_data_guard) does.
 extends_documentation_fragment: [kraftops.kafka.attributes.diff]
 options:
   stage:
@@ -23,7 +24,8 @@ options:
       - V(formatted) formats every directory, and records that in the manifest.
       - V(started) records in the manifest that the first start has begun.
       - V(removed) records in the manifest that the node has left its cluster. Later runs skip it.
-      - V(erased) deletes the data of a stopped node, and then the manifest. Skips directories that belong to another node.
+      - V(erased) deletes what Kafka has created in the directories of a stopped node, and then the manifest. Skips directories that
+        belong to another node.
     type: str
     required: true
     choices: [recorded, formatted, started, removed, erased]
@@ -62,6 +64,11 @@ formatted:
   elements: str
 erased:
   description: The directories whose content this call deleted.
+  returned: with O(stage=erased)
+  type: list
+  elements: str
+kept:
+  description: What stays in the directories, because it is not from this node.
   returned: with O(stage=erased)
   type: list
   elements: str

@@ -45,6 +45,7 @@ options:
     description: Whether topics that are declared absent may be deleted with all their data.
     type: bool
     default: false
+  confirm_delete: {description: Topics that may be deleted even without O(allow_delete)., type: list, elements: str, default: []}
   confirm_data_loss:
     description:
       - Topics whose changes may destroy data, such as a shorter retention, or C(delete) in C(cleanup.policy).
@@ -163,7 +164,9 @@ def keep_topics(module: KafkaModule) -> dict[str, Any]:
     """Apply the declaration and return the module's result."""
     params = module.params
     topics = parse_topics(params["topics"])
-    allowed = Permissions(params["allow_delete"], frozenset(params["confirm_data_loss"]))
+    allowed = Permissions(
+        params["allow_delete"], frozenset(params["confirm_data_loss"]), frozenset(params["confirm_delete"])
+    )
     with first_current(ResourcesNode, module.read_bootstrap()) as node:
         seen = read_topics(node, topics)
         plan = plan_topics(topics, seen, allowed)
@@ -201,6 +204,7 @@ def main() -> None:
         "topics": {"type": "list", "elements": "dict", "required": True, "options": topic},
         "create_only": {"type": "bool", "default": False},
         "allow_delete": {"type": "bool", "default": False},
+        "confirm_delete": {"type": "list", "elements": "str", "default": []},
         "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
     }
     KafkaModule(options).run_action(keep_topics)

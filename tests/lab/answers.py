@@ -13,18 +13,19 @@ import json
 import re
 import time
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from fnmatch import fnmatch
 from functools import partial
 from pathlib import Path
 from typing import Any
 
 FOLDER = Path(__file__).resolve().parents[1] / "fixtures" / "answers"
-READERS = re.compile(r"\w+_info$|setup$|stat$|ping$|getent$|kafka_node_ready$|kafka_restart_gate$")
+READERS = re.compile(r"\w+_info$|setup$|stat$|ping$|getent$|kafka_node_ready$|kafka_data_guard$|kafka_restart_gate$")
 # A time is written as its distance from the moment of the answer, so that it is as old whenever it is read.
 AGO = "seconds ago: "
 COMPARE = "Compare | Compare the components of this host"  # before anything is set up
 MONTH = 30 * 24 * 3600
+ABOUT_THE_CLUSTER = ("kafka_cluster_info", "kafka_partition_balance", "kafka_topics")
 # What any module may answer, whatever it documents.
 COMMON = {"changed", "failed", "msg", "rc", "unreachable"}
 
@@ -182,11 +183,26 @@ def intercept_calls(answer: Callable[[Call, Callable[[], Answer]], Answer]) -> N
     ActionBase._execute_module = execute_module
 
 
-def replay_calls(recording: str, journal: str, changes: Iterable[Mapping[str, Any]], dies: Mapping[str, str]) -> None:
-    """Answer from a recording, and keep a journal. `dies` has hosts that answer nothing from a task on."""
+def replay_calls(
+    recording: str,
+    journal: str,
+    changes: Iterable[Mapping[str, Any]],
+    dies: Mapping[str, str],
+    added: Iterable[Mapping[str, Any]] = (),
+    twins: Mapping[str, str] | None = None,
+) -> None:
+    """Answer from a recording and the `added` records, and keep a journal.
+
+    `dies` has hosts that answer nothing from a task on, `twins` those that answer like a recorded one.
+    """
     from ansible.errors import AnsibleConnectionFailure
 
-    records, changed, path = read_recording(recording)[1], [Record(**change) for change in changes], Path(journal)
+    records = [*read_recording(recording)[1], *(Record(**record) for record in added)]
+    for twin, host in (twins or {}).items():
+        records += [replace(record, hosts=[twin]) for record in records if host in record.hosts]
+    # Any node tells the same about the whole cluster.
+    records += [replace(record, hosts=["*"]) for record in records if record.module in ABOUT_THE_CLUSTER]
+    changed, path = [Record(**change) for change in changes], Path(journal)
 
     def answer(call: Call, _carry_out: Callable[[], Answer]) -> Answer:
         write_line(path, {"call": asdict(call)})

@@ -89,7 +89,7 @@ def test_every_mistake_is_refused_at_once_and_nothing_is_done(live: Live) -> Non
         " in the topic. To confirm, run again with -e kafka_confirm_data_loss=balance-orders",
         "balance-stock: cleanup.policy=compact,delete: ",
         "balance-strict: min.insync.replicas 3 of 3 replicas",
-        "balance-gone: would be deleted with 0 bytes of messages. To confirm, run again with -e kafka_topics_allow_delete=true",
+        "balance-gone: would be deleted with 0 bytes of messages. To confirm, run again with -e kafka_topics_allow_delete=balance-gone",
     ):
         assert text in told
     assert re.search(r"balance-orders: retention.ms=1000: [^.]* the topic holds \d+(\.\d)? MiB", told)

@@ -35,7 +35,8 @@ OF_TOPIC = 1
 TopicSettings = dict[str, dict[str, tuple[str, bool]]]
 MIN_ISR = "min.insync.replicas"
 BATCH = 1000
-PREFERRED = 0
+# ElectionType
+PREFERRED, UNCLEAN = 0, 1
 # Kafka's error codes
 UNKNOWN_TOPIC, ELECTION_NOT_NEEDED = 3, 84
 # ListOffsets as neither a consumer nor a follower: any replica answers, with the end of its own log (ReplicaManager.fetchOffset).
@@ -132,6 +133,24 @@ class BrokerNode(AdminNode):
             for item in topic.partitions
         }
 
+    def eligible_leaders(self, topics: Iterable[str]) -> dict[tuple[str, int], tuple[tuple[int, ...], ...]]:
+        """Return for partitions the eligible leader replicas and the last known leader (KIP-966), if enabled, and the offline replicas."""
+        from kafka.protocol.admin import DescribeTopicPartitionsRequest as Request
+
+        wanted, cursor, found = [Request.TopicRequest(name=name) for name in sorted(set(topics))], None, {}
+        while wanted:
+            answer = self._ask(Request(topics=wanted, cursor=cursor))
+            for topic in answer.topics:
+                for item in topic.partitions:
+                    lists = item.eligible_leader_replicas, item.last_known_elr, item.offline_replicas
+                    found[topic.name, item.partition_index] = tuple(tuple(ids or ()) for ids in lists)
+            if answer.next_cursor is None:
+                break
+            cursor = Request.Cursor(
+                topic_name=answer.next_cursor.topic_name, partition_index=answer.next_cursor.partition_index
+            )
+        return found
+
     def log_dirs(self) -> list[LogDir]:
         """Return the data directories of the connected broker, without their content."""
         from kafka.errors import for_code
@@ -180,6 +199,13 @@ class BrokerNode(AdminNode):
 
     def elect_preferred(self, wanted: Iterable[Partition], timeout_ms: int = 30000) -> dict[str, str]:
         """Elect the preferred leaders of partitions; return the errors by partition, except where no election was needed."""
+        return self._elect(PREFERRED, wanted, timeout_ms)
+
+    def elect_unclean(self, wanted: Iterable[Partition], timeout_ms: int = 30000) -> dict[str, str]:
+        """Let the first replica that runs lead partitions without a leader, even if it is not in sync; return the errors."""
+        return self._elect(UNCLEAN, wanted, timeout_ms)
+
+    def _elect(self, kind: int, wanted: Iterable[Partition], timeout_ms: int) -> dict[str, str]:
         from kafka.errors import for_code
         from kafka.protocol.admin import ElectLeadersRequest
 
@@ -189,7 +215,7 @@ class BrokerNode(AdminNode):
         if not topics:
             return {}
         answer = self._ask(
-            ElectLeadersRequest(election_type=PREFERRED, topic_partitions=list(topics.items()), timeout_ms=timeout_ms)
+            ElectLeadersRequest(election_type=kind, topic_partitions=list(topics.items()), timeout_ms=timeout_ms)
         )
         self._check(answer.error_code, None)
         return {

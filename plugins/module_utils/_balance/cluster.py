@@ -49,6 +49,8 @@ class Placed(NamedTuple):
     bytes: int = 0
     directories: Mapping[int, str] = {}
     """The directory of the replica on each broker, as far as known."""
+    behind: tuple[int, ...] = ()
+    """The replicas that are not in sync."""
 
     @property
     def name(self) -> str:

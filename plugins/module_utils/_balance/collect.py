@@ -10,8 +10,9 @@ from typing import Optional
 
 from .._admin.moves import THROTTLED, MovesNode, Name, Reassignment, Stored
 from .._admin.node import Registration, ask_all, first_current
-from .._admin.topics import Metadata
+from .._admin.topics import MIN_ISR, Metadata
 from .._base.endpoint import Endpoint
+from .._guard.actions import Copies, Known
 from .cluster import Broker, Disk, Layout, Placed
 
 
@@ -33,6 +34,8 @@ class Found:
     """Live brokers that did not report their disks, and why."""
     behind: Mapping[Name, tuple[int, ...]] = field(default_factory=dict)
     """Partitions with the replicas that are not in sync."""
+    known: Known = field(default_factory=Known)
+    """For the guard, which judges the moves."""
 
     @property
     def leftover(self) -> bool:
@@ -50,7 +53,10 @@ def read_cluster(bootstrap: Iterable[Endpoint], names: Mapping[int, str], whole:
     with connect_cluster(bootstrap) as node:
         metadata, registered, moving = node.metadata(), node.registered(), node.moving()
         asked = {partition.topic for partition in metadata.partitions} if whole else set()
-        topics = node.topic_configs(asked, list(THROTTLED))
+        topics = node.topic_configs(asked, [*THROTTLED, MIN_ISR])
+    minimums = {
+        topic: int(entry.value or 1) for topic, entries in topics.items() if (entry := entries.pop(MIN_ISR, None))
+    }
     disks, rates, silent = _ask_each(metadata.endpoints if whole else {})
     everyone = {**registered, **metadata.brokers}
     brokers = {
@@ -73,6 +79,7 @@ def read_cluster(bootstrap: Iterable[Endpoint], names: Mapping[int, str], whole:
         rates,
         silent,
         _behind(metadata, moving),
+        _describe_copies(metadata, moving, minimums),
     )
 
 
@@ -121,7 +128,16 @@ def _placed(
     for part in metadata.partitions:
         name = part.topic, part.number
         replicas = moving[name].after if name in moving else part.replicas
-        yield Placed(part.topic, part.number, part.leader, replicas, sizes.get(name, 0), where.get(name, {}))
+        behind = tuple(replica for replica in replicas if replica not in part.isr)
+        yield Placed(part.topic, part.number, part.leader, replicas, sizes.get(name, 0), where.get(name, {}), behind)
+
+
+def _describe_copies(metadata: Metadata, moving: Mapping[Name, Reassignment], minimums: Mapping[str, int]) -> Known:
+    adding = {name: move.adding for name, move in moving.items()}
+    partitions = tuple(
+        Copies(*item, minimums.get(item.topic, 1), adding.get(item[:2], ())) for item in metadata.partitions
+    )
+    return Known(metadata.cluster_id, partitions, frozenset(metadata.brokers))
 
 
 def _behind(metadata: Metadata, moving: Mapping[Name, Reassignment]) -> dict[Name, tuple[int, ...]]:

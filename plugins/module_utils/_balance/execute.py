@@ -28,6 +28,8 @@ from .._admin.node import AdminError, ask_all
 from .._admin.topics import BROKER, TOPIC, Partition
 from .._base.endpoint import Endpoint
 from .._base.units import format_size
+from .._guard.actions import Known, Reassign
+from .._guard.verdict import require_safe
 from .plan import DiskMove, Move
 
 RATE_SECONDS = 5.0
@@ -186,8 +188,14 @@ def throttled_brokers(crew: Crew, batch: Batch, throttle: int) -> dict[int, dict
     return {broker: rates for broker, rates in found.items() if broker in crew.endpoints}
 
 
-def start_moves(crew: Crew, batch: Batch, throttle: int) -> list[str]:
-    """Set the throttles, choose the directories, and start the moves; return the errors."""
+def describe_moves(moves: Iterable[Move]) -> Reassign:
+    """Return moves as an action for the guard."""
+    return Reassign({move.name: move.after for move in moves})
+
+
+def start_moves(crew: Crew, batch: Batch, throttle: int, known: Known) -> list[str]:
+    """Set the throttles, choose the directories, and start the moves if the guard permits them; return the errors."""
+    require_safe(describe_moves(batch.moves), known)
     problems = crew.set_rates(throttled_brokers(crew, batch, throttle))
     refused = crew.node.alter(TOPIC, throttled_replicas(batch))
     problems += [f"{topic}: {why}" for topic, why in refused.items()]

@@ -55,11 +55,15 @@ def set_replicas(bench: Bench) -> list[str]:
 
 
 def worst_replica(bench: Bench, number: int) -> int:
-    """Return the most dispensable replica: one that crowds a rack, else the one on the fullest broker. Never the first one."""
+    """Return the most dispensable replica: one that is not in sync, else one that crowds a rack, else the one on the fullest broker.
+
+    The first one stays if it is in sync.
+    """
     replicas = bench.replicas[number]
+    behind = [broker for broker in replicas if bench.ids[broker] in bench.partitions[number].behind]
     options = [
         (bench.faults(number, [replica for replica in replicas if replica != broker]), -bench.fullness(broker), broker)
-        for broker in replicas[1:]
+        for broker in behind or replicas[1:]
     ]
     return min(options)[2]
 

@@ -18,6 +18,7 @@ from typing import Any, Optional
 
 from .._files.java_properties import parse_properties
 from .info import group_name, read_text, user_name
+from .kafka_files import find_foreign, list_partitions
 from .metadata_log import is_static_quorum
 from .mounts import MOUNTS, MountTable, mountpoint_of, parse_mounts
 from .partition_names import LOST_FOUND, is_partition
@@ -146,6 +147,22 @@ def describe_directory(path: str, table: MountTable) -> dict[str, Any]:
         "size_bytes": space.f_frsize * space.f_blocks,
         "free_bytes": space.f_frsize * space.f_bavail,
     }
+
+
+def describe_directories(paths: list[str], table: MountTable) -> list[dict[str, Any]]:
+    """Describe the directories of a node. If one is not the recorded one, add their content, which is too long for every run."""
+    found, records = [describe_directory(path, table) for path in paths], (read_manifest() or {}).get("directories", {})
+    if all(
+        item["meta"] and item["meta"]["directory_id"] == records.get(item["path"], {}).get("directory_id")
+        for item in found
+    ):
+        return found
+    return [
+        {**item, "partitions": list_partitions(item["path"])}
+        if item["meta"]
+        else {**item, "foreign": find_foreign(item["path"])[:3]}
+        for item in found
+    ]
 
 
 def read_manifest(path: str = MANIFEST) -> Optional[dict[str, Any]]:

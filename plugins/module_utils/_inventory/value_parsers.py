@@ -85,6 +85,11 @@ def parse_names(value: Any) -> list[str]:
     return values.parse_elements(value, values.parse_text, "names", '["a", "b"]')
 
 
+def parse_switch(value: Any) -> Any:
+    """Return a truth value, or the names of what it is meant for."""
+    return value if isinstance(value, bool) else parse_names(value)
+
+
 def parse_throttle(value: Any) -> int:
     """Return bytes per second: a number, or a size such as 50MB."""
     rate = values.parse_text(value).removesuffix("/s")

@@ -54,6 +54,7 @@ class HostResults:
     compared_again = Registered()
     data = Registered()
     health = Registered()
+    guard = Registered()
     features = Registered()
     clients = Registered()
     # Decisions, the same on all hosts.
@@ -80,8 +81,10 @@ class HostResults:
     gate_after = Registered()
     leaders = Registered()
     turn_failed = Registered()
-    # Recovery of the quorum.
+    # Recovery of the quorum, and of partitions.
     metadata = Registered()
+    offline = Registered()
+    replicas = Registered()
     # Adoption of a running cluster.
     installations = Registered()
     # Log levels, logs and status.

@@ -96,7 +96,8 @@ def plan_phase(state: ClusterState, options: Options) -> Phase:
     merged = [*state.obstacles, *merge_cluster_lines(state.name, every), *(line for line in every if not line.wide)]
     reasons = find_restart_reasons(every)
     if options.everything:
-        asked = {node.host: ["a restart of all nodes was requested"] for node in state.nodes if _can_restart(node)}
+        waiting = (node for node in state.nodes if _can_restart(node) and options.resume not in node.served)
+        asked = {node.host: ["a restart of all nodes was requested"] for node in waiting}
         reasons = {**asked, **reasons}
     return Phase(
         properties={node.host: node.desired for node in state.nodes},

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import time
 from dataclasses import asdict, replace
 from typing import Any, Optional
 
@@ -70,7 +71,13 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
         "plan": {
             **plain,
             "components": components,
-            "lines": [*own, *_format_reach(plan, state), *([] if plan.refused else upgrade.lines), *lines],
+            "lines": [
+                *own,
+                *_format_served(state, options),
+                *_format_reach(plan, state),
+                *([] if plan.refused else upgrade.lines),
+                *lines,
+            ],
         },
         "staged": {} if options.settle else stage_files(phase, on_disk, open_to_change),
         "claimed": find_claims(phase.operations, noted, keys),
@@ -119,6 +126,18 @@ def settle_phase(phase: Phase, declared: set[str]) -> Phase:
     operations = tuple(item for item in phase.operations if item.kind == DELETE and item.key not in declared)
     differences = tuple(line for line in phase.differences if line.operation in operations)
     return Phase(phase.properties, differences, operations)
+
+
+def _format_served(state: ClusterState, options: Options) -> list[str]:
+    """Return a line if the run continues a requested restart."""
+    served = {node.host: node.served[options.resume] for node in state.nodes if options.resume in node.served}
+    if not options.everything or not served:
+        return []
+    since = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(min(served.values())))
+    return [
+        f"{state.name}: continuing the {options.resume} that was requested at {since}; done since then: {', '.join(served)}. "
+        "Once it is complete, the next request includes them again."
+    ]
 
 
 def _format_reach(plan: ChangePlan, state: ClusterState) -> list[str]:

@@ -18,6 +18,10 @@ _SIZES = ("log.retention.bytes", "log.local.retention.bytes")
 # At -2, the limit of the local copy follows the limit of all copies.
 _FOLLOWS = {"log.local.retention.ms": "log.retention.ms", "log.local.retention.bytes": "log.retention.bytes"}
 _FOLLOW, _FOREVER = -2, -1
+_POLICIES = {
+    "delete": "compacted topics would start to delete messages by age and size",
+    "compact": "only the last message of each key would be kept, and messages without a key rejected",
+}
 
 
 @dataclass(frozen=True)
@@ -93,9 +97,12 @@ def describe_danger(key: str, old: Values, new: Values, beyond: Optional[Beyond]
         return f"acknowledged messages would be guaranteed on {after} instead of {before} replicas, so losing {after} can lose them"
     if key == "unclean.leader.election.enable" and new.get(key) == "true" and old.get(key) == "false":
         return "a replica that lacks acknowledged messages could become leader, and they would be lost"
-    if key == "log.cleanup.policy" and _adds_delete(old.get(key), new.get(key)):
-        return "compacted topics would start to delete messages by age and size"
-    return ""
+    return _describe_policy(old.get(key), new.get(key)) if key == "log.cleanup.policy" else ""
+
+
+def _describe_policy(old: Optional[str], new: Optional[str]) -> str:
+    added = set(split_list(new or "")) - set(split_list(old)) if old is not None else set()
+    return "; ".join(danger for policy, danger in _POLICIES.items() if policy in added)
 
 
 def _can_be_read(key: str, value: str) -> bool:
@@ -104,10 +111,6 @@ def _can_be_read(key: str, value: str) -> bool:
     if key == "unclean.leader.election.enable":
         return value in ("true", "false")
     return key != "log.cleanup.policy" or set(split_list(value)) <= {"compact", "delete"}
-
-
-def _adds_delete(old: Optional[str], new: Optional[str]) -> bool:
-    return old is not None and "delete" not in split_list(old) and "delete" in split_list(new or "")
 
 
 def _shorter(key: str, old: Optional[int], new: Optional[int], beyond: Optional[Beyond]) -> str:

@@ -9,6 +9,7 @@ from typing import Any
 
 from .._base.identity import NODE_FILE, TRUST_FILE
 from .._base.secrets import digest_secret, reference_of
+from .._host.comments import is_significant
 from .._host.installation import find_predecessor
 from .._host.process_state import appenders_digest
 from .._model.results import HostResults
@@ -30,6 +31,7 @@ def gather_facts(host: str, results: HostResults) -> Facts:
         "live": results.live.get("configs"),
         "data": results.data,
         "differ": differing_files(find_files(results), bool(state["running"])),
+        "held": {item["path"]: item["lines"] for item in find_files(results).get("held", [])},
         "renewed": find_renewed(results),
         "decision": results.read_part("preflight", "nodes", host) or {},
         "version": find_version(host, results),
@@ -92,6 +94,18 @@ def start_files(state: Facts, differ: set[str], renewed: list[str], log_config: 
     return files + [{"what": path, "desired": "new", "disk": "new", "loaded": "old"} for path in changed]
 
 
+def find_lines(path: str, state: Facts, held: dict[str, list[str]]) -> list[str]:
+    """Return the lines of a file that need a restart: those that are held back, or else the options that the process has not loaded."""
+    if path not in (JVM_OPTIONS, UNIT):
+        return []
+    if path in held or path == UNIT or not state["known"]:
+        return [line for line in held.get(path, ()) if is_significant(line[1:])]
+    loaded, disk = state["jvm_options"], state["disk"]["jvm_options"]
+    return [f"-{option}" for option in loaded if option not in disk] + [
+        f"+{option}" for option in disk if option not in loaded
+    ]
+
+
 def unit_changes(unit: Facts) -> list[str]:
     """Return what changed since the start although the unit's digest is the same, above all drop-ins."""
     changed = [path for path in unit.get("changed_since_start") or [] if path != unit["path"]]
@@ -123,7 +137,11 @@ def planner_input(node: Facts, version: str, desired: dict[str, str], facts: Fac
         and (live is not None or not state["running"] or bool(facts["predecessor"])),
         "predecessor": facts["predecessor"],
         "loaded_version": facts["version"] or None,
-        "start_files": start_files(state, facts["differ"], facts["renewed"], facts["log_config"]),
+        "start_files": [
+            {**item, "lines": find_lines(item["what"], state, facts.get("held", {}))}
+            for item in start_files(state, facts["differ"], facts["renewed"], facts["log_config"])
+        ],
+        "served": state["disk"].get("served", {}),
         "need_daemon_reload": bool(state["unit"]["need_daemon_reload"]),
         "cluster_id": facts["decision"].get("cluster_id", ""),
         "replicas": facts["data"].get("replicas", {}),

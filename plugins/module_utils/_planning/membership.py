@@ -12,16 +12,7 @@ from .._model.model import Model, Node
 from .._model.results import RunResults, find_decision, find_health
 from .difference import FORBIDDEN, Difference
 
-FORMAT_NEVER = "none"
-LAST_IN_SYNC = (
-    "must not start empty: it has the last in-sync copy of {}, and its empty disk would delete the other copies. "
-    "Bring its disk back. If it is lost, elect another replica first (kafka-leader-election --election-type unclean), and "
-    "lose what only this broker had"
-)
-NOBODY_KNOWS = (
-    "must not start empty before the other brokers: it may have had the last in-sync copy of a partition, and its empty disk would "
-    "delete the other copies. No running node could be asked. Start the other nodes first (site.yml --limit), then run again"
-)
+NOT_ASKED = "must not start empty: no running node could be asked about the other copies. Start Kafka on the other nodes, then run again"
 
 
 def find_joining(model: Model, results: RunResults) -> list[str]:
@@ -46,21 +37,16 @@ def describe_joining(model: Model, name: str, results: RunResults) -> list[str]:
 
 
 def find_unsafe_starts(model: Model, name: str, results: RunResults) -> Iterator[Difference]:
-    """Yield a refusal for each broker that would start with an empty disk although it alone is in sync.
-
-    Followers cut their logs to that of the leader. So such a broker, once elected, would delete the complete copies of the others.
-    """
-    decisions = find_decision(results, "preflight").get("nodes", {})
-    partitions = find_health(results, model.clusters[name].nodes).get("summary", {}).get("partitions")
-    for node in model.nodes_of(name):
-        decision = decisions.get(node.name, {})
-        blank = set(decision.get("directories", ())) & set(node.log_dirs)
-        if not node.is_broker or not blank or decision["format"] == FORMAT_NEVER:
-            continue
-        last = (partitions or {}).get("last_in_sync", {}).get(str(node.node_id), "")
-        if last or (partitions is None and decision["may_have_replicas"]):
-            why = LAST_IN_SYNC.format(last) if last else NOBODY_KNOWS
-            yield Difference(node.name, "kafka_log_dirs", "in sync", "empty", FORBIDDEN, why, refused=True)
+    """Yield what the guard has against the nodes that would start with an empty disk. Without its answer, they must not start."""
+    question = find_decision(results, "preflight").get("guard", {}).get(name)
+    if not question:
+        return
+    answers = (results[host].guard for host in model.clusters[name].nodes if host in results)
+    refusals = next((answer["refusals"] for answer in answers if "refusals" in answer), None)
+    emptied = {*question["brokers"], *question["controllers"]}
+    hosts = ", ".join(node.name for node in model.nodes_of(name) if node.node_id in emptied)
+    for why in [f"{hosts} {NOT_ASKED}"] if refusals is None else refusals:
+        yield Difference(name, "disks", "empty", "empty", FORBIDDEN, why, refused=True)
 
 
 def _identify(node: Node, results: RunResults) -> tuple[int, Any]:

@@ -25,7 +25,7 @@ from .options import Options
 
 @dataclass(frozen=True)
 class StartFile:
-    """Something that a process is started with besides its properties, by digest or version, never by content.
+    """Something that a process is started with besides its properties, by digest or version.
 
     `desired` is empty for something that should not exist; `disk` and `loaded` are None when unknown.
     """
@@ -34,6 +34,8 @@ class StartFile:
     desired: str
     disk: Optional[str] = None
     loaded: Optional[str] = None
+    lines: Sequence[str] = ()
+    """The lines that matter, each with - or +, without secrets; empty if only the digests are known."""
 
 
 @dataclass(frozen=True)
@@ -61,6 +63,8 @@ class NodeState:
     healthy: bool = True
     predecessor: str = ""
     """The unit of another installation that runs the node."""
+    served: Mapping[str, float] = field(default_factory=dict)
+    """The time of the open request for a restart or reboot, if the node has had its turn since."""
 
     @property
     def roll_node(self) -> RollNode:
@@ -248,4 +252,5 @@ def read_node_state(data: Mapping[str, Any]) -> NodeState:
         rack=data.get("rack"),
         healthy=bool(data.get("healthy", True)),
         predecessor=str(data.get("predecessor") or ""),
+        served=data.get("served") or {},
     )

@@ -10,6 +10,8 @@ from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
+from .._base.confirmations import select_confirmed
+
 
 @dataclass(frozen=True)
 class Options:
@@ -18,20 +20,20 @@ class Options:
     confirmed: frozenset[str] = frozenset()
     remove_unmanaged: bool = False
     everything: bool = False
+    resume: str = ""
     settle: bool = False
     set_up: bool = True
     upgrade: bool = False
     old_clients: str = ""
 
 
-def read_options(given: Mapping[str, Any]) -> Options:
-    """Return the options of a filter call; confirmed properties may be comma-separated text, booleans may be text."""
-    confirmed = given.get("confirm") or []
-    keys = confirmed.split(",") if isinstance(confirmed, str) else confirmed
+def read_options(given: Mapping[str, Any], cluster: str = "") -> Options:
+    """Return the options of a filter call for a cluster; confirmed properties may be comma-separated text, booleans may be text."""
     return Options(
-        confirmed=frozenset(key.strip() for key in keys if key.strip()),
+        confirmed=frozenset(select_confirmed("kafka_confirm_data_loss", given.get("confirm"), cluster)),
         remove_unmanaged=given.get("unmanaged") == "remove",
         everything=boolean(given.get("everything", False), strict=False),
+        resume=str(given.get("resume") or ""),
         settle=boolean(given.get("settle", False), strict=False),
         set_up=boolean(given.get("set_up", True), strict=False),
         upgrade=boolean(given.get("upgrade", False), strict=False),

@@ -8,10 +8,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from .._base.text import count_things
+from .._base.text import count_things, shorten_names
 from .._base.versions import METADATA, release_features
+from .._guard.actions import Known, RemoveVoters
+from .._guard.verdict import judge_action
 from .._model.model import Model
-from .._model.results import RunResults, find_health
+from .._model.results import RunResults, find_decision, find_health
 
 # A broker gets no new replicas in these directories (KIP-1066, from Kafka 4.3 on).
 CORDON = "cordoned.log.dirs"
@@ -29,6 +31,10 @@ class Leaving:
     has_replicas: bool
     is_voter: bool
     is_controller: bool
+    is_running: bool = False
+    """Whether the cluster hears from it."""
+    takes_part: bool = True
+    """Whether the run can stop it."""
 
 
 @dataclass(frozen=True)
@@ -49,7 +55,7 @@ class Removal:
             "cluster": self.cluster,
             "brokers": [node.node_id for node in self.nodes if node.is_broker],
             "drain": [str(node.node_id) for node in self.nodes if node.has_replicas],
-            "hosts": [node.host for node in self.nodes if node.host],
+            "hosts": [node.host for node in self.nodes if node.host and node.takes_part],
             "voters": [node.node_id for node in self.nodes if node.is_voter],
             "controllers": [node.node_id for node in self.nodes if node.is_controller],
             "through": self.through,
@@ -58,6 +64,12 @@ class Removal:
             "problems": self.problems,
             "lines": [_describe(self.cluster, node) for node in self.nodes] if not self.problems else [],
             "after": self._describe_rest(),
+            "undone": [
+                f"{node.host} did not answer, so Kafka is not disabled there, and would join again with its next start. If the host is "
+                "gone for good, delete it from the inventory. Otherwise, make it reachable and run again."
+                for node in self.nodes
+                if node.host and not node.takes_part
+            ],
             "later": [
                 "Controllers stay registered until Kafka 4.4 is finalized. That can prevent finalize.yml; see docs/lifecycle.md."
             ],
@@ -65,7 +77,7 @@ class Removal:
 
     def _cordon(self, operation: str) -> list[dict[str, Any]]:
         """Return the operations for kafka_configs that begin or end it."""
-        brokers = [node.node_id for node in self.nodes if node.is_broker and node.host]
+        brokers = [node.node_id for node in self.nodes if node.is_broker and node.host and node.is_running]
         common = {"scope": "broker", "key": CORDON, "operation": operation}
         return [{**common, "id": node_id, **({"value": "*"} if operation == "set" else {})} for node_id in brokers]
 
@@ -84,7 +96,7 @@ class Removal:
 def _describe(cluster: str, node: Leaving) -> str:
     steps = ["move its replicas to the other brokers"] if node.has_replicas else []
     steps += ["take it out of the quorum"] if node.is_voter else []
-    steps += ["stop Kafka and disable its unit (its data stays)"] if node.host else []
+    steps += ["stop Kafka and disable its unit (its data stays)"] if node.host and node.takes_part else []
     return f"{cluster}: remove {node.name}: {'; '.join([*steps, 'remove its registration'])}"
 
 
@@ -106,12 +118,15 @@ def plan_removal(model: Model, results: RunResults, names: Sequence[str]) -> Rem
     if not summary:
         why = "no broker answered, so it is unknown what the cluster can spare"
         return Removal(clusters[0], problems=[f"{clusters[0]}: {why}"])
-    nodes = tuple(_find_node(model, clusters[0], summary, name) for name in names)
+    nodes = tuple(_find_node(model, clusters[0], summary, name, results) for name in names)
     cluster, leaving = model.clusters[clusters[0]], {node.host for node in nodes}
-    through = next(
-        (host for host in (*cluster.brokers, *cluster.controllers) if host in results and host not in leaving), ""
-    )
-    problems = [*_check_brokers(summary, nodes), *_check_voters(summary, nodes)]
+    staying = [host for host in (*cluster.brokers, *cluster.controllers) if host in results and host not in leaving]
+    through = min(staying, key=lambda host: model.nodes[host].node_id not in _list_running(summary), default="")
+    problems = [
+        *_check_hosts(find_decision(results, "preflight"), nodes),
+        *_check_brokers(summary, nodes, {node.node_id: node.name for node in model.nodes_of(cluster.name)}),
+        *_check_voters(summary, nodes, bool(cluster.quorum_voters)),
+    ]
     if not through:
         why = "no node that stays takes part in this run, so nothing can be moved there. Run again without --limit"
         problems.append(f"{cluster.name}: {why}")
@@ -140,7 +155,17 @@ def _list_brokers(summary: Mapping[str, Any]) -> set[int]:
     return {*(broker["node_id"] for broker in summary["brokers"]), *summary["partitions"]["holders"]}
 
 
-def _find_node(model: Model, cluster: str, summary: Mapping[str, Any], name: str) -> Leaving:
+def _list_running(summary: Mapping[str, Any]) -> set[int]:
+    """Return the brokers that serve, and the voters that keep up."""
+    voters = (voter["node_id"] for voter in summary["quorum"]["voters"] if voter["caught_up"])
+    return {*_list_serving(summary), *voters}
+
+
+def _list_serving(summary: Mapping[str, Any]) -> set[int]:
+    return {broker["node_id"] for broker in summary["brokers"] if not broker["fenced"]}
+
+
+def _find_node(model: Model, cluster: str, summary: Mapping[str, Any], name: str, results: RunResults) -> Leaving:
     host = next((node.name for node in model.nodes_of(cluster) if name in (node.name, str(node.node_id))), "")
     node_id = model.nodes[host].node_id if host else int(name)
     return Leaving(
@@ -151,30 +176,50 @@ def _find_node(model: Model, cluster: str, summary: Mapping[str, Any], name: str
         node_id in summary["partitions"]["holders"],
         any(voter["node_id"] == node_id for voter in summary["quorum"]["voters"]),
         bool(host) and model.nodes[host].is_controller,
+        node_id in _list_running(summary),
+        host in results,
     )
 
 
-def _check_brokers(summary: Mapping[str, Any], nodes: Iterable[Leaving]) -> Iterator[str]:
-    leaving = [node for node in nodes if node.is_broker]
-    staying = _list_brokers(summary) - {node.node_id for node in leaving}
-    most = summary["partitions"]["most_replicas"]
+def _check_hosts(preflight: Mapping[str, Any], nodes: Iterable[Leaving]) -> Iterator[str]:
+    """Yield the nodes that would keep running. One whose host is down, or in no inventory, can still be taken out of the cluster."""
+    for node in (node for node in nodes if not node.takes_part):
+        if node.host in preflight.get("left_alone", {}):
+            why = f"it is skipped ({preflight['left_alone'][node.host]}), so Kafka cannot be disabled there. End that, and run again"
+        elif node.host in preflight.get("nodes", {}):
+            why = "it is outside the limit of this run, so Kafka cannot be stopped there. Add it to --limit"
+        elif node.is_running and node.host:
+            why = "Kafka runs there, but the host did not answer. Make it reachable, or switch it off, and run again"
+        elif node.is_running and node.is_broker:
+            why = "it runs, and is in no inventory. Add its host to the inventory, or stop Kafka there, and run again"
+        else:
+            continue
+        yield f"{node.name} cannot be removed: {why}"
+
+
+def _check_brokers(summary: Mapping[str, Any], nodes: Iterable[Leaving], names: Mapping[int, str]) -> Iterator[str]:
+    leaving = {node.node_id: node for node in nodes if node.is_broker}
+    staying = _list_brokers(summary) - leaving.keys()
+    most, listed = summary["partitions"]["most_replicas"], ", ".join(node.name for node in leaving.values())
+    stopped = staying - _list_serving(summary)
+    needed = stopped if len(staying - stopped) < most else stopped & set(summary["partitions"]["holders"])
     if leaving and len(staying) < most:
-        names = ", ".join(node.name for node in leaving)
         yield (
-            f"{names} cannot be removed: {count_things(len(staying), 'broker')} would stay, and there are partitions with {most} replicas. "
-            "Add a broker first"
+            f"{listed} cannot be removed: {count_things(len(staying), 'broker')} would stay, and there are partitions with {most} "
+            "replicas. Add a broker first"
         )
+    elif needed and any(node.has_replicas for node in leaving.values()):
+        down = shorten_names(names.get(node_id, f"node {node_id}") for node_id in sorted(needed))
+        yield f"{listed} cannot be removed: no replica moves while Kafka is down on {down}. Start it there, or remove that node too"
 
 
-def _check_voters(summary: Mapping[str, Any], nodes: Iterable[Leaving]) -> Iterator[str]:
+def _check_voters(summary: Mapping[str, Any], nodes: Iterable[Leaving], is_static: bool) -> Iterator[str]:
     leaving = {node.node_id: node.name for node in nodes if node.is_voter}
-    staying = [voter for voter in summary["quorum"]["voters"] if voter["node_id"] not in leaving]
-    names, needed = ", ".join(leaving.values()), len(staying) // 2 + 1
-    healthy = sum(voter["caught_up"] for voter in staying)
-    if leaving and len(staying) % 2 == 0:
-        yield f"{names} cannot be removed: {count_things(len(staying), 'controller')} would stay. Keep an odd number: 3 or 5"
-    elif leaving and healthy < needed:
-        yield (
-            f"{names} cannot be removed: of the {count_things(len(staying), 'controller')} that stay, {healthy} keep up with the quorum, "
-            f"and {needed} are needed. Bring the others back first"
-        )
+    voters = {voter["node_id"]: voter["caught_up"] for voter in summary["quorum"]["voters"]}
+    names, staying = ", ".join(leaving.values()), len(voters) - len(leaving)
+    if leaving and is_static:
+        yield f"{names} cannot be removed: the quorum is static (kafka_quorum_voters). Make it dynamic with finalize.yml first"
+    elif leaving and staying % 2 == 0:
+        yield f"{names} cannot be removed: {count_things(staying, 'controller')} would stay. Keep an odd number: 3 or 5"
+    else:
+        yield from judge_action(RemoveVoters(frozenset(leaving)), Known(voters=voters, names=leaving))

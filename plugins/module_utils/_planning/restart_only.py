@@ -6,6 +6,7 @@ from __future__ import annotations
 from typing import Optional
 
 from .._base.identity import NODE_FILE
+from .._base.text import shorten_changes
 from .._config.listeners import DYNAMIC, STATIC
 from .._config.synonyms import current_value, stated_value
 from .difference import ABSENT, FORBIDDEN, NONE, RESTART, Difference
@@ -25,7 +26,7 @@ BOOTSTRAP = DYNAMIC
 # Reloaded while Kafka runs (log4j2's monitorInterval, the agent's hot reload), so they never need a restart.
 # The digest of 3.9's log4j.properties excludes its levels, which are set through the API.
 READ_WHILE_RUNNING = ("log4j2.yaml", "jmx_exporter.yml", "log levels")
-SHOWN_DIGEST = 12
+SHOWN_DIGEST, SHOWN_LINES = 12, 4
 # Even if its listeners have reloaded the file (KAFKA-20025).
 NEW_CERTIFICATE = "restart pending (certificate): the node reaches the controllers with the one it was started with"
 
@@ -150,7 +151,12 @@ def _start_file(node: NodeState, item: StartFile) -> list[Difference]:
 
 
 def _file_line(node: NodeState, item: StartFile, old: Optional[str], kind: str, reason: str) -> Difference:
-    return Difference(node.host, item.what, _short(old), _short(item.desired), kind, reason, kind)
+    before, after = (_quote(item, "-"), _quote(item, "+")) if item.lines else (_short(old), _short(item.desired))
+    return Difference(node.host, item.what, before, after, kind, reason, kind)
+
+
+def _quote(item: StartFile, sign: str) -> str:
+    return shorten_changes([line[1:] for line in item.lines if line.startswith(sign)], SHOWN_LINES, " lines") or ABSENT
 
 
 def _short(digest: Optional[str]) -> str:

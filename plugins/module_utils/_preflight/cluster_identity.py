@@ -18,7 +18,7 @@ from typing import Any, Optional
 from .._base.addresses import normalize_host
 from .._base.endpoint import Endpoint
 from .._base.problems import Problem
-from .directories import Disk, Manifest, check_formatted, check_place, check_same, check_unformatted
+from .directories import Disk, Manifest, check_formatted, check_place, check_same, check_unformatted, is_replaceable
 from .takeover import find_strangers
 
 Report = dict[str, Any]
@@ -36,6 +36,8 @@ class Member:
     disks: list[Disk] = field(default_factory=list)
     in_run: bool = True
     left_alone: str = ""
+    leaves: bool = False
+    """Whether the run removes the node, so that its disks need not be usable."""
 
     @property
     def name(self) -> str:
@@ -88,14 +90,22 @@ def directories_of(node: dict[str, Any]) -> list[str]:
 
 
 def join_member(
-    node: dict[str, Any], report: Optional[Report], accepted: frozenset[str], in_run: bool = True
+    node: dict[str, Any],
+    report: Optional[Report],
+    accepted: frozenset[str],
+    in_run: bool = True,
+    replaced: bool = False,
 ) -> Member:
-    """Combine the model, the node's report and what the operator accepted."""
+    """Combine the model, the node's report and what the operator accepted, by directory or by naming the node as `replaced`."""
     if report is None:
         return Member(node, None, in_run=in_run)
     records = (report["manifest"] or {}).get("directories", {})
     found = {item["path"]: item for item in report["directories"]}
     name = node["name"]
+    if replaced:
+        accepted |= {
+            f"{name}:{path}" for path in directories_of(node) if is_replaceable(found[path], records.get(path))
+        }
     disks = [
         Disk(name, node["node_id"], variable, found[path], records.get(path), f"{name}:{path}" in accepted)
         for path in directories_of(node)
@@ -189,7 +199,13 @@ def check_blank_controllers(members: list[Member]) -> list[Problem]:
     voters = {voter.partition("@")[0] for text in recorded for voter in text.split(",")}
     problems = []
     for item in members:
-        if item.report is None or not item.is_controller or item.metadata_disk.meta or item.metadata_disk.accepted:
+        if (
+            item.report is None
+            or item.leaves
+            or not item.is_controller
+            or item.metadata_disk.meta
+            or item.metadata_disk.accepted
+        ):
             continue
         if item.metadata_disk.was_formatted or str(item.node["node_id"]) not in voters:
             continue  # an emptied disk has its own message
@@ -283,20 +299,23 @@ class Decision:
     cluster_id: str
     problems: list[Problem]
     nodes: dict[str, dict[str, Any]]
+    first_start: bool = False
 
 
 def judge_cluster(name: str, members: list[Member]) -> Decision:
     """Decide for one cluster. If there are problems, none of its nodes may be changed."""
     # The disks of another installation are in use. Do not ask the operator to accept them as new.
     problems = (
-        check_disks([item for item in members if not item.strangers])
+        check_disks([item for item in members if not item.strangers and not item.leaves])
         + check_strangers(members)
         + check_one_cluster(name, members)
     )
     cluster_id, voters, first_start = "", "", False
     known = sorted(set().union(*(item.cluster_ids for item in members)))
     written_down = any(item.manifest for item in members)
-    if not known:
+    if all(item.leaves for item in members):
+        cluster_id = next(iter(known), "")
+    elif not known:
         problems += check_complete(name, members, "the cluster does not exist yet")
         cluster_id, voters, first_start = new_cluster_id(members), initial_controllers(members), True
     elif written_down and not any(item.started for item in members):
@@ -309,7 +328,7 @@ def judge_cluster(name: str, members: list[Member]) -> Decision:
         problems += check_lost(name, members, cluster_id) or check_blank_controllers(members)
         voters = next((item.manifest["initial_controllers"] for item in members if item.manifest), "")
     nodes = {item.name: plan_node(item, cluster_id, voters, first_start) for item in members if item.report is not None}
-    return Decision(cluster_id, problems, nodes)
+    return Decision(cluster_id, problems, nodes, first_start)
 
 
 def new_cluster_id(members: list[Member]) -> str:
@@ -325,12 +344,6 @@ def added_directories(item: Member) -> dict[str, Any]:
     return {"format": "observer" if item.is_controller else "broker", "directories": blank}
 
 
-def may_have_replicas(item: Member, first_start: bool) -> bool:
-    """Return whether the cluster may have replicas on a blank disk of a node: those of a replaced disk, or of a reinstalled host."""
-    blank = [disk for disk in item.disks if not disk.meta]
-    return not first_start and any(not item.manifest or disk.accepted for disk in blank)
-
-
 def plan_node(item: Member, cluster_id: str, voters: str, first_start: bool) -> dict[str, Any]:
     """Return the plan for a node: its manifest, how to format it, and which directories to format."""
     mode = format_mode(item, first_start)
@@ -339,7 +352,6 @@ def plan_node(item: Member, cluster_id: str, voters: str, first_start: bool) -> 
         "format": mode,
         "directories": [disk.path for disk in item.disks if not disk.meta] if mode != "none" else [],
         "added": added_directories(item),
-        "may_have_replicas": may_have_replicas(item, first_start),
         "manifest": planned_manifest(item, cluster_id, voters),
         "started": item.started,
     }

@@ -145,6 +145,9 @@ def check_unformatted(disk: Disk) -> list[Problem]:
     """Check a directory without meta.properties: empty as it should be, or emptied since it was formatted."""
     if disk.accepted:
         return []
+    if disk.was_formatted and disk.found.get("foreign"):
+        why = f"was formatted before, but now has no meta.properties and contains {', '.join(disk.found['foreign'])}"
+        return [disk.problem(why, "Mount the correct disk, or move these files away")]
     if disk.was_formatted:
         where = f"it was on {disk.record['mountpoint']} ({disk.record['fstype']})" if disk.record else ""
         now = f"is on {disk.found['mountpoint']} ({disk.found['fstype']})"
@@ -154,6 +157,13 @@ def check_unformatted(disk: Disk) -> list[Problem]:
         why = f"is not formatted, but contains {disk.found['entries']} files that are not Kafka's"
         return [disk.problem(why, "Use an empty directory, or move the files away")]
     return []
+
+
+def is_replaceable(found: dict[str, Any], record: Optional[dict[str, Any]]) -> bool:
+    """Return whether naming a node as replaced accepts a directory: not a blank one whose disk is not mounted, or has other files."""
+    if found["meta"]:
+        return True
+    return not found.get("foreign") and (record or found)["mountpoint"] == found["mountpoint"]
 
 
 def check_mount(disk: Disk, then: str) -> list[Problem]:

@@ -3,7 +3,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 from .._base.problems import Problem
@@ -26,10 +26,12 @@ WAY_BACK = {
 }
 
 
-def left_alone(nodes: Iterable[Mapping[str, Any]], reports: Mapping[str, Any], replaced: str = "") -> dict[str, str]:
+def left_alone(
+    nodes: Iterable[Mapping[str, Any]], reports: Mapping[str, Any], active: Collection[str] = ()
+) -> dict[str, str]:
     """Return the skipped nodes, each with the reason. A masked unit counts even while its process still runs.
 
-    `replaced` is the node that starts with other disks in this run, also if it had been removed.
+    `active` are the nodes that this run replaces or removes; they take part although they had been removed before.
     """
     found = {}
     for node in nodes:
@@ -38,7 +40,7 @@ def left_alone(nodes: Iterable[Mapping[str, Any]], reports: Mapping[str, Any], r
             found[name] = MAINTENANCE
         elif report.get("kafka_masked"):
             found[name] = MASKED
-        elif (report.get("manifest") or {}).get("removed") and name != replaced:
+        elif (report.get("manifest") or {}).get("removed") and name not in active:
             found[name] = REMOVED
     return found
 

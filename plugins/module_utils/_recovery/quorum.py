@@ -13,6 +13,8 @@ from dataclasses import asdict, dataclass, field
 from typing import Any, Optional
 
 from .._base.text import shorten_names
+from .._guard.actions import Known, Restore
+from .._guard.verdict import judge_action
 from .._host.installation import find_predecessor
 from .._host.metadata_log import Position
 from .._model.model import Model, Node
@@ -76,6 +78,8 @@ class Recovery:
     """Higher than every epoch in which a node has taken part."""
     voters: list[str] = field(default_factory=list)
     """The hosts of all controllers that vote."""
+    hosts: list[str] = field(default_factory=list)
+    """The hosts of the cluster that answered."""
     lost: dict[str, dict[str, Any]] = field(default_factory=dict)
     """The identity of each lost controller: `cluster_id`, `node_id`, `directory_id`."""
     bare: list[str] = field(default_factory=list)
@@ -167,9 +171,14 @@ def read_quorum(model: Model, name: str, results: RunResults, chosen: str) -> Qu
 def judge_quorum(quorum: Quorum) -> Recovery:
     """Decide for one cluster."""
     name, lost = quorum.name, quorum.lost
+    foreign = judge_action(describe_restore(quorum), Known()) if quorum.copies else []
+    if foreign:
+        return Recovery([], [f"{name}: {text}." for text in foreign])
     is_healthy = bool(quorum.leader) and not lost and not quorum.is_forgetful
     if quorum.leader and is_healthy:
         lines = [f"{name}: {quorum.leader.name} leads the quorum, and no controller has lost its metadata log."]
+        silent = shorten_names(item.name for item in quorum.members.values() if not item.report)
+        lines += [f"{name}: {silent} did not answer. The quorum needs no recovery for that."] if silent else []
     else:
         lines = [f"{name}: {text}" for text in describe_quorum(quorum)]
     problems = [] if is_healthy else [f"{name}: {text}" for text in find_obstacles(quorum)]
@@ -182,10 +191,23 @@ def judge_quorum(quorum: Quorum) -> Recovery:
         source=(quorum.chosen or quorum.copies[0].name) if lost else "",
         epoch=max(epochs) + 1,
         voters=[item.name for item in quorum.voters],
+        hosts=[item.name for item in quorum.members.values() if item.report],
         lost={item.name: find_identity(quorum, item) for item in lost},
-        bare=[item.name for item in quorum.voters if not item.report["kafka_version"]],
+        bare=[item.name for item in quorum.voters if item.report and not item.report["kafka_version"]],
         manifest=find_manifest(quorum),
     )
+
+
+def describe_restore(quorum: Quorum) -> Restore:
+    """Return the recovery as an action for the guard. The cluster's id is the one in the manifests with its name."""
+    members = [item for item in quorum.members.values() if item.report]
+    manifests = {item.name: item.report["manifest"] for item in members if item.report["manifest"]}
+    disks = {item.name: item.disk["meta"]["cluster_id"] for item in members if item.disk["meta"]}
+    ids = {found["cluster_id"] for found in manifests.values() if found["cluster_name"] == quorum.name}
+    ids = ids or {found["cluster_id"] for found in manifests.values()} or set(disks.values())
+    expected = ids.pop() if len(ids) == 1 else ""
+    foreign = {host: found["cluster_id"] for host, found in manifests.items() if found["cluster_id"] != expected}
+    return Restore(expected, {**disks, **foreign})
 
 
 def find_manifest(quorum: Quorum) -> dict[str, Any]:

@@ -92,10 +92,14 @@ class Probe:
 
     def sample(self) -> Sample:
         """Take one sample."""
+        snapshot = self.look()
+        return Sample(snapshot, {target.node_id: self._behind(snapshot, target) for target in self.question.targets})
+
+    def look(self) -> Snapshot:
+        """Take a snapshot, without asking the targets how far behind they are."""
         targets = self.question.targets
         with_brokers = not targets or any(target.is_broker for target in targets)
-        snapshot = self._through_brokers() if with_brokers else self._through_controllers()
-        return Sample(snapshot, {target.node_id: self._behind(snapshot, target) for target in targets})
+        return self._through_brokers() if with_brokers else self._through_controllers()
 
     def judge(self, gate: str, now: Sample, earlier: Optional[Sample]) -> Verdict:
         """Return a gate's verdict on a sample and an earlier one."""

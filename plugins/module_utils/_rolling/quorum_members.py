@@ -9,7 +9,7 @@ nothing is sent again before the quorum has been read.
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Optional
 
@@ -17,7 +17,8 @@ from .._admin.node import STALL_SECONDS, AdminError, BehindError, Listeners, Rep
 from .._admin.voters import Membership, VoterNode, find_active, has_moved, parse_directory
 from .._base.endpoint import Endpoint
 from .._base.errors import InputError
-from .snapshot import format_ids
+from .._guard.actions import Known, RemoveVoters
+from .._guard.verdict import require_safe
 
 DONE, WAIT, REMOVE, ADD, MOVE = "done", "wait", "remove", "add", "move"
 POLL_SECONDS = 0.5
@@ -57,18 +58,9 @@ def choose_step(members: Membership, candidate: Candidate) -> str:
     return REMOVE if old else ADD
 
 
-def explain_loss(members: Membership, leaving: Collection[int]) -> str:
-    """Return why the quorum cannot lose these voters, or an empty string. Kafka itself would remove even the last healthy one."""
-    staying = [voter for voter in members.voters if voter.node_id not in leaving]
-    healthy = [voter.node_id for voter in staying if members.keeps_up(voter)]
-    needed = len(staying) // 2 + 1
-    if staying and len(healthy) >= needed:
-        return ""
-    listed = format_ids(voter.node_id for voter in staying)
-    return (
-        f"controller {format_ids(leaving)} cannot leave the quorum: of the remaining voters ({listed}), {needed} must keep up, but only "
-        f"{format_ids(healthy)} do. Bring the others back first"
-    )
+def count_voters(members: Membership) -> Known:
+    """Return for the guard which voters keep up."""
+    return Known(members.cluster_id, voters={voter.node_id: members.keeps_up(voter) for voter in members.voters})
 
 
 def join_quorum(controllers: Iterable[Endpoint], candidate: Candidate) -> bool:
@@ -100,9 +92,7 @@ def leave_quorum(controllers: Iterable[Endpoint], node_id: int) -> bool:
 
 
 def _remove(node: VoterNode, members: Membership, node_id: int) -> None:
-    problem = explain_loss(members, {node_id})
-    if problem:
-        raise InputError(problem)
+    require_safe(RemoveVoters(frozenset({node_id})), count_voters(members))
     for voter in members.voters:
         if voter.node_id == node_id:
             node.remove_voter(members.cluster_id, voter)

@@ -36,6 +36,10 @@ class Snapshot:
         """Return the effective min.insync.replicas of a partition."""
         return self.min_isr.get(partition.topic, 1)
 
+    def factor(self, partition: Partition) -> int:
+        """Return the replication factor of a partition; replicas that are being added do not count."""
+        return len(partition.replicas) - len(self.reassigning.get((partition.topic, partition.number), ()))
+
     @property
     def silent(self) -> frozenset[int]:
         """Return the unfenced brokers that do not follow the active controller: stopped, cut off, or overloaded."""

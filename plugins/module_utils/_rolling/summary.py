@@ -91,7 +91,7 @@ def summarize_partitions(snapshot: Snapshot) -> dict[str, Any]:
         "topics": len({partition.topic for partition in snapshot.partitions}),
         "partitions": len(snapshot.partitions),
         **{risk: len(partitions) for risk, partitions in risks.items()},
-        "most_replicas": max((len(partition.replicas) for partition in snapshot.partitions), default=0),
+        "most_replicas": max((snapshot.factor(partition) for partition in snapshot.partitions), default=0),
         "holders": sorted({node for partition in snapshot.partitions for node in partition.replicas}),
         "last_in_sync": find_last_in_sync(snapshot.partitions),
         "reassigning": len(snapshot.reassigning),

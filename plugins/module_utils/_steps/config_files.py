@@ -19,6 +19,7 @@ from ansible.module_utils.basic import AnsibleModule
 from .._files import directories
 from .._files.atomic import owner_ids, replace_file
 from .._files.compare import Difference, compare_file, read_bytes, read_text
+from .._host.comments import rewrite_comments
 
 OCTAL = re.compile("[0-7]{3,5}")
 COMMON = {
@@ -186,9 +187,16 @@ def is_replaced(difference: Difference) -> bool:
     return difference.changed and difference.exists
 
 
+def release_comments(entry: dict[str, Any]) -> dict[str, Any]:
+    """Return a held file as one to write now if only its comments and blank lines differ: they need no restart."""
+    old = read_text(entry["path"]) if entry["hold"] and entry["content"] else None
+    text = None if old is None or old == entry["content"] else rewrite_comments(entry["path"], old, entry["content"])
+    return entry if text is None else {**entry, "content": text, "hold": False}
+
+
 def write_files(module: AnsibleModule, params: dict[str, Any]) -> dict[str, Any]:
     """Write the files and return the module's result."""
-    entries = params["files"]
+    entries = [release_comments(entry) for entry in params["files"]]
     differences = {
         item["path"]: compare_file(item["path"], desired_content(item), item["sensitive"], frozenset(item["secrets"]))
         for item in entries

@@ -3,15 +3,23 @@
 
 from __future__ import annotations
 
+import contextlib
+import fcntl
 import os
-import shutil
 from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
 from .._files.atomic import replace_file
 from .._files.compare import Difference, read_text
-from .._host.storage import MANIFEST, manifest_text, meta_properties, read_manifest
+from .._files.directories import make_directory
+from .._files.remove import remove_entry
+from .._guard.actions import Erase, Known
+from .._guard.verdict import require_safe
+from .._host.kafka_files import CLEAN_SHUTDOWN, META, find_foreign, find_own, list_names
+from .._host.mounts import mountpoint_of
+from .._host.storage import MANIFEST, manifest_text, meta_properties, read_manifest, read_mounts
+from .._rolling.ask_guard import ask_guard
 from .._run.tools import LOCALE, SERVER_CACHE, TOOL_OPTIONS, UMASK
 
 ARGUMENTS = {
@@ -32,7 +40,7 @@ def write_manifest(module: AnsibleModule, manifest: dict[str, Any]) -> Optional[
     if not difference.changed:
         return None
     if not module.check_mode:
-        os.makedirs(os.path.dirname(MANIFEST), exist_ok=True)
+        make_directory(os.path.dirname(MANIFEST))
         replace_file(MANIFEST, difference.after)
     return difference
 
@@ -63,20 +71,10 @@ def format_command(module: AnsibleModule, decision: dict[str, Any]) -> list[str]
     ]
 
 
-def make_parents(path: str) -> None:
-    """Create missing parent directories, accessible to everyone whatever root's umask is."""
-    if os.path.isdir(path):
-        return
-    make_parents(os.path.dirname(path))
-    os.mkdir(path)
-    os.chmod(path, 0o755)  # noqa: S103 - the result of mkdir with the usual umask
-
-
 def make_directories(module: AnsibleModule, paths: list[str]) -> None:
     """Create missing directories, and make Kafka's user the owner of all, because a new disk belongs to root."""
     for path in paths:
-        make_parents(os.path.dirname(path))
-        os.makedirs(path, exist_ok=True)
+        make_directory(path, 0o750)
         module.set_mode_if_different(path, "0750", False)
         module.set_owner_if_different(path, USER, False)
         module.set_group_if_different(path, USER, False)
@@ -87,7 +85,14 @@ def format_directories(module: AnsibleModule, decision: dict[str, Any]) -> list[
     blank = [path for path in decision["directories"] if meta_properties(path) is None]
     if not blank or decision["format"] == "none" or module.check_mode:
         return blank if decision["format"] != "none" else []
+    refusals = ask_guard(decision["guard"]) if decision.get("guard") else []
+    if refusals:
+        module.fail_json(msg=f"{'. '.join(refusals)}. Nothing was formatted.")
     make_directories(module, blank)
+    for path in blank:
+        # `rm *` leaves it behind, and with it the controller would keep the empty broker among the eligible leader replicas.
+        with contextlib.suppress(FileNotFoundError):
+            os.unlink(os.path.join(path, CLEAN_SHUTDOWN))
     code, out, err = module.run_command(
         format_command(module, decision), umask=UMASK, environ_update={"LC_ALL": LOCALE}
     )
@@ -110,22 +115,38 @@ def as_formatted(manifest: dict[str, Any]) -> dict[str, Any]:
     return {**manifest, "directories": directories}
 
 
-def erase_directories(module: AnsibleModule, manifest: dict[str, Any]) -> list[str]:
-    """Delete the content of the node's directories, then the manifest; return their paths. Skip directories with other data."""
+def erase_directories(module: AnsibleModule, manifest: dict[str, Any], cluster_id: str) -> dict[str, Any]:
+    """Delete what Kafka has created in the node's directories, then the manifest. Skip directories of other nodes, and mounts inside."""
+    is_running = not module.check_mode and any(is_locked(path) for path in manifest["directories"])
+    require_safe(Erase(cluster_id, manifest["cluster_id"], is_running), Known())
     owner = {"cluster_id": manifest["cluster_id"], "node_id": manifest["node_id"]}
     found = [path for path in manifest["directories"] if owner.items() <= (meta_properties(path) or {}).items()]
-    if module.check_mode:
-        return found
+    mounts, kept = read_mounts(), []
     for path in found:
+        place = mountpoint_of(path, mounts)
+        own = [entry for entry in find_own(path) if os.path.islink(entry) or mountpoint_of(entry, mounts) == place]
+        kept += sorted({os.path.join(path, name) for name in find_foreign(path)} - {*own, *manifest["directories"]})
         # The mark of the owner goes last, so that an interrupted call can go on.
-        for name in sorted(os.listdir(path), key=lambda name: name == "meta.properties"):
-            entry = os.path.join(path, name)
-            if os.path.isdir(entry) and not os.path.islink(entry):
-                shutil.rmtree(entry)
-            else:
-                os.unlink(entry)
-    os.unlink(MANIFEST)
-    return found
+        for entry in [] if module.check_mode else sorted(own, key=lambda entry: entry == os.path.join(path, META)):
+            remove_entry(entry)
+    if not module.check_mode:
+        os.unlink(MANIFEST)
+    return {
+        "erased": found,
+        "kept": kept + [path for path in manifest["directories"] if path not in found and list_names(path)],
+    }
+
+
+def is_locked(path: str) -> bool:
+    """Return whether a running Kafka has locked a directory."""
+    try:
+        with open(os.path.join(path, ".lock"), "rb") as stream:
+            fcntl.lockf(stream, fcntl.LOCK_SH | fcntl.LOCK_NB)
+    except FileNotFoundError:
+        return False
+    except (BlockingIOError, PermissionError):
+        return True
+    return False
 
 
 def reach_stage(module: AnsibleModule) -> dict[str, Any]:
@@ -133,8 +154,8 @@ def reach_stage(module: AnsibleModule) -> dict[str, Any]:
     decision, stage = module.params["decision"], module.params["stage"]
     if stage == "erased":
         written = read_manifest()
-        erased = erase_directories(module, written) if written else []
-        return {"changed": bool(written), "formatted": [], "erased": erased, "manifest": {}}
+        done = erase_directories(module, written, decision["cluster_id"]) if written else {"erased": [], "kept": []}
+        return {"changed": bool(written), "formatted": [], "manifest": {}, **done}
     formatted: list[str] = []
     manifest = decision["manifest"] if stage == "recorded" else read_manifest() or decision["manifest"]
     if stage == "formatted":

@@ -8,6 +8,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from .._base.errors import InputError
+
 Result = dict[str, Any]
 
 
@@ -34,6 +36,8 @@ def finish_step(module: AnsibleModule, action: Callable[[AnsibleModule], Result]
         result = action(module)
     except OSError as error:
         module.fail_json(msg=describe_error(error))
+    except InputError as problem:
+        module.fail_json(msg=f"{problem}.")
     module.exit_json(**result)
 
 

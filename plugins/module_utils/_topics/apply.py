@@ -27,8 +27,10 @@ def read_topics(node: ResourcesNode, topics: list[Declared]) -> Seen:
     """Read the existing declared topics, with one request for all partitions and one per 1,000 topics for configs."""
     metadata = node.metadata()
     factors: dict[str, list[int]] = defaultdict(list)
+    # Replicas that a move is adding do not count; none of them is in sync for long.
+    adding = node.reassignments() if any(len(item.isr) < len(item.replicas) for item in metadata.partitions) else {}
     for partition in metadata.partitions:
-        factors[partition.topic].append(len(partition.replicas))
+        factors[partition.topic].append(len(partition.replicas) - len(adding.get(partition[:2], ())))
     wanted = {topic.name for topic in topics} & set(factors)
     configs = node.topic_configs(wanted)
     existing = {

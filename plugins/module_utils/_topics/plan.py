@@ -22,6 +22,7 @@ DANGEROUS = {
     MIN_ISR: "min.insync.replicas",
     "unclean.leader.election.enable": "unclean.leader.election.enable",
 }
+REMOTE = "remote.storage.enable"
 INTERNAL = "__"
 ALLOW_DELETE = "kafka_topics_allow_delete"
 
@@ -32,6 +33,7 @@ class Permissions:
 
     delete: bool = False
     data_loss: frozenset[str] = frozenset()
+    deletable: frozenset[str] = frozenset()
 
 
 @dataclass
@@ -75,9 +77,9 @@ def _delete(plan: TopicPlan, topic: Declared, seen: Seen, allowed: Permissions) 
     holds = data_loss.format_limit(seen.bytes.get(topic.name, 0))
     if topic.name.startswith(INTERNAL):
         plan.problems.append(f"{topic.name}: Kafka's own topics are never deleted. Remove it from kafka_topics")
-    elif not allowed.delete:
+    elif not allowed.delete and topic.name not in allowed.deletable:
         plan.problems.append(
-            f"{topic.name}: would be deleted with {holds} of messages. To confirm, run again with -e {ALLOW_DELETE}=true"
+            f"{topic.name}: would be deleted with {holds} of messages. To confirm, run again with -e {ALLOW_DELETE}={topic.name}"
         )
     else:
         plan.warnings.append(f"{topic.name}: deleted with {holds} of messages")
@@ -170,18 +172,26 @@ def _dangers(topic: Declared, there: Existing, seen: Seen, allowed: Permissions)
         name: topic.configs[key] if topic.configs.get(key) is not None else there.configs.get(key)
         for key, name in DANGEROUS.items()
     }
-    found = []
+    sentences = {REMOTE: _describe_remote(topic, there)}
     for key, name in DANGEROUS.items():
         if key in topic.configs and not _is_so(there, key, topic.configs[key]):
             sentence = data_loss.describe_danger(name, old, new, None)
             if topic.configs[key] is None and key in there.own:
                 sentence = f"the cluster's default applies again instead of {there.configs.get(key)}, whatever it is"
-            if sentence:
-                found.append(
-                    f"{topic.name}: {key}={show_value(topic.configs[key])}: {sentence}; {_at_stake(topic.name, key, seen)}. "
-                    f"To confirm, run again with -e {data_loss.CONFIRM}={topic.name}"
-                )
-    return found
+            sentences[key] = sentence
+    return [
+        f"{topic.name}: {key}={show_value(topic.configs[key])}: {sentence}; {_at_stake(topic.name, key, seen)}. "
+        f"To confirm, run again with -e {data_loss.CONFIRM}={topic.name}"
+        for key, sentence in sentences.items()
+        if sentence
+    ]
+
+
+def _describe_remote(topic: Declared, there: Existing) -> str:
+    """Describe the loss if tiered storage is switched off. Kafka accepts that only together with the deletion of the remote tier."""
+    was_on = (there.configs.get(REMOTE) or "").lower() == "true"
+    stays_on = REMOTE not in topic.configs or (topic.configs[REMOTE] or "").strip().lower() == "true"
+    return "all messages in the remote tier would be deleted" if was_on and not stays_on else ""
 
 
 def show_value(value: Optional[str]) -> str:

@@ -4,12 +4,11 @@
   ansible.builtin.systemd_service:
     name: kafka.service
     state: stopped
+  register: __kafka_reboot_stopped
 
 - name: Reboot | Upgrade the packages
-  ansible.builtin.apt:
-    update_cache: true
-    upgrade: safe
-  environment: { NEEDRESTART_MODE: l } # only list services that need a restart: the host restarts anyway
+  kraftops.kafka.system_packages:
+    upgrade: true
   when: kafka_reboot_upgrade | bool
 
 # Its unit is enabled, so Kafka starts with the host.

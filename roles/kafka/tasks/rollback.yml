@@ -14,7 +14,7 @@
     directories: "{{ __kafka_data_directories if __kafka_predecessor else [] }}"
   register: __kafka_turn_back
   failed_when: false
-  when: __kafka_turn_failed.written | length > 0 or __kafka_predecessor
+  when: __kafka_turn_failed.written | length > 0 or __kafka_predecessor or __kafka_not_rebooted | bool
 
 - name: Rollback | Wait until the node is ready
   kraftops.kafka.kafka_node_ready:
@@ -27,7 +27,15 @@
     stall_timeout: "{{ kafka_start_stall_timeout }}"
   register: __kafka_turn_again
   failed_when: false
-  when: __kafka_turn_failed.written | length > 0 or __kafka_predecessor
+  when: __kafka_turn_failed.written | length > 0 or __kafka_predecessor or __kafka_not_rebooted | bool
+
+- name: Rollback | Fail if the host was not rebooted
+  ansible.builtin.fail:
+    msg: >-
+      {{ inventory_hostname }} was not rebooted (details above). Kafka had been stopped for it, and
+      {{ 'is serving again' if __kafka_turn_again.cluster_id is defined else 'is still not ready: ' ~
+         __kafka_turn_back.msg | default(__kafka_turn_again.msg, true) }}. No further host was rebooted.
+  when: __kafka_not_rebooted | bool
 
 - name: Rollback | Fail if there was nothing to roll back
   ansible.builtin.fail:

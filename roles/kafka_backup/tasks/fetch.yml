@@ -1,7 +1,7 @@
 ---
 - name: Backup | Create a folder on this machine
   ansible.builtin.file:
-    path: "{{ kafka_backup_dir }}/{{ __kafka_backup.folder | basename }}/{{ inventory_hostname }}"
+    path: "{{ __kafka_backup_here }}/{{ inventory_hostname }}"
     state: directory
     mode: "0700"
   delegate_to: localhost
@@ -10,6 +10,6 @@
 - name: Backup | Fetch the files
   ansible.builtin.fetch:
     src: "{{ __kafka_backup.folder }}/{{ item }}"
-    dest: "{{ kafka_backup_dir }}/{{ __kafka_backup.folder | basename }}/{{ inventory_hostname }}/"
+    dest: "{{ __kafka_backup_here }}/{{ inventory_hostname }}/"
     flat: true
   loop: "{{ __kafka_backup.files }}"

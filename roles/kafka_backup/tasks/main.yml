@@ -21,5 +21,7 @@
 - name: Backup | Show where it is
   kraftops.kafka.show_text:
     lines:
-      - "{{ 'Would save' if ansible_check_mode else 'Saved' }} on each host in {{ __kafka_backup.folder }}."
+      - >-
+        {{ 'Would save' if ansible_check_mode else 'Saved' }} on each host in
+        {{ __kafka_backup.folder }}{{ ', and on this machine in ' ~ __kafka_backup_here if kafka_backup_dir else '' }}.
   run_once: true

@@ -6,12 +6,12 @@ argument_specs:
       - Reports and plans; moves only with O(kafka_balance_execute). See P(kraftops.kafka.kafka_partition_balance#module).
     options:
       kafka_balance_execute:
-        description: Execute the plan. By default, it is only shown.
-        type: bool
+        description: Execute the plan; true, or the name of the cluster. By default, it is only shown.
+        type: raw
         default: false
       kafka_balance_cancel:
-        description: Revert running moves, and remove all their throttles.
-        type: bool
+        description: Revert running moves, and remove all their throttles; true, or the name of the cluster.
+        type: raw
         default: false
       kafka_balance_drain:
         description: Brokers to move all replicas off, by name; a list, or comma-separated text.

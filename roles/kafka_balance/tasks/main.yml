@@ -1,15 +1,16 @@
 ---
-# Report and restore the balance of partitions through one broker of each cluster.
+# Report and restore the balance of partitions through one broker of each cluster. remove.yml sets __kafka_drain: it only empties
+# brokers, through one that stays, and changes no replication factor.
 - name: Balance | Report, and move partitions if requested
   kraftops.kafka.kafka_partition_balance:
     bootstrap: "{{ __kafka_cluster.bootstrap }}"
     names: "{{ dict(__kafka_mates | map(attribute='node_id') | map('string') | zip(__kafka_cluster.brokers)) }}"
-    execute: "{{ kafka_balance_execute }}"
-    cancel: "{{ kafka_balance_cancel }}"
-    drain: "{{ kafka_balance_drain }}"
+    execute: "{{ __kafka_drain.execute if __kafka_drain is defined else lookup('kraftops.kafka.confirmed', 'kafka_balance_execute', cluster=__kafka_cluster.name) }}"
+    cancel: "{{ __kafka_drain is not defined and lookup('kraftops.kafka.confirmed', 'kafka_balance_cancel', cluster=__kafka_cluster.name) }}"
+    drain: "{{ __kafka_drain.brokers if __kafka_drain is defined else kafka_balance_drain }}"
     exclude_brokers: "{{ kafka_balance_exclude_brokers }}"
     exclude_topics: "{{ kafka_balance_exclude_topics }}"
-    topics: "{{ kafka_topics }}"
+    topics: "{{ [] if __kafka_drain is defined else kafka_topics }}"
     tolerance: "{{ kafka_balance_tolerance }}"
     throttle: "{{ kafka_balance_throttle }}"
     batch: "{{ kafka_balance_batch }}"
@@ -19,7 +20,7 @@
     __kafka_mates: "{{ __kafka_cluster.brokers | map('extract', __kafka_model.nodes) | list }}"
     __kafka_exporters: "{{ (__kafka_model | kraftops.kafka.scrape_targets(hostvars)).exporters }}"
   register: __kafka_balance
-  when: inventory_hostname == __kafka_observer
+  when: inventory_hostname == (__kafka_drain.through if __kafka_drain is defined else __kafka_observer)
 
 - name: Balance | Show
   kraftops.kafka.show_text:

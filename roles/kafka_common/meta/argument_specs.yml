@@ -23,8 +23,9 @@ argument_specs:
         type: bool
         default: false
       kafka_confirm_data_loss:
-        description: Properties and topics that may be changed although that destroys data; a list, or comma-separated text
-          (-e kafka_confirm_data_loss=log.retention.ms).
+        description: Properties and topics that may be changed although that destroys data, and hosts that may start empty although they
+          had the only copy of a partition; a list, or comma-separated text. With several clusters, properties and topics as cluster:name.
+          For use on the command line (-e kafka_confirm_data_loss=log.retention.ms).
         type: raw
         default: []
       kafka_topics:

@@ -22,6 +22,8 @@ __kafka_observer: >-
 __kafka_informant: >-
   {{ inventory_hostname if __kafka_loaded.state.running and not __kafka_predecessor
      else __kafka_preflight.informants[__kafka_cluster.name] }}
+# Kafka was stopped for a reboot that did not happen.
+__kafka_not_rebooted: "{{ __kafka_reboot_stopped is defined and not (__kafka_rebooted | default({})).rebooted | default(false) }}"
 __kafka_absent: "{{ __kafka_cluster.nodes | difference(__kafka_preflight.nodes.keys() | list) }}"
 # The nodes of the cluster for modules that ask about the whole cluster.
 __kafka_cluster_nodes: "{{ __kafka_model | kraftops.kafka.cluster_nodes(__kafka_cluster.name, unavailable=__kafka_absent) }}"

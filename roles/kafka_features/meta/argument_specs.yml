@@ -6,6 +6,7 @@ argument_specs:
       - Shows each feature that the running version supports at a higher level, what it means, and whether there is a way back.
     options:
       kafka_finalize:
-        description: Finalize the features of this release, such as 4.4, or kraft.version; only shows them if empty. For use on the command line (-e).
+        description: Finalize the features of this release, such as 4.4, or kraft.version; only shows them if empty. With several clusters, as
+          cluster:release. For use on the command line (-e).
         type: str
         default: ""

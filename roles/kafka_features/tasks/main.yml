@@ -12,7 +12,7 @@
   vars:
     kafka_backup_reason: finalize
   when:
-    - kafka_finalize | string | length > 0
+    - __kafka_finalize | string | length > 0
     - __kafka_feature_plan.levels | length > 0
     - __kafka_feature_plan.problems | length == 0
 
@@ -33,13 +33,13 @@
       kraftops.kafka.kafka_features:
         bootstrap: "{{ __kafka_cluster.bootstrap }}"
         levels: "{{ __kafka_feature_plan.levels }}"
-      check_mode: "{{ ansible_check_mode or kafka_finalize | string | length == 0 }}"
+      check_mode: "{{ ansible_check_mode or __kafka_finalize | string | length == 0 }}"
       register: __kafka_finalized
       # After an election, the new active controller does not know for some seconds which voters support a dynamic quorum.
       until: __kafka_finalized is not failed or 'not all of the voters support it' not in __kafka_finalized.msg
       retries: 6
       delay: 5
-      changed_when: __kafka_finalized is changed and kafka_finalize | string | length > 0
+      changed_when: __kafka_finalized is changed and __kafka_finalize | string | length > 0
       when: __kafka_feature_plan.levels | length > 0
 
     - name: Features | Show the outcome

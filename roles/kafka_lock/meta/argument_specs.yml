@@ -7,6 +7,6 @@ argument_specs:
     options:
       kafka_break_lock:
         description: Take the lock of a cluster even if another run holds it, and continue without a majority of its controllers. Use it
-          only if you are sure that no one is changing the cluster (-e kafka_break_lock=true).
-        type: bool
+          only if you are sure that no one is changing the cluster (-e kafka_break_lock=true, or the name of the cluster).
+        type: raw
         default: false

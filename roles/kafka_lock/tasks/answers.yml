@@ -3,7 +3,7 @@
   ansible.builtin.debug:
     msg: >-
       Replaced the lock of {{ __kafka_lock_verdict.replaced | join('; ') }}:
-      {{ 'kafka_break_lock is true' if kafka_break_lock | bool else 'that run has ended without releasing it' }}.
+      {{ 'kafka_break_lock is true' if lookup('kraftops.kafka.confirmed', 'kafka_break_lock') else 'that run has ended without releasing it' }}.
   when: __kafka_lock_verdict.replaced | length > 0
 
 - name: Lock | Report controllers that are not locked

@@ -6,8 +6,10 @@
 - name: Lock | Take or renew the lock of each cluster in this run
   kraftops.kafka.kafka_cluster_lock:
     state: held
-    replace: "{{ '*' if kafka_break_lock | bool and not __kafka_lock_renewed | default(false) else '' }}"
+    replace: "{{ '*' if not __kafka_lock_renewed | default(false) and __kafka_lock_broken | bool else '' }}"
     path: "{{ __kafka_lock_path }}"
+  vars:
+    __kafka_lock_broken: "{{ lookup('kraftops.kafka.confirmed', 'kafka_break_lock', cluster=__kafka_model.nodes[item].cluster) }}"
   delegate_to: "{{ item }}"
   loop: "{{ __kafka_lock_hosts }}"
   register: __kafka_locks

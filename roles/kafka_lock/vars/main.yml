@@ -8,7 +8,9 @@ __kafka_lock_silent: >-
   {{ (__kafka_model.nodes | difference(__kafka_preflight.nodes) | difference(__kafka_preflight.left_alone))
      if (__kafka_preflight | default({'nodes': {}})).nodes else [] }}
 # A run that changes no node is blocked only by another run, not by controllers that are down, so that monitoring can always be set up.
-__kafka_lock_majority: "{{ not kafka_break_lock | bool and ansible_play_hosts_all | intersect(__kafka_model.nodes) | length > 0 }}"
+__kafka_lock_majority: "{{ ansible_play_hosts_all | intersect(__kafka_model.nodes) | length > 0 }}"
+__kafka_lock_broken_clusters: "{{ kafka_break_lock if lookup('kraftops.kafka.confirmed', 'kafka_break_lock') else false }}"
 __kafka_lock_verdict: >-
   {{ __kafka_model | kraftops.kafka.lock_verdict(
-       __kafka_locks.results | default([]), [] if ansible_check_mode else __kafka_lock_controllers, majority=__kafka_lock_majority) }}
+       __kafka_locks.results | default([]), [] if ansible_check_mode else __kafka_lock_controllers, majority=__kafka_lock_majority,
+       broken=__kafka_lock_broken_clusters) }}

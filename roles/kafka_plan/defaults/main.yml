@@ -5,7 +5,7 @@ kafka_foreign_overrides: report
 # Name of the cluster that playbooks/upgrade.yml may upgrade although its brokers have seen clients that are too old.
 kafka_confirm_old_clients: ""
 
-# Restart every node, one at a time, even without pending changes. playbooks/rolling_restart.yml sets it.
+# Restart every node, one at a time, even without pending changes. For use on the command line (-e).
 kafka_restart_all: false
 
 # Maximum number of nodes to restart in one run; the others are reported as pending. 0 for no limit.

@@ -17,7 +17,7 @@ argument_specs:
         type: str
         default: ''
       kafka_restart_all:
-        description: Restart every node, one at a time, even without pending changes. playbooks/rolling_restart.yml sets it.
+        description: Restart every node, one at a time, even without pending changes. For use on the command line (-e).
         type: bool
         default: false
       kafka_roll_max_nodes:

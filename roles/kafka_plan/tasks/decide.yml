@@ -3,12 +3,13 @@
   ansible.builtin.set_fact:
     __kafka_plan: >-
       {{ __kafka_model | kraftops.kafka.cluster_plans(
-           hostvars, ansible_play_hosts_all, confirm=kafka_confirm_data_loss,
-           unmanaged=kafka_foreign_overrides,
-           everything=kafka_restart_all | bool,
+           hostvars, ansible_play_hosts_all, confirm=lookup('kraftops.kafka.confirmed', 'kafka_confirm_data_loss'),
+           unmanaged=lookup('kraftops.kafka.confirmed', 'kafka_foreign_overrides'),
+           everything=__kafka_request is defined or lookup('kraftops.kafka.confirmed', 'kafka_restart_all'),
+           resume=__kafka_request | default('restart'),
            set_up=__kafka_set_up | default(true),
            upgrade=__kafka_upgrade | default(false),
-           old_clients=kafka_confirm_old_clients,
+           old_clients=lookup('kraftops.kafka.confirmed', 'kafka_confirm_old_clients'),
            digest_key=lookup('kraftops.kafka.digest_key')) }}
   run_once: true
 

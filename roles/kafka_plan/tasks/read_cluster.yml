@@ -7,6 +7,23 @@
   register: __kafka_health
   when: __kafka_informant | length > 0
 
+# The plan lists the refusals among its own, and takes a missing answer for one.
+- name: Plan | Ask the guard whether nodes may start empty
+  kraftops.kafka.kafka_data_guard:
+    nodes: "{{ __kafka_question.nodes }}"
+    action: format
+    brokers: "{{ __kafka_question.brokers }}"
+    controllers: "{{ __kafka_question.controllers }}"
+    cluster_id: "{{ __kafka_question.cluster_id }}"
+    kept: "{{ __kafka_question.kept }}"
+    confirmed: "{{ __kafka_question.confirmed }}"
+  vars:
+    __kafka_question: "{{ __kafka_preflight.guard[__kafka_cluster.name] }}"
+  delegate_to: "{{ __kafka_informant or inventory_hostname }}"
+  register: __kafka_guard
+  failed_when: false
+  when: __kafka_question | length > 0
+
 - name: Plan | Read what an upgrade depends on
   kraftops.kafka.kafka_feature_info:
     nodes: "{{ __kafka_cluster_nodes }}"

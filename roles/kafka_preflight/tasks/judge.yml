@@ -4,8 +4,10 @@
   ansible.builtin.set_fact:
     __kafka_preflight: >-
       {{ __kafka_model | kraftops.kafka.preflight(
-           hostvars, kafka_accept_new_disk, secure=__kafka_secure | default(false), confirm_security=kafka_confirm_security,
-           replace=kafka_replace, take_over=__kafka_take_over | default(false),
+           hostvars, lookup('kraftops.kafka.confirmed', 'kafka_accept_new_disk'),
+           secure=__kafka_secure | default(false), confirm_security=lookup('kraftops.kafka.confirmed', 'kafka_confirm_security'),
+           replace=lookup('kraftops.kafka.confirmed', 'kafka_replace'), take_over=__kafka_take_over | default(false),
+           leaving=__kafka_leaving | default([]), confirm_data_loss=lookup('kraftops.kafka.confirmed', 'kafka_confirm_data_loss'),
            run_tags=ansible_run_tags, skip_tags=ansible_skip_tags) }}
   run_once: true
 

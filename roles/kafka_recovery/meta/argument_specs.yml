@@ -10,3 +10,8 @@ argument_specs:
           line (-e).
         type: str
         default: ""
+      kafka_recover_without:
+        description: Brokers whose copies recover_partitions.yml gives up, by name or id; a list, or comma-separated text. Only shows the
+          other copies if empty. For use on the command line (-e).
+        type: raw
+        default: []

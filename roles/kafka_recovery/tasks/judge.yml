@@ -2,7 +2,7 @@
 # No host is contacted here.
 - name: Recovery | Plan
   ansible.builtin.set_fact:
-    __kafka_recovery: "{{ __kafka_model | kraftops.kafka.recovery_plan(hostvars, kafka_recover_from) }}"
+    __kafka_recovery: "{{ __kafka_model | kraftops.kafka.recovery_plan(hostvars, lookup('kraftops.kafka.confirmed', 'kafka_recover_from')) }}"
   run_once: true
 
 - name: Recovery | Show the state of the quorum

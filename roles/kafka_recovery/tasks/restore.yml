@@ -7,6 +7,7 @@
     directory: "{{ __kafka_node.metadata_log_dir }}"
     epoch: "{{ __kafka_recovery.epoch }}"
     archive: "{{ __kafka_recovery_archive if inventory_hostname in __kafka_recovery.lost else omit }}"
+    manifest: "{{ __kafka_recovery.manifest }}"
   when: inventory_hostname in __kafka_recovery.voters
 
 # Only when every controller has its log, so that none can vote before.

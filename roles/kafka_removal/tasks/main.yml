@@ -7,7 +7,8 @@
 
 - name: Remove | Plan the removal
   ansible.builtin.set_fact:
-    __kafka_removal: "{{ __kafka_model | kraftops.kafka.removal_plan(hostvars, ansible_play_hosts_all, kafka_remove) }}"
+    __kafka_removal: >-
+      {{ __kafka_model | kraftops.kafka.removal_plan(hostvars, ansible_play_hosts_all, lookup('kraftops.kafka.confirmed', 'kafka_remove')) }}
   run_once: true
 
 - name: Remove | Show the plan
@@ -31,6 +32,6 @@
   ansible.builtin.add_host:
     name: "{{ item }}"
     groups: [kafka_leaving]
-  loop: "{{ __kafka_removal.hosts | intersect(ansible_play_hosts_all) }}"
+  loop: "{{ __kafka_removal.hosts }}"
   changed_when: false
   run_once: true

@@ -10,3 +10,13 @@
   kraftops.kafka.show_text:
     lines: "{{ __kafka_removal.after + (__kafka_removal.later if __kafka_unregistered.remaining else []) }}"
   when: not ansible_check_mode
+
+- name: Remove | Say that nothing was removed
+  kraftops.kafka.show_text:
+    lines: ["{{ __kafka_removal.cluster }}: nothing was removed, because of --check."]
+  when: ansible_check_mode
+
+- name: Remove | Fail if a node was not stopped
+  ansible.builtin.fail:
+    msg: "{{ __kafka_removal.undone | join(' ') }}"
+  when: __kafka_removal.undone | length > 0

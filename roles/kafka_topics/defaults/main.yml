@@ -1,3 +1,3 @@
 ---
-# Allow deleting topics that are declared with state: absent, including all their data.
+# Topics with state: absent that may be deleted with all their data; true for all of them. For use on the command line (-e).
 kafka_topics_allow_delete: false

@@ -6,6 +6,7 @@ argument_specs:
       - Creates, extends, changes and deletes topics through one broker of the cluster; see P(kraftops.kafka.kafka_topics#module).
     options:
       kafka_topics_allow_delete:
-        description: 'Allow deleting topics that are declared with state: absent, including all their data.'
-        type: bool
+        description: Topics that may be deleted with all their data if they are declared absent; true for all of them. With several
+          clusters, each as cluster:topic. For use on the command line (-e).
+        type: raw
         default: false

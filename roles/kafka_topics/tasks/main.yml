@@ -4,8 +4,11 @@
   kraftops.kafka.kafka_topics:
     bootstrap: "{{ __kafka_cluster.bootstrap }}"
     topics: "{{ kafka_topics }}"
-    allow_delete: "{{ kafka_topics_allow_delete }}"
-    confirm_data_loss: "{{ kafka_confirm_data_loss }}"
+    allow_delete: "{{ 'true' in __kafka_deletable }}"
+    confirm_delete: "{{ __kafka_deletable }}"
+    confirm_data_loss: "{{ lookup('kraftops.kafka.confirmed', 'kafka_confirm_data_loss', cluster=__kafka_cluster.name) }}"
+  vars:
+    __kafka_deletable: "{{ lookup('kraftops.kafka.confirmed', 'kafka_topics_allow_delete', cluster=__kafka_cluster.name) }}"
   register: __kafka_topics_done
   when: inventory_hostname == __kafka_observer
 

@@ -10,10 +10,10 @@
     absent_globs: "{{ __kafka_installed.files }}"
 
 - name: Uninstall | Remove the programs and the certificates
-  ansible.builtin.file:
-    path: "{{ item }}"
-    state: absent
-  loop: "{{ __kafka_installed.programs + ['/etc/kafka/tls'] + ([] if 'monitoring' in __kafka_kept else ['/etc/monitoring_tls']) }}"
+  kraftops.kafka.installed_files:
+    directories: "{{ __kafka_installed.programs }}"
+    certificates: "{{ ['/etc/kafka/tls'] + ([] if 'monitoring' in __kafka_kept else ['/etc/monitoring_tls']) }}"
+    keep: "{{ __kafka_data_directories + [__kafka_node.app_log_dir] }}"
 
 - name: Uninstall | Let systemd forget them
   ansible.builtin.systemd_service:
@@ -23,4 +23,12 @@
   kraftops.kafka.kafka_storage:
     stage: erased
     decision: "{{ __kafka_decision }}"
-  when: kafka_uninstall_data == kafka_uninstall
+  register: __kafka_erasure
+  when: __kafka_erases | bool
+
+- name: Uninstall | Show what was done
+  kraftops.kafka.show_text:
+    lines:
+      - >-
+        {{ inventory_hostname }}: {{ 'would uninstall' if ansible_check_mode else 'uninstalled' }} Kafka, and
+        {{ __kafka_erased_text if __kafka_erases | bool else __kafka_kept_text }}.

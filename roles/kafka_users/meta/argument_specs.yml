@@ -22,6 +22,7 @@ argument_specs:
         elements: dict
         default: []
       kafka_acls_remove:
-        description: Remove ACLs of declared users that are not declared themselves.
-        type: bool
+        description: Remove ACLs of declared users that are not declared themselves; true, or the name of the cluster. For use on the
+          command line (-e).
+        type: raw
         default: false

@@ -7,7 +7,7 @@
     users: "{{ kafka_users }}"
     acls: "{{ __kafka_users_acls + kafka_acls }}"
     quotas: "{{ kafka_quotas }}"
-    remove_acls: "{{ kafka_acls_remove }}"
+    remove_acls: "{{ lookup('kraftops.kafka.confirmed', 'kafka_acls_remove', cluster=__kafka_cluster.name) }}"
   register: __kafka_users_done
 
 - name: Users | Show the changes

@@ -11,6 +11,7 @@ import pytest
 import yaml
 
 from tests.lab.answers import FOLDER, Record, read_recording
+from tests.unit.playbooks.operations import ANSWERS
 
 MODULES = Path(__file__).resolve().parents[3] / "plugins/modules"
 RECORDINGS = sorted(path.stem for path in FOLDER.glob("*.json"))
@@ -24,7 +25,7 @@ def read_returns(module: str) -> dict[str, Any]:
         return {}
     for node in ast.parse(path.read_text(encoding="utf-8")).body:
         if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == "RETURN":
-            return dict(yaml.safe_load(ast.literal_eval(node.value)))
+            return dict(yaml.safe_load(ast.literal_eval(node.value)) or {})
     return {}
 
 
@@ -60,6 +61,12 @@ def test_a_recording_has_what_modules_promise(name: str) -> None:
 @pytest.mark.parametrize("name", RECORDINGS)
 def test_a_recording_is_small(name: str) -> None:
     assert (FOLDER / f"{name}.json").stat().st_size <= MOST_BYTES
+
+
+def test_so_have_the_answers_for_operations():
+    assert [
+        key for module, answer in ANSWERS.items() for key in list_missing(read_returns(module), answer, module)
+    ] == []
 
 
 def test_there_are_recordings() -> None:

@@ -64,5 +64,6 @@ def test_hostvars_are_read_in_one_place() -> None:
     plugins = ROOT / "plugins"
     places = {str(path.relative_to(plugins)) for path in plugins.rglob("*.py") if reads_hostvars(path)}
     assert {place for place in places if not place.startswith("module_utils/_inventory/")} == {
-        "module_utils/_model/results.py"
+        "module_utils/_model/results.py",
+        "plugin_utils/_confirmations.py",  # reads the inventory, to tell it from the command line
     }

@@ -16,6 +16,7 @@ import pytest
 from ansible.release import __version__ as ansible_core
 
 from tests.lab.answers import Call, Record, read_calls, read_lines, read_recording
+from tests.unit.playbooks.operations import OPERATIONS
 
 ROOT = Path(__file__).resolve().parents[3]
 PREFORK = "tests.unit.playbooks.prefork"
@@ -212,6 +213,7 @@ def replay(tmp_path: Path, validate: Callable[..., Outcome]) -> Callable[..., Re
         dies: dict[str, str] | None = None,
         hosts: dict[str, dict[str, Any]] | None = None,
         recording: str = NEWEST,
+        twins: dict[str, str] | None = None,
     ) -> Replayed:
         journal = tmp_path / "journal"
         journal.unlink(missing_ok=True)
@@ -220,6 +222,8 @@ def replay(tmp_path: Path, validate: Callable[..., Outcome]) -> Callable[..., Re
             "journal": str(journal),
             "changes": [asdict(change) for change in changes],
             "dies": dies or {},
+            "added": [asdict(record) for record in OPERATIONS],
+            "twins": twins,
         }
         more, origin = tmp_path / "more.json", read_recording(recording)[0]
         variables = {**origin["variables"], "kafka_artifacts": str(make_artifacts(tmp_path, origin["manifest"]))}

@@ -191,7 +191,11 @@ CASES = {
         changes=[
             report("broker-2", directories={"1": EMPTY}, kafka_active=False),
             Record("kafka_process_info", ["broker-2"], {"state": {"running": False, "pid": 0}}),
-            Record("kafka_cluster_info", ["*"], {"summary": {"partitions": {"last_in_sync": {"12": "orders-0"}}}}),
+            Record(
+                "kafka_data_guard",
+                ["*"],
+                {"refusals": ["broker-2 must not start empty: it has the last in-sync copy of orders-0"]},
+            ),
         ],
     ),
     "the plan of a change that needs restarts": Case(

@@ -39,6 +39,7 @@ CHANGING = {
     "certificates",
     *("site", "kafka", "security", "replace_authority", "upgrade", "finalize", "rolling_restart", "monitoring"),
     *("log_levels", "topics", "users", "balance", "replace", "remove", "reboot", "uninstall", "recover_quorum"),
+    "recover_partitions",
 }
 BEN = {"run": "b", "who": "ben", "host": "ops-2", "what": "site.yml", "pid": 12}
 
@@ -96,7 +97,19 @@ def test_a_front_door_begins_with_the_check_of_the_inventory(name: str) -> None:
     assert next(stages) == "check_inventory"
 
 
-OTHERS = {"adopt", "replace", "validate", "topics", "users", "balance", "status", "logs", "log_levels", "log_report"}
+OTHERS = {
+    "recover_partitions",
+    "adopt",
+    "replace",
+    "validate",
+    "topics",
+    "users",
+    "balance",
+    "status",
+    "logs",
+    "log_levels",
+    "log_report",
+}
 
 
 @pytest.mark.parametrize("name", sorted(set(FRONT_DOORS) - OTHERS))
@@ -156,7 +169,7 @@ def test_what_changes_something_takes_the_lock_before_it_plans_and_gives_it_back
     assert "unlock" in order
     work = [stage for stage in order if stage in WORKING]
     own_plays = ("certificates", "topics", "users", "balance", "finalize", "remove", "uninstall", "recover_quorum")
-    assert work or name in own_plays
+    assert work or name in (*own_plays, "recover_partitions")
     assert all(
         order.index("lock") < order.index(stage) < len(order) - 1 - order[::-1].index("unlock") for stage in work
     )
@@ -179,9 +192,8 @@ def test_what_only_reads_takes_none(name: str) -> None:
 
 @pytest.mark.parametrize("name", ["lock", "unlock"])
 def test_whatever_part_of_a_run_is_chosen_is_locked(name: str) -> None:
-    text = "".join(path.read_text(encoding="utf-8") for path in STAGES.glob("*.yml"))
-    tags = {tag.strip() for found in re.findall(r"tags: \[([^\]]*)\]", text) for tag in found.split(",")}
-    assert set(plays(STAGES / f"{name}.yml")[0]["tags"]) == tags - {"always"}
+    """With any other tag, skipping that one would skip the lock."""
+    assert plays(STAGES / f"{name}.yml")[0]["tags"] == ["always"]
 
 
 @pytest.fixture
@@ -433,6 +445,7 @@ def test_a_group_that_a_run_makes_has_one_meaning() -> None:
         "kafka_roll_first": ["change.yml"],
         "kafka_roll_last": ["change.yml"],
         "kafka_roll_deferred": ["gate.yml"],
+        "kafka_recovering": ["recover_quorum.yml"],
         "kafka_leaving": ["main.yml"],
         "kafka_retired_first": ["uninstall.yml"],
         "kafka_retired_last": ["uninstall.yml"],

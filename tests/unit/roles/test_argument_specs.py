@@ -38,7 +38,7 @@ def options(role: str) -> dict[str, dict[str, Any]]:
 
 def is_a(value: Any, kind: str) -> bool:
     """Tell whether a literal is of a type of argument specifications; a number is no truth value."""
-    return isinstance(value, TYPES[kind]) and (kind == "bool" or not isinstance(value, bool))
+    return isinstance(value, TYPES[kind]) and (kind in ("bool", "raw") or not isinstance(value, bool))
 
 
 def uncommented(text: str) -> list[str]:

@@ -27,6 +27,7 @@ def test_shape_of_the_result(fleet: Any) -> None:
     result = fleet.preflight()
     assert sorted(result) == [
         "certificates",
+        "guard",
         "informants",
         "left_alone",
         "lines",
@@ -51,15 +52,15 @@ def test_shape_of_the_result(fleet: Any) -> None:
         "cluster_id",
         "directories",
         "format",
+        "guard",
         "manifest",
-        "may_have_replicas",
         "started",
     ]
 
 
 CONFIRMED: list[tuple[Any, set[str]]] = [
     ([], set()),
-    ("", {""}),
+    ("", set()),
     ("a:/x", {"a:/x"}),
     ("a:/x, b:/y/", {"a:/x", "b:/y"}),
     (["a:/x", " b:/y/ "], {"a:/x", "b:/y"}),

@@ -25,7 +25,7 @@ class Disaster:
     def _answer(self, host: str) -> dict[str, Any]:
         meta = {"cluster_id": "c", "node_id": 1, "directory_id": f"dir-{CONTROLLERS.get(host, host)}"}
         disk = {"path": METADATA, "mountpoint": "/", "meta": meta}
-        manifest = {"directories": {METADATA: {"mountpoint": "/"}}}
+        manifest = {"cluster_id": "c", "cluster_name": "orders", "directories": {METADATA: {"mountpoint": "/"}}}
         report = {
             "directories": [disk],
             "manifest": manifest,
@@ -247,3 +247,28 @@ def test_nothing_is_said_to_be_lost_when_no_host_answers(disaster: Disaster) -> 
     found = disaster.problems("")
     assert found[0].startswith("controller-1, controller-2, controller-3, broker-1, broker-2, broker-3 did not answer")
     assert found[1:] == ["no host that answered has a copy of the metadata log."]
+
+
+@pytest.mark.parametrize("name", ["orders", "staging"])
+@pytest.mark.parametrize("chosen", ["", "controller-1", "controller-3"])
+def test_a_copy_of_another_cluster_is_never_the_best(disaster, name, chosen):
+    disaster.wipe("controller-2")
+    disaster.log("controller-3", epoch=90)
+    disaster.disk("controller-3")["meta"]["cluster_id"] = "other"
+    disaster.hostvars["controller-3"]["__kafka_report"]["report"]["manifest"].update(
+        cluster_id="other", cluster_name=name
+    )
+    plan = disaster.plan(chosen)
+    assert (plan["lines"], plan["confirmed"], plan["lost"]) == ([], False, {})
+    (problem,) = plan["problems"]
+    assert ("other on controller-3" if name == "orders" else "controller-3 has metadata of another cluster") in problem
+
+
+@pytest.mark.parametrize("silent", ["controller-2", "broker-1"])
+def test_a_look_at_a_healthy_quorum_names_the_host_that_is_down(disaster, silent):
+    disaster.lead("controller-1")
+    disaster.hostvars[silent] = {"__kafka_report": {"unreachable": True}}
+    plan = disaster.plan()
+    assert plan["problems"] == []
+    assert plan["lines"][1] == f"orders: {silent} did not answer. The quorum needs no recovery for that."
+    assert silent not in plan["hosts"]

@@ -79,6 +79,7 @@ def test_the_report_has_the_shape_that_other_tests_assume(host: Path, run_module
     assumed["users"] = {"root": {"uid": 1, "gid": 1, "group": "", "home": "", "shell": ""}}
     assumed["groups"] = {"root": {"gid": 1, "members": real["groups"]["root"]["members"]}}
     assumed["directories"][0]["strangers"] = real["directories"][0]["strangers"]
+    assumed["directories"][0]["foreign"] = real["directories"][0]["foreign"]
     assumed["identity"]["hardware"] = real["identity"]["hardware"]
     for key in ("asked", "answered"):  # added by the action
         del assumed["clock"][key]

@@ -76,11 +76,11 @@ def test_a_backup_has_everything_but_private_keys_and_only_its_owner_can_read_it
 
 def test_the_oldest_backups_are_deleted(host: Host) -> None:
     for day in (1, 2):
-        host.save(f"2026120{day}T000000Z")
+        host.save(f"2026100{day}T000000Z")
     shown = host.save(check=True)
-    assert (shown["deleted"], shown["files"]) == (["20261201T000000Z-upgrade"], [])
+    assert (shown["deleted"], shown["files"]) == (["20261001T000000Z-upgrade"], [])
     assert len(list((host.root / "backup").iterdir())) == 2
-    assert host.save()["deleted"] == ["20261201T000000Z-upgrade"]
+    assert host.save()["deleted"] == ["20261001T000000Z-upgrade"]
     assert len(list((host.root / "backup").iterdir())) == 2
 
 

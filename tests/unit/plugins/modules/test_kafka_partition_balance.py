@@ -268,3 +268,23 @@ def test_rates(text: str, expected: int) -> None:
 )
 def test_input_that_is_not_understood(balance: Run, arguments: dict[str, Any], message: str) -> None:
     assert balance(**arguments)["msg"] == message
+
+
+def test_fewer_replicas_than_min_insync_replicas_are_refused(balance, cluster):
+    cluster.topic_values["orders"] = {"min.insync.replicas": "2"}
+    (why,) = balance(topics=[{"name": "orders", "replication_factor": 1}])["impossible"]
+    assert "1 replica would be too few for min.insync.replicas 2" in why
+    assert "too few" in balance(step="begin", work={"moves": [{**MOVE, "after": [11]}]})["msg"]
+    assert cluster.log == []
+
+
+def test_a_lower_replication_factor_keeps_the_replicas_in_sync(balance, cluster):
+    cluster.partitions, cluster.isr = {("orders", 0): (11, 12, 13)}, {("orders", 0): (13,)}
+    result = balance(topics=[{"name": "orders", "replication_factor": 1}])
+    assert ([move["after"] for move in result["plan"]["moves"]], result["impossible"]) == ([[13]], [])
+
+
+def test_an_interrupted_change_of_the_replication_factor_is_finished(balance, cluster):
+    cluster.partitions = {("orders", 0): (11, 12), ("orders", 1): (12, 13, 11)}
+    moves = balance(topics=[{"name": "orders", "replication_factor": 3}])["plan"]["moves"]
+    assert [len(move["after"]) for move in moves if move["number"] == 0] == [3]

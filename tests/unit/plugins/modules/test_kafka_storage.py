@@ -8,6 +8,8 @@ import json
 import os
 import pwd
 import stat
+import subprocess
+import sys
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -276,7 +278,7 @@ def test_only_the_data_of_this_node_is_erased(node: Node) -> None:
     node.run("formatted")
     own, foreign = map(Path, node.paths)
     (own / "orders-0").mkdir()
-    (own / "orders-0" / "00.log").write_text("x")
+    (own / "orders-0" / "00000000000000000000.log").write_text("x")
     (foreign / "meta.properties").write_text("version=1\nnode.id=12\ncluster.id=c\ndirectory.id=d\n")
     assert node.run("erased", check=True)["erased"] == [str(own)]
     assert (own / "orders-0").exists()
@@ -284,6 +286,41 @@ def test_only_the_data_of_this_node_is_erased(node: Node) -> None:
     assert (list(own.iterdir()), [path.name for path in foreign.iterdir()]) == ([], ["meta.properties"])
     assert not node.manifest_file.exists()
     assert node.run("erased")["changed"] is False
+
+
+def test_an_erase_keeps_what_kafka_has_not_created(node, monkeypatch):
+    node.run("recorded")
+    node.run("formatted")
+    own, segment = Path(node.paths[0]), "00000000000000000000.log"
+    kept = ["backup-2024/dump.sql", "dump.sql", f"mounted-0/{segment}", "orders-1/notes.txt"]
+    for name in [*kept, f"orders-0/{segment}", f"orders-1/{segment}", ".lock", "replication-offset-checkpoint"]:
+        (own / name).parent.mkdir(exist_ok=True)
+        (own / name).touch()
+    monkeypatch.setattr(f"{kafka_storage.reach_stage.__module__}.read_mounts", lambda: {str(own / "mounted-0"): {}})
+    result = node.run("erased")
+    assert sorted(str(path.relative_to(own)) for path in own.rglob("*") if path.is_file()) == kept
+    assert result["kept"] == [str(own / name.partition("/")[0]) for name in kept]
+
+
+def test_nothing_is_erased_while_kafka_runs(node):
+    node.run("recorded")
+    node.run("formatted")
+    hold = f"import fcntl; lock = open('{node.paths[1]}/.lock', 'w'); fcntl.lockf(lock, fcntl.LOCK_EX); print(flush=True); input()"
+    with subprocess.Popen([sys.executable, "-c", hold], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as kafka:
+        kafka.stdout.readline()
+        result = node.run("erased")
+        kafka.communicate(b"\n")
+    assert result["msg"].startswith("Kafka still runs on this host, so its data was not deleted")
+    assert os.path.exists(f"{node.paths[0]}/meta.properties")
+
+
+def test_a_formatted_directory_has_no_mark_of_a_clean_shutdown(node):
+    node.run("recorded")
+    mark = Path(node.paths[1], ".kafka_cleanshutdown")
+    mark.parent.mkdir(parents=True)
+    mark.touch()
+    node.run("formatted")
+    assert not mark.exists()
 
 
 def test_check_mode_writes_nothing(node: Node) -> None:

@@ -17,6 +17,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._planning.data_loss
 
 RET, LOCAL, BYTES = "log.retention.ms", "log.local.retention.ms", "log.retention.bytes"
 DAY = 86_400_000
+COMPACTS = "only the last message of each key would be kept, and messages without a key rejected"
 UNREAD, NO_VALUE = "the data loss cannot be estimated, because the value ", " cannot be parsed"
 CASES: list[tuple[str, Optional[str], Optional[str], str]] = [
     (RET, str(7 * DAY), str(DAY), "messages would be kept for 1 day instead of 7 days"),
@@ -62,7 +63,9 @@ CASES: list[tuple[str, Optional[str], Optional[str], str]] = [
         "compact,delete",
         "compacted topics would start to delete messages by age and size",
     ),
-    ("log.cleanup.policy", "delete", "compact", ""),
+    ("log.cleanup.policy", "delete", "compact", COMPACTS),
+    ("log.cleanup.policy", "delete", "delete,compact", COMPACTS),
+    ("log.cleanup.policy", "compact,delete", "compact", ""),
     ("num.partitions", "3", "1", ""),
 ]
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import base64
 import uuid
-from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -12,6 +11,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import Model, from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import RunResults, read_results
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.membership import (
+    NOT_ASKED,
     describe_joining,
     find_joining,
     find_unsafe_starts,
@@ -27,7 +27,7 @@ def voter(fleet: Any, name: str) -> dict[str, Any]:
     return {"node_id": fleet.model["nodes"][name]["node_id"], "directory_id": str(directory), "caught_up": True}
 
 
-def read(fleet: Any, summary: dict[str, Any]) -> tuple[Model, RunResults]:
+def read(fleet: Any, summary: dict[str, Any], guard: Any = None) -> tuple[Model, RunResults]:
     """Return the model and the results of a run in which broker-1 was asked about the cluster."""
     preflight = fleet.preflight()
     hostvars: dict[str, Any] = {
@@ -35,6 +35,7 @@ def read(fleet: Any, summary: dict[str, Any]) -> tuple[Model, RunResults]:
         for name, report in fleet.reports.items()
     }
     hostvars["broker-1"]["__kafka_health"] = {"summary": summary}
+    hostvars["broker-1"]["__kafka_guard"] = guard
     return from_plain(fleet.whole_model()), read_results(hostvars, hostvars)
 
 
@@ -61,35 +62,24 @@ def test_nobody_joins_a_static_quorum(running: Any) -> None:
     assert find_joining(*read(running, {"brokers": [], "quorum": {"voters": voters}})) == []
 
 
-@pytest.mark.parametrize(("last", "refused"), [("orders-0", True), ("", False)])
-def test_the_last_broker_in_sync_never_starts_empty(make_fleet: Callable[..., Any], last: str, refused: bool) -> None:
-    fleet = make_fleet()
-    fleet.run()
-    summary = {"brokers": [], "quorum": {"voters": []}, "partitions": {"last_in_sync": {"13": last} if last else {}}}
-    assert list(find_unsafe_starts(*read(fleet, summary)[:1], "orders", read(fleet, summary)[1])) == []
-    fleet.stop("broker-3")
-    fleet.wipe("broker-3", DATA)
-    fleet.options = {"replace": "broker-3"}
-    model, results = read(fleet, summary)
-    found = list(find_unsafe_starts(model, "orders", results))
-    assert [(line.host, line.refused) for line in found] == ([("broker-3", True)] if refused else [])
-    assert all("it has the last in-sync copy of orders-0" in line.reason for line in found)
-
-
-def test_a_replaced_disk_waits_until_a_node_can_be_asked(make_fleet: Callable[..., Any]) -> None:
-    """While all nodes are down, nobody knows who was in sync last. A disk that never had data does not matter."""
-    fleet = make_fleet()
-    fleet.run()
-    fleet.stop(*fleet.reports)
-    fleet.wipe("broker-3", DATA)
-    fleet.accepted = [f"broker-3:{DATA}"]
-    fleet.add("broker-4", 14, "broker")
-    model, results = read(fleet, {})
-    found = list(find_unsafe_starts(model, "orders", results))
-    assert [(line.host, line.refused) for line in found] == [("broker-3", True), ("broker-4", True)]
-    assert "Start the other nodes first" in found[0].reason
-    summary = {"brokers": [], "quorum": {"voters": []}, "partitions": {"last_in_sync": {}}}
-    assert list(find_unsafe_starts(model, "orders", read(fleet, summary)[1])) == []
+@pytest.mark.parametrize(
+    ("answer", "reasons"),
+    [
+        ({"refusals": []}, []),
+        ({"refusals": ["first", "second"]}, ["first", "second"]),
+        ({"msg": "MODULE FAILURE"}, [f"broker-3 {NOT_ASKED}"]),
+        ({}, [f"broker-3 {NOT_ASKED}"]),
+    ],
+)
+def test_a_node_starts_empty_only_if_the_guard_has_permitted_it(running, answer, reasons):
+    assert list(find_unsafe_starts(*read(running, {})[:1], "orders", read(running, {})[1])) == []
+    running.stop("broker-3")
+    running.wipe("broker-3", DATA)
+    running.options = {"replace": "broker-3"}
+    model, results = read(running, {}, answer)
+    assert [(line.reason, line.refused) for line in find_unsafe_starts(model, "orders", results)] == [
+        (why, True) for why in reasons
+    ]
 
 
 def test_a_first_start_may_be_finished_without_asking(fleet: Any) -> None:

@@ -12,13 +12,25 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._planning.removal i
 
 
 def remove(
-    fleet: Any, *names: str, late: tuple[int, ...] = (), replicas: int = 3, strangers: Any = (), level: int = 0
+    fleet: Any,
+    *names: str,
+    late: tuple[int, ...] = (),
+    replicas: int = 3,
+    strangers: Any = (),
+    level: int = 0,
+    absent: Any = None,
 ) -> dict[str, Any]:
-    """Return the plan. `late` controllers do not keep up; `strangers` are brokers in no inventory; `level` is the metadata version."""
+    """Return the plan. `late` nodes are down; `strangers` are brokers in no inventory, from id 100 on running; `level` is the metadata
+    version; `absent` has the hosts that do not take part, with the reason.
+    """
     nodes = fleet.model["nodes"].values()
     summary = {
-        "brokers": [{"node_id": node["node_id"]} for node in nodes if "broker" in node["roles"]]
-        + [{"node_id": node_id} for node_id in strangers],
+        "brokers": [
+            {"node_id": node["node_id"], "fenced": node["node_id"] in late}
+            for node in nodes
+            if "broker" in node["roles"]
+        ]
+        + [{"node_id": node_id, "fenced": node_id < 100} for node_id in strangers],
         "quorum": {
             "voters": [
                 {"node_id": node["node_id"], "caught_up": node["node_id"] not in late}
@@ -31,7 +43,14 @@ def remove(
             "holders": [node["node_id"] for node in nodes if "broker" in node["roles"]],
         },
     }
-    hostvars: dict[str, Any] = {name: {} for name in fleet.model["nodes"]}
+    absent = absent or {}
+    preflight = {
+        "nodes": {name: {} for name, why in absent.items() if why == "limit"},
+        "left_alone": {name: why for name, why in absent.items() if why == "in maintenance"},
+    }
+    hostvars: dict[str, Any] = {
+        name: {"__kafka_preflight": preflight} for name in fleet.model["nodes"] if name not in absent
+    }
     hostvars["broker-1"]["__kafka_health"] = {"summary": summary, "features": {"metadata.version": level}}
     return plan_removal(from_plain(fleet.whole_model()), read_results(hostvars, hostvars), names).as_dict()
 
@@ -88,6 +107,24 @@ def test_a_node_in_no_inventory_by_its_id(five: Any) -> None:
             {"late": (1, 2)},
             "controller-4, controller-5 cannot be removed: of the 3 controllers that stay, 1 keep up with the quorum, and 2 are needed.",
         ),
+        (
+            ["broker-4"],
+            {"late": (12,)},
+            "broker-4 cannot be removed: no replica moves while Kafka is down on broker-2.",
+        ),
+        (["broker-4"], {"absent": {"broker-4": "limit"}}, "broker-4 cannot be removed: it is outside the limit"),
+        (
+            ["broker-4"],
+            {"absent": {"broker-4": "in maintenance"}},
+            "broker-4 cannot be removed: it is skipped (in maintenance)",
+        ),
+        (
+            ["broker-4"],
+            {"absent": {"broker-4": "ssh"}},
+            "broker-4 cannot be removed: Kafka runs there, but the host did not answer",
+        ),
+        (["4", "5"], {"absent": {"controller-5": "ssh"}}, "controller-5 cannot be removed: Kafka runs there"),
+        (["177"], {"strangers": [177]}, "node 177 cannot be removed: it runs, and is in no inventory"),
     ],
 )
 def test_what_is_refused(five: Any, names: list[str], options: dict[str, Any], problem: str) -> None:
@@ -105,7 +142,7 @@ def test_a_cluster_that_does_not_answer(five: Any) -> None:
 def test_a_broker_that_is_down_still_has_replicas(five: Any) -> None:
     """Before Kafka 4.0 it is listed nowhere else."""
     summary = {
-        "brokers": [{"node_id": number} for number in (11, 12, 13)],
+        "brokers": [{"node_id": number, "fenced": False} for number in (11, 12, 13)],
         "quorum": {"voters": []},
         "partitions": {"most_replicas": 3, "holders": [11, 12, 13, 14, 77]},
     }
@@ -119,7 +156,7 @@ def test_a_broker_that_is_down_still_has_replicas(five: Any) -> None:
 def test_a_run_without_a_node_that_stays_is_refused(five: Any) -> None:
     """With --limit broker-4, no host could move its replicas away, and it would be stopped with them."""
     summary = {
-        "brokers": [{"node_id": number} for number in (11, 12, 13, 14)],
+        "brokers": [{"node_id": number, "fenced": False} for number in (11, 12, 13, 14)],
         "quorum": {"voters": []},
         "partitions": {"most_replicas": 3, "holders": [11, 12, 13, 14]},
     }
@@ -129,3 +166,16 @@ def test_a_run_without_a_node_that_stays_is_refused(five: Any) -> None:
         "orders: no node that stays takes part in this run, so nothing can be moved there. Run again without --limit"
     ]
     assert plan["lines"] == []
+
+
+def test_a_host_that_is_down_leaves_the_cluster_but_is_not_called_stopped(five):
+    plan = remove(five, "broker-4", late=(14,), absent={"broker-4": "ssh"}, level=30)
+    assert (plan["problems"], plan["drain"], plan["hosts"], plan["cordon"]) == ([], ["14"], [], [])
+    assert "stop Kafka" not in plan["lines"][0]
+    assert plan["undone"][0].startswith("broker-4 did not answer, so Kafka is not disabled there")
+
+
+def test_no_controller_leaves_a_static_quorum(five):
+    five.model["clusters"]["orders"]["quorum_voters"] = "1@controller-1:9093"
+    assert "the quorum is static" in remove(five, "controller-4", "controller-5")["problems"][0]
+    assert remove(five, "broker-4")["problems"] == []

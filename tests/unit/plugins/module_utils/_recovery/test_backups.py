@@ -17,6 +17,14 @@ def test_the_name_has_the_time_and_the_reason(reason: str, name: str) -> None:
 
 
 def test_only_the_oldest_backups_expire() -> None:
-    assert find_expired([NEW, "notes", "20200101", OLD], 1) == [OLD]
+    older = "20200101T000000Z-before-the-move"
+    assert find_expired([NEW, "notes", "20200101", "20261201T000000Z-manual", older], 1)[0] == older
     assert find_expired([NEW, OLD], 2) == []
     assert find_expired([], 0) == []
+
+
+def test_automatic_backups_push_out_neither_others_nor_their_first():
+    upgrades = [f"20261224T1{hour}0000Z-upgrade" for hour in range(8)]
+    last_year = "20251224T100000Z-upgrade"
+    names = ["20261223T100000Z-before-4-4", "20261222T100000Z-remove", last_year, *upgrades]
+    assert find_expired(names, 5) == [last_year, *upgrades[1:3]]

@@ -10,6 +10,8 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import Replica
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.voters import Membership
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.errors import InputError
+from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import RemoveVoters
+from ansible_collections.kraftops.kafka.plugins.module_utils._guard.verdict import judge_action
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.quorum_members import (
     ADD,
     DONE,
@@ -18,7 +20,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.quorum_mem
     WAIT,
     Candidate,
     choose_step,
-    explain_loss,
+    count_voters,
 )
 
 NOW = 1_000_000
@@ -68,12 +70,16 @@ def test_a_voter_is_recorded_with_its_present_address() -> None:
     assert choose_step(replace(members(), listeners={2: {"CONTROLLER": ("10.0.0.2", 9093)}}), here) == MOVE
 
 
+def explain_loss(members, leaving):
+    return "".join(judge_action(RemoveVoters(frozenset(leaving)), count_voters(members)))
+
+
 def test_the_quorum_keeps_a_healthy_majority() -> None:
     late = replica(2, behind_ms=60_000)
     assert explain_loss(members(), {3}) == ""
     assert explain_loss(members(voters=(replica(1), late, replica(3))), {2}) == ""
     reason = explain_loss(members(voters=(replica(1), late, replica(3))), {3})
     assert reason.startswith(
-        "controller 3 cannot leave the quorum: of the remaining voters (1,2), 2 must keep up, but only 1 do"
+        "node 3 cannot be removed: of the 2 controllers that stay, 1 keep up with the quorum, and 2 are needed"
     )
     assert explain_loss(members(voters=(replica(1),)), {1}) != ""

@@ -150,7 +150,7 @@ REFUSED: list[tuple[dict[str, Any], str]] = [
     ),
     (
         {"name": "orders", "state": "absent"},
-        "orders: would be deleted with 5 MiB of messages. To confirm, run again with -e kafka_topics_allow_delete=true",
+        "orders: would be deleted with 5 MiB of messages. To confirm, run again with -e kafka_topics_allow_delete=orders",
     ),
     (
         {"name": "orders", "config": {"retention.ms": DAY}},
@@ -245,3 +245,30 @@ def test_one_replica_has_none_to_spare_anyway() -> None:
 def test_a_value_that_is_none() -> None:
     with pytest.raises(InputError, match=r"^new, x: must be a string, number, boolean or list$"):
         parse_topics([{"name": "new", "config": {"x": {"a": 1}}}])
+
+
+def test_a_topic_is_deleted_only_if_it_is_named():
+    absent = {"name": "orders", "state": "absent"}
+    assert made(absent, deletable=frozenset({"orders"})).problems == []
+    assert made(absent, deletable=frozenset({"payments"})).problems != []
+
+
+@pytest.mark.parametrize(
+    ("config", "why"),
+    [
+        ({"cleanup.policy": "compact"}, "only the last message of each key would be kept"),
+        (
+            {"remote.storage.enable": False, "remote.log.delete.on.disable": True},
+            "all messages in the remote tier would be deleted",
+        ),
+        ({"remote.storage.enable": None}, "all messages in the remote tier would be deleted"),
+    ],
+)
+def test_compaction_and_the_end_of_tiered_storage_need_a_confirmation(config, why):
+    tiered = replace(
+        ORDERS, configs={**ORDERS.configs, "remote.storage.enable": "true"}, own=ORDERS.own | {"remote.storage.enable"}
+    )
+    topic, seen = {"name": "orders", "config": config}, replace(SEEN, topics={"orders": tiered})
+    (problem,) = made(topic, seen=seen).problems
+    assert why in problem
+    assert made(topic, seen=seen, data_loss=frozenset({"orders"})).problems == []

@@ -1,0 +1,123 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Filter: which copies lead the partitions whose last in-sync copy is lost."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: election_plan
+short_description: Plan the recovery of partitions whose last in-sync copy is lost
+version_added: 0.1.0
+author: The kraftops.kafka maintainers (@kraftops)
+description:
+  - Chooses the best surviving copy of each partition without a leader, and says what may be lost.
+  - Contacts no host; reads the results of M(kraftops.kafka.kafka_offline_info) and M(kraftops.kafka.kafka_replica_info).
+positional: hostvars, hosts, without
+options:
+  _input: {description: The cluster model., type: dict, required: true}
+  hostvars: {description: The variables of all hosts., type: dict, required: true}
+  hosts: {description: The brokers that answered., type: list, elements: str, required: true}
+  without:
+    description: The brokers of one cluster whose copies the operator gives up, by name or id. Without any, nothing is elected.
+    type: list
+    elements: str
+    default: []
+"""
+
+EXAMPLES = r"""
+- name: Recovery | Show the copies
+  kraftops.kafka.show_text:
+    lines: "{{ (__kafka_model | kraftops.kafka.election_plan(hostvars, ansible_play_hosts)).lines }}"
+"""
+
+RETURN = r"""
+_value:
+  description:
+    - C(lines) that describe the copies, C(problems) that prevent the recovery, and C(after), what to say once it is done.
+    - C(leaders) and C(without) for M(kraftops.kafka.kafka_unclean_election), and the C(cluster) that they are for.
+  type: dict
+"""
+
+from collections.abc import Iterator
+from typing import Any
+
+from ..module_utils._base.confirmations import split_items
+from ..module_utils._base.text import count_things
+from ..module_utils._base.untag import untag_value
+from ..module_utils._guard.actions import Copies, Known
+from ..module_utils._host.metadata_log import Position
+from ..module_utils._model.model import Model, from_plain
+from ..module_utils._model.results import RunResults, read_results
+from ..module_utils._recovery.partitions import VARIABLE, Election, plan_election
+
+
+def read_view(model: Model, cluster: str, results: RunResults) -> Known:
+    """Return what a broker of the cluster has said about its offline partitions."""
+    answers = [results[host].offline for host in model.clusters[cluster].brokers if host in results]
+    answer: dict[str, Any] = next((found for found in answers if "reason" in found), {"reason": "none was asked"})
+    names = {node.node_id: node.name for node in model.nodes_of(cluster)}
+    if answer["reason"]:
+        return Known(reason=answer["reason"], names=names)
+    rows: Iterator[dict[str, Any]] = (
+        {key: tuple(value) if isinstance(value, list) else value for key, value in row.items()}
+        for row in answer["partitions"]
+    )
+    return Known(answer["cluster_id"], tuple(Copies(**row) for row in rows), frozenset(answer["unfenced"]), names=names)
+
+
+def plan_cluster(model: Model, cluster: str, results: RunResults, given_up: list[int]) -> Election:
+    """Plan one cluster from the answers of its brokers."""
+    found = {node.node_id: results[node.name].replicas for node in model.brokers_of(cluster) if node.name in results}
+    ends = {
+        node: {name: Position(**end) for name, end in answer["ends"].items()}
+        for node, answer in found.items()
+        if "ends" in answer
+    }
+    return plan_election(read_view(model, cluster, results), ends, given_up)
+
+
+def find_brokers(model: Model, clusters: list[str], names: list[str]) -> tuple[str, list[int], list[str]]:
+    """Return the cluster and the ids of the named brokers, and the problems with the names. A broker in no inventory goes by its id."""
+    hosts = [model.nodes[name] for name in names if name in model.nodes and model.nodes[name].is_broker]
+    ids = [int(name) for name in names if name.isdecimal() and name not in model.nodes]
+    unknown = [name for name in names if name not in {node.name for node in hosts} and not name.isdecimal()]
+    problems = [
+        f"{VARIABLE} = {name}: must be a host of group kafka_brokers, or the id of a broker." for name in unknown
+    ]
+    meant = sorted({node.cluster for node in hosts}) or clusters
+    if len(meant) > 1 and not problems:
+        problems.append(
+            f"{VARIABLE} = {', '.join(names)}: fits {' and '.join(meant)}. Name brokers of one cluster, or use --limit."
+        )
+    return next(iter(meant), ""), [*(node.node_id for node in hosts), *ids], problems
+
+
+def election_plan(model: Any, hostvars: Any, hosts: Any, without: Any = ()) -> dict[str, Any]:
+    """Return the plan; see DOCUMENTATION."""
+    parsed, names = from_plain(model), split_items(untag_value(without))
+    results = read_results(hostvars, hosts)
+    clusters = sorted({parsed.nodes[host].cluster for host in results})
+    cluster, ids, problems = find_brokers(parsed, clusters, names) if names else ("", [], [])
+    chosen = [] if problems else [cluster] if names else clusters
+    plans = {name: plan_cluster(parsed, name, results, ids) for name in chosen}
+    leaders = plans[cluster].leaders if cluster in plans else {}
+    after = (
+        f"{cluster}: {count_things(len(leaders), 'partition')} recovered. Now start {', '.join(names)} with replace.yml, one at a "
+        "time, or remove it with remove.yml."
+    )
+    return {
+        "lines": [f"{name}: {line}." for name, plan in plans.items() for line in plan.lines],
+        "problems": problems + [f"{name}: {text}." for name, plan in plans.items() for text in plan.problems],
+        "cluster": cluster,
+        "leaders": leaders,
+        "without": ids,
+        "after": after,
+    }
+
+
+class FilterModule:
+    """The filter plugin for Ansible."""
+
+    def filters(self) -> dict[str, Any]:
+        """Return the filter by name."""
+        return {"election_plan": election_plan}

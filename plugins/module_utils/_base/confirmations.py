@@ -1,0 +1,97 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The variables with which an operator permits a risky step for one run, and which cluster each value is meant for."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from typing import Any, NamedTuple
+
+# How a value is written. NAME: hosts or a cluster, so it is never ambiguous. SWITCH: true, or names of clusters. TEXT and LIST: each
+# item may begin with `<cluster>:`. CHOICE: a word, for the one cluster of the run. REQUEST: true, for all clusters; it risks nothing.
+NAME, SWITCH, TEXT, LIST, CHOICE, REQUEST = "name", "switch", "text", "list", "choice", "request"
+# What Ansible takes for a truth value.
+TRUE, FALSE = ("true", "yes", "on", "1", "y", "t"), ("false", "no", "off", "0", "n", "f")
+
+
+class Confirmation(NamedTuple):
+    """A confirmation: how it is written, an example, and what it permits."""
+
+    form: str
+    example: str
+    permits: str
+    unset: Any = ""
+    """The value that confirms nothing."""
+    is_task: bool = False
+    """Whether it is what the run is for, so that the run must not skip it."""
+
+
+CONFIRMATIONS = {
+    "kafka_accept_new_disk": Confirmation(
+        NAME, "broker-3:/data/kafka", "use a directory that is empty, or not the one that was formatted there", []
+    ),
+    "kafka_acls_remove": Confirmation(SWITCH, "orders", "remove undeclared ACLs of declared users", False),
+    "kafka_balance_cancel": Confirmation(SWITCH, "orders", "revert the moves in progress", False, is_task=True),
+    "kafka_balance_execute": Confirmation(SWITCH, "orders", "move replicas as planned", False, is_task=True),
+    "kafka_break_lock": Confirmation(SWITCH, "orders", "take the lock from another run", False),
+    "kafka_confirm_data_loss": Confirmation(
+        LIST, "orders:log.retention.ms", "lose messages through a property, of a topic, or with a host's disk", []
+    ),
+    "kafka_confirm_old_clients": Confirmation(NAME, "orders", "upgrade although old clients are cut off"),
+    "kafka_confirm_security": Confirmation(NAME, "orders", "open a secured cluster, or cut off clients without TLS"),
+    "kafka_finalize": Confirmation(TEXT, "orders:4.4", "finalize the features of a release", is_task=True),
+    "kafka_foreign_overrides": Confirmation(
+        CHOICE, "remove", "delete dynamic properties that were set outside the inventory", "report"
+    ),
+    "kafka_recover_from": Confirmation(NAME, "broker-1", "restore the quorum from a host's metadata log", is_task=True),
+    "kafka_recover_without": Confirmation(
+        NAME, "broker-3", "give up a broker's copies, and elect the best of the others", [], is_task=True
+    ),
+    "kafka_remove": Confirmation(NAME, "broker-4", "remove nodes from their cluster", [], is_task=True),
+    "kafka_replace": Confirmation(NAME, "broker-3", "start a node with new disks", is_task=True),
+    "kafka_restart_all": Confirmation(REQUEST, "true", "restart nodes that have no pending change", False),
+    "kafka_topics_allow_delete": Confirmation(LIST, "orders:old-orders", "delete topics that are declared absent", []),
+    "kafka_uninstall": Confirmation(NAME, "orders", "uninstall a cluster", is_task=True),
+    "kafka_uninstall_data": Confirmation(NAME, "orders", "delete the data of that cluster too"),
+}
+
+
+def split_items(value: Any) -> list[str]:
+    """Return the items of a list, or of text with commas."""
+    parts = value if isinstance(value, (list, tuple)) else str("" if value is None else value).split(",")
+    return [item for part in parts if (item := str(part).strip())]
+
+
+def list_given(name: str, value: Any) -> list[str]:
+    """Return what a value confirms; nothing for the default."""
+    known, items = CONFIRMATIONS[name], split_items(value)
+    if known.form in (NAME, TEXT, CHOICE) or len(items) != 1:
+        return [item for item in items if item != known.unset]
+    word = items[0].lower()
+    return [] if word in FALSE else ["true"] if word in TRUE else items
+
+
+def select_confirmed(name: str, value: Any, cluster: str = "") -> Any:
+    """Return what a value confirms for one cluster. Without `cluster`, a switch is on if it is for any, and items keep their prefix."""
+    known, items = CONFIRMATIONS[name], list_given(name, value)
+    if known.form in (SWITCH, REQUEST):
+        return any(item in ("true", cluster or item) for item in items)
+    if cluster and known.form in (TEXT, LIST):
+        scoped = (item.rpartition(":") for item in items)
+        items = [rest for named, _colon, rest in scoped if named in ("", cluster)]
+    return items if isinstance(known.unset, list) else ",".join(items) or known.unset
+
+
+def check_confirmed(
+    name: str, value: Any, clusters: Collection[str], chosen: Collection[str], hosts: Collection[str]
+) -> Iterator[str]:
+    """Yield why it is unclear which cluster a value is for. `chosen` are the `clusters` of the inventory that the run changes."""
+    form = CONFIRMATIONS[name].form
+    for item in list_given(name, value) if form not in (NAME, REQUEST) else ():
+        named = ("" if item == "true" else item) if form == SWITCH else item.rpartition(":")[0]
+        if named and named not in clusters:
+            yield f"{name} = {item}: no cluster is named {named}. Use one of {', '.join(clusters)}."
+        elif not named and len(chosen) > 1 and item not in hosts:
+            example = "<cluster>" if form == SWITCH else f"<cluster>:{item}"
+            other = "" if form == CHOICE else f", or use -e {name}={example}"
+            yield f"{name} = {item}: names no cluster, and this run has {len(chosen)}: {', '.join(chosen)}. Choose one with --limit{other}."

@@ -1,0 +1,133 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The actions that take a copy of data away, or let an empty one count as full, and what is known when they are judged. Data only."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import NamedTuple, Optional, Union
+
+
+class Copies(NamedTuple):
+    """The copies of one partition; `leader` is -1 if there is none."""
+
+    topic: str
+    number: int
+    leader: int
+    replicas: tuple[int, ...]
+    isr: tuple[int, ...]
+    min_isr: int = 1
+    adding: tuple[int, ...] = ()
+    """The replicas that a move in progress is still filling."""
+    elr: tuple[int, ...] = ()
+    """The eligible leader replicas (KIP-966). Like the next two, read only for a partition without a leader."""
+    last_known: tuple[int, ...] = ()
+    """The last known leader, which Kafka elects when no eligible replica is left, whatever its disk has."""
+    offline: tuple[int, ...] = ()
+    """The replicas on a broker that is down, or in a directory that has failed."""
+    is_moving: bool = False
+
+    @property
+    def name(self) -> str:
+        """The name of its directory."""
+        return f"{self.topic}-{self.number}"
+
+    @property
+    def awaited(self) -> frozenset[int]:
+        """The replicas that Kafka would elect by itself, and the others would cut their logs to."""
+        return frozenset((*self.isr, *self.elr, *self.last_known))
+
+
+@dataclass(frozen=True)
+class Known:
+    """What is known about a cluster. None stands for what could not be read, and `reason` says why."""
+
+    cluster_id: str = ""
+    partitions: Optional[tuple[Copies, ...]] = None
+    unfenced: frozenset[int] = frozenset()
+    voters: Optional[Mapping[int, bool]] = None
+    """Whether each voter keeps up with the active controller."""
+    reason: str = ""
+    names: Mapping[int, str] = field(default_factory=dict)
+    """The inventory name of each node."""
+    brokers: frozenset[int] = frozenset()
+    """The brokers of the inventory."""
+
+    def serving(self, partition: Copies) -> frozenset[int]:
+        """Return the replicas of a partition that could be elected."""
+        return self.unfenced.intersection(partition.replicas).difference(partition.offline)
+
+    def name(self, node_id: int) -> str:
+        """Return the inventory name of a node, or its id."""
+        return self.names.get(node_id, f"node {node_id}")
+
+
+@dataclass(frozen=True)
+class Format:
+    """Nodes start with empty disks. `confirmed` are the hosts and topics whose messages the operator gives up."""
+
+    brokers: Mapping[int, frozenset[str]] = field(default_factory=dict)
+    """By broker with an empty data directory, the partitions that its other directories still have."""
+    controllers: frozenset[int] = frozenset()
+    """Those with an empty metadata directory."""
+    cluster_id: str = ""
+    confirmed: frozenset[str] = frozenset()
+
+
+@dataclass(frozen=True)
+class Stop:
+    """Nodes stop for good."""
+
+    brokers: frozenset[int] = frozenset()
+    controllers: frozenset[int] = frozenset()
+    cluster_id: str = ""
+
+
+@dataclass(frozen=True)
+class Unregister:
+    """The cluster forgets brokers."""
+
+    brokers: frozenset[int]
+
+
+@dataclass(frozen=True)
+class RemoveVoters:
+    """Controllers leave the quorum."""
+
+    controllers: frozenset[int]
+
+
+@dataclass(frozen=True)
+class Reassign:
+    """Partitions get other replicas, by their names."""
+
+    replicas: Mapping[str, tuple[int, ...]]
+
+
+@dataclass(frozen=True)
+class ElectUnclean:
+    """Partitions without a leader get one that is not in sync. `confirmed` are the brokers whose copies the operator gives up."""
+
+    leaders: Mapping[str, int]
+    confirmed: frozenset[int]
+
+
+@dataclass(frozen=True)
+class Erase:
+    """The data of a node is deleted. `found` is the id of the cluster in its manifest."""
+
+    cluster_id: str
+    found: str
+    is_running: bool
+
+
+@dataclass(frozen=True)
+class Restore:
+    """Controllers get a copy of the metadata log. `found` are the cluster ids in the directories that are read or replaced, by host."""
+
+    cluster_id: str
+    found: Mapping[str, str]
+
+
+Action = Union[Format, Stop, Unregister, RemoveVoters, Reassign, ElectUnclean, Erase, Restore]

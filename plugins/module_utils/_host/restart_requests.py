@@ -1,0 +1,35 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""A host's note of a requested restart or reboot, by which a later run knows whether it has happened since."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from .info import read_text
+
+FILE = "/var/lib/kraftops/requests.json"
+RESTART, REBOOT = "restart", "reboot"
+# After that, a request is taken as abandoned, and the next one restarts every node.
+LIFETIME_SECONDS = 7 * 24 * 3600
+
+
+def read_marks(invocation: str) -> dict[str, str]:
+    """Return what changes with a restart of Kafka, and with a reboot. In a container, only the start of its first process tells."""
+    began = read_text("/proc/1/stat").rpartition(")")[2].split()[19:20]
+    return {RESTART: invocation, REBOOT: " ".join([read_text("/proc/sys/kernel/random/boot_id").strip(), *began])}
+
+
+def read_requests(now: float) -> dict[str, dict[str, Any]]:
+    """Return the requests that still count, each with its `mark` and its time, `since`. A damaged note counts as none."""
+    try:
+        notes = json.loads(read_text(FILE))
+        return {kind: note for kind, note in notes.items() if "mark" in note and now - note["since"] < LIFETIME_SECONDS}
+    except (AttributeError, KeyError, TypeError, ValueError):
+        return {}
+
+
+def find_served(requests: dict[str, dict[str, Any]], marks: dict[str, str]) -> dict[str, float]:
+    """Return the time of each request that the host has served."""
+    return {kind: note["since"] for kind, note in requests.items() if note["mark"] != marks.get(kind, note["mark"])}

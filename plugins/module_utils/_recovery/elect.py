@@ -1,0 +1,73 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Make Kafka elect chosen replicas for partitions without a leader.
+
+No request names a leader. An unclean election takes the first replica that runs, with and without eligible leader replicas. So the chosen
+one is put first, which moves no data and needs no leader, and the order is restored afterwards.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Mapping
+
+from .._admin.moves import MovesNode, Name
+from .._admin.node import AdminError
+from .._admin.topics import Partition
+from .._base.text import shorten_changes
+from .._guard.actions import Copies, ElectUnclean, Known
+from .._guard.verdict import require_safe
+
+LEADER_SECONDS, POLL_SECONDS = 30.0, 0.5
+# The controller allows 10,000 records in one request.
+BATCH = 1000
+
+
+def find_offline(action: ElectUnclean, known: Known) -> list[Copies]:
+    """Return the partitions of the action that still have no leader."""
+    return [item for item in known.partitions or () if item.name in action.leaders and item.leader < 0]
+
+
+def elect_replicas(node: MovesNode, action: ElectUnclean, known: Known) -> None:
+    """Hold the elections if the guard permits them; raise AdminError if a partition does not get its chosen leader."""
+    require_safe(action, known)
+    offline = find_offline(action, known)
+    for start in range(0, len(offline), BATCH):
+        batch = offline[start : start + BATCH]
+        orders = {item[:2]: item.replicas for item in batch if not item.is_moving}
+        first = {
+            item[:2]: sorted(item.replicas, key=action.leaders[item.name].__ne__)
+            for item in batch
+            if not item.is_moving
+        }
+        _reorder(node, first)
+        _require_none("Kafka refused the election", node.elect_unclean(Partition(*item[:5]) for item in batch))
+        _reorder(node, orders)
+    _wait_for_leaders(node, {item.name: action.leaders[item.name] for item in offline})
+
+
+def _reorder(node: MovesNode, orders: Mapping[Name, list[int] | tuple[int, ...]]) -> None:
+    refused = node.reassign(orders) if orders else {}
+    _require_none(
+        "Kafka refused another order of the replicas", {f"{name[0]}-{name[1]}": why for name, why in refused.items()}
+    )
+
+
+def _wait_for_leaders(node: MovesNode, chosen: Mapping[str, int]) -> None:
+    """Wait until each chosen replica is in sync: it may have handed over to the preferred one already."""
+    deadline = time.monotonic() + LEADER_SECONDS
+    while True:
+        partitions = [item for item in node.metadata().partitions if item.name in chosen]
+        wrong = {
+            item.name: f"leader {item.leader}"
+            for item in partitions
+            if item.leader < 0 or chosen[item.name] not in item.isr
+        }
+        if not wrong or time.monotonic() > deadline:
+            return _require_none("the chosen replica does not lead", wrong)
+        time.sleep(POLL_SECONDS)
+
+
+def _require_none(what: str, errors: Mapping[str, str]) -> None:
+    if errors:
+        raise AdminError(f"{what}: {shorten_changes([f'{name}: {why}' for name, why in errors.items()], 5)}")

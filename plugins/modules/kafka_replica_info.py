@@ -1,0 +1,71 @@
+#!/usr/bin/python
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Report how far a broker's copies of partitions reach."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: kafka_replica_info
+short_description: Report how far the copies of partitions on a broker's disks reach
+version_added: 0.1.0
+description:
+  - Reads the last segment of each copy, whether Kafka runs or not. Changes nothing.
+extends_documentation_fragment: [kraftops.kafka.attributes]
+options:
+  directories: {description: The broker's C(log.dirs)., type: list, elements: path, required: true}
+  partitions: {description: "Names of partitions, such as C(orders-0).", type: list, elements: str, required: true}
+  cluster_id: {description: Skip directories of other clusters than this., type: str, required: true}
+author: The kraftops.kafka maintainers (@kraftops)
+"""
+
+EXAMPLES = r"""
+- name: Read the end of a copy
+  kraftops.kafka.kafka_replica_info:
+    directories: [/var/lib/kafka/data]
+    partitions: [orders-0]
+    cluster_id: MkU3OEVBNTcwNTJENDM2Qk
+"""
+
+RETURN = r"""
+ends:
+  description: By partition, the C(epoch) of the last message and the C(offset) after it. A copy that is missing or unreadable is left out.
+  returned: always
+  type: dict
+"""
+
+import contextlib
+import os
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils._host.partition_log import read_log_end
+from ..module_utils._host.storage import meta_properties
+from ..module_utils._steps.step import finish_step
+
+
+def read_ends(module: AnsibleModule) -> dict[str, Any]:
+    """Read the copies in the directories of the cluster."""
+    ends = {}
+    for path in module.params["directories"]:
+        is_ours = (meta_properties(path) or {}).get("cluster_id") == module.params["cluster_id"]
+        for name in module.params["partitions"] if is_ours else ():
+            with contextlib.suppress(OSError):  # a failed disk
+                end = read_log_end(os.path.join(path, name))
+                ends.update({name: end._asdict()} if end else {})
+    return {"changed": False, "ends": ends}
+
+
+def main() -> None:
+    """Run the module."""
+    options = {
+        "directories": {"type": "list", "elements": "path", "required": True},
+        "partitions": {"type": "list", "elements": "str", "required": True},
+        "cluster_id": {"type": "str", "required": True},
+    }
+    finish_step(AnsibleModule(argument_spec=options, supports_check_mode=True), read_ends)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,6 @@
+---
+__kafka_erases: "{{ lookup('kraftops.kafka.confirmed', 'kafka_uninstall_data') == __kafka_cluster.name }}"
+__kafka_kept_text: "{{ 'keep' if ansible_check_mode else 'kept' }} its data in {{ __kafka_data_directories | join(', ') }}"
+__kafka_erased_text: >-
+  {{ 'delete' if ansible_check_mode else 'deleted' }} its data in {{ __kafka_erasure.erased | join(', ') or 'no directory (none was left)' }}{{
+     '. Not from this node, and kept: ' ~ __kafka_erasure.kept | join(', ') if __kafka_erasure.kept else '' }}

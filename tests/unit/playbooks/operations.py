@@ -1,0 +1,53 @@
+"""Answers of the modules that only an operation calls, on a healthy cluster. The recordings are of runs that change nothing."""
+
+from __future__ import annotations
+
+from tests.lab.answers import Record
+
+GATE = {
+    "allowed": True,
+    "reasons": [],
+    "reason_counts": {},
+    "notes": [],
+    "behind": {},
+    "waited_seconds": 0.1,
+    "leader_id": 3,
+}
+VOTERS = [{"node_id": number, "directory_id": f"directory-{number}", "endpoints": []} for number in (1, 2, 3)]
+ANSWERS = {
+    "alertmanager_silence": {"silence": {}, "note": ""},
+    "installed_files": {"changed": True, "kept": []},
+    "kafka_backup": {"changed": True, "folder": "/backup/now", "files": [], "bytes": 1, "deleted": []},
+    "kafka_configs": {"changed": True, "changes": [], "silent": {}, "notes": [], "waited_seconds": 0},
+    "kafka_data_guard": {"refusals": []},
+    "kafka_description_info": {"texts": {}, "reason": ""},
+    "kafka_feature_info": {
+        "finalized": {"kraft.version": 1, "metadata.version": 27},
+        "registered": {"brokers": [], "controllers": []},
+        "topic_configs": {},
+        "min_insync_replicas": {"1": "2"},
+        "reason": "",
+    },
+    "kafka_features": {"changed": True, "raised": {}},
+    "kafka_leader_election": {"partitions": 1, "failed_partitions": {}},
+    "kafka_metadata_info": {"log": {"epoch": 1, "offset": 9, "state_epoch": 1, "voters": VOTERS}, "leader_id": -1},
+    "kafka_metadata_restore": {"changed": True},
+    "kafka_offline_info": {"partitions": [], "names": [], "unfenced": [11, 12, 13], "cluster_id": "c", "reason": ""},
+    "kafka_registration": {"changed": True, "remaining": []},
+    "kafka_replica_info": {"ends": {}},
+    "kafka_restart": {"changed": True, "seconds": 1, "ended": 1.0, "new_process": True},
+    "kafka_restart_gate": GATE,
+    "kafka_restart_request": {"changed": True},
+    "kafka_stop": {"changed": True},
+    "kafka_unclean_election": {"changed": True, "elected": []},
+}
+OPERATIONS = [
+    *(Record(module, ["*"], answer) for module, answer in ANSWERS.items()),
+    Record("kafka_node_ready", ["*"], {"recovering": False, "waited_seconds": 0}, {"only_recovery": True}),
+    Record(
+        "kafka_storage",
+        ["*"],
+        {"changed": True, "formatted": [], "manifest": {}, "erased": ["/data"], "kept": []},
+        {"stage": "erased"},
+    ),
+]
