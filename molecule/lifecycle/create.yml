@@ -1,4 +1,7 @@
 ---
+- name: Prepare this machine
+  ansible.builtin.import_playbook: ../shared/prepare.yml
+
 - name: Start the hosts of the cluster, and those that join it
   hosts: localhost
   connection: local

@@ -5,11 +5,12 @@ ansible:
   executor:
     args:
       ansible_playbook:
-        - --inventory=${KRAFTOPS_ROOT}/molecule/lifecycle/cluster
-        - --inventory=${KRAFTOPS_RUN}/lifecycle/connection.yml
-        - --extra-vars=@${KRAFTOPS_ARTIFACTS}/vars.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lifecycle/cluster
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/lifecycle/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
-    ANSIBLE_INVENTORY: ${KRAFTOPS_ROOT}/molecule/lifecycle/cluster,${KRAFTOPS_RUN}/lifecycle/connection.yml
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/lifecycle/cluster,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/lifecycle/connection.yml"
 scenario:
   test_sequence:
     - create

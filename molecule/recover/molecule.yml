@@ -5,11 +5,12 @@ ansible:
   executor:
     args:
       ansible_playbook:
-        - --inventory=${KRAFTOPS_ROOT}/molecule/recover/inventory
-        - --inventory=${KRAFTOPS_RUN}/recover/connection.yml
-        - --extra-vars=@${KRAFTOPS_ARTIFACTS}/vars.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/recover/inventory
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/recover/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
-    ANSIBLE_INVENTORY: ${KRAFTOPS_ROOT}/molecule/recover/inventory,${KRAFTOPS_RUN}/recover/connection.yml
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/recover/inventory,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/recover/connection.yml"
 scenario:
   test_sequence:
     - create

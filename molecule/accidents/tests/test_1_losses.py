@@ -1,0 +1,101 @@
+"""Runs that are known to endanger messages: an empty broker after a power failure, and the removal of the first broker."""
+
+from __future__ import annotations
+
+from tests.lab.accidents import WIPE, refuse, run, wait_until_whole
+from tests.lab.change import Background, Processes, words
+from tests.lab.elections import Elections
+from tests.lab.live import figure
+from tests.lab.power_failure import POWER_OFF, POWER_ON, read_cluster, read_partition, wait_for_model
+
+ALL = ("broker-1", "broker-2", "broker-3", "broker-4")
+PINNED = "pinned"
+
+
+def test_a_power_failure_with_a_dead_disk_loses_nothing(live, ledger):
+    """The best copy is not the first one, which an ordinary unclean election would take."""
+    ledger.create(PINNED, "--replica-assignment=12:13:14")
+    model, asked = Elections([12, 13, 14], 2, True, {12, 13, 14}), live.brokers[:1]
+    with ledger.traffic("ledger"):
+        for host, count in (("broker-2", 20000), ("broker-3", 10000), ("broker-4", 0)):
+            if count:
+                ledger.write(PINNED, count)
+            live.run(host, POWER_OFF)
+            model.fence(live.nodes[host].node_id)
+            wait_for_model(asked, PINNED, model)
+        live.run("broker-4", WIPE)
+        for host in ("broker-2", "broker-3"):
+            live.run(host, POWER_ON)
+            model.register(live.nodes[host].node_id, is_clean=False)
+        wait_for_model(asked, PINNED, model)
+        assert (model.isr, model.elr, model.last_known) == ([], [14], [14])
+
+        disks = "kafka_accept_new_disk=broker-4:/opt/kafka/data,broker-4:/var/lib/kafka/metadata"
+        for said in (refuse("replace", "-e", "kafka_replace=broker-4"), refuse("site", "-e", disks)):
+            assert "broker-4 must not start empty: it has the last in-sync copy of" in said, said
+            assert "run recover_partitions.yml" in said
+        assert live.run("broker-4", "ls /opt/kafka/data") == ""
+
+        said = words(run("recover_partitions").output)
+        assert "broker-2 epoch 0, offset 20000; broker-4 has no copy. The best is on broker-3" in said, said
+        assert "recover with -e kafka_recover_without=broker-4" in said
+        assert "broker-4 does not serve its copy" in refuse(
+            "recover_partitions", "-e", "kafka_recover_without=broker-1"
+        )
+        assert read_partition(asked, PINNED).leader == -1
+        run("recover_partitions", "-e", "kafka_recover_without=broker-4")
+        assert read_partition(asked, PINNED).replicas == (12, 13, 14)
+        run("replace", "-e", "kafka_replace=broker-4")
+        wait_until_whole(live, ALL)
+    assert ledger.find_lost() == {}
+    figure(
+        f"power failure with a dead disk: {len(ledger.acknowledged[PINNED])} messages acknowledged before it, 0 lost"
+    )
+
+
+def test_the_first_broker_is_drained_before_it_stops(live, ledger):
+    """The run is killed while replicas move, and the next one goes on. It ignores a declared replication factor."""
+    ledger.create("single", "--replica-assignment=11 --config=min.insync.replicas=1")
+    ledger.write("single", 1000)
+    remove = ("-e", "kafka_remove=broker-1", "-e", '{"kafka_topics": [{"name": "ledger", "replication_factor": 1}]}')
+    with ledger.traffic("ledger"):
+        killed = Background(*remove, "-e", "kafka_balance_throttle=100KB", book="playbooks/remove.yml", tags="all")
+        assert any("batch 1 of" in line for line in killed.process.stdout)
+        killed.kill()
+        run("remove", *remove)
+        wait_until_whole(live, ALL[1:])
+    factors = {item.topic: len(item.replicas) for item in read_cluster(live.brokers[1:]).partitions}
+    assert (factors["ledger"], factors["single"]) == (3, 1)
+    assert ledger.find_lost() == {}
+
+
+def test_the_only_copy_is_given_up_only_on_request(live, ledger):
+    run("replace", "-e", "kafka_replace=broker-1")
+    live.run(
+        "broker-2", "kafka-topics --create --topic=doomed --replica-assignment=11; kafka-topics --delete --topic=single"
+    )
+    ledger.acknowledged.pop("single", None)
+    live.run("broker-1", f"{POWER_OFF}; {WIPE}")
+    said = refuse("replace", "-e", "kafka_replace=broker-1")
+    assert "no other broker has a copy of doomed-0, which would come back without messages" in said, said
+    run("replace", "-e", "kafka_replace=broker-1", "-e", "kafka_confirm_data_loss=broker-1")
+    live.run("broker-2", "kafka-topics --delete --topic=doomed")
+    wait_until_whole(live, ALL)
+    assert ledger.find_lost() == {}
+
+
+def test_a_requested_restart_continues_and_comments_need_none(live):
+    two, before = ("--limit", "controller-1,broker-1"), Processes(live)
+    run("rolling_restart", *two, "-e", "kafka_roll_max_nodes=1")
+    assert "done since then: controller-1" in words(run("rolling_restart", *two).output)
+    after = Processes(live)
+    assert before.restarted(after) == {"controller-1": 1, "broker-1": 1}
+
+    header = ("--limit", "broker-2", "-e", "ansible_managed='Managed by the platform team'")
+    run("kafka", *header)
+    files = "/etc/kafka/jvm.options /etc/systemd/system/kafka.service"
+    assert live.run("broker-2", f"grep -l 'platform team' {files}").split() == files.split()
+    assert run("kafka", *header).total("changed") == 0
+    assert after.restarted(Processes(live)) == {}
+    said = words(run("plan", "--limit", "broker-2", "-e", "kafka_heap=512m").output)
+    assert "jvm.options: -Xms384m; -Xmx384m → -Xms512m; -Xmx512m [restart]" in said, said

@@ -1,0 +1,43 @@
+"""A power failure in which the broker with the last in-sync copy loses its disk, and the way out of it."""
+
+from __future__ import annotations
+
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError, first_current
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode
+from ansible_collections.kraftops.kafka.plugins.module_utils._guard.known import read_known
+from tests.lab.live import wait_for
+from tests.lab.wire import library
+
+# The stop comes first, so that systemd does not start the killed process again.
+POWER_OFF = (
+    "systemctl stop --no-block kafka.service; systemctl kill --signal=KILL kafka.service; systemctl stop kafka.service"
+)
+POWER_ON = "systemctl reset-failed kafka.service; systemctl start kafka.service"
+
+
+def read_cluster(brokers):
+    """What the guard would know, from the first of these brokers that is current; None if none is."""
+    try:
+        with first_current(
+            lambda endpoint: BrokerNode(endpoint, library()), [node.endpoint for node in brokers]
+        ) as node:
+            return read_known(node, {})
+    except AdminError:
+        return None
+
+
+def read_partition(brokers, topic):
+    """The first partition of a topic; None while no broker answers."""
+    known = read_cluster(brokers)
+    return next((item for item in known.partitions if item.name == f"{topic}-0"), None) if known else None
+
+
+def wait_for_model(brokers, topic, model):
+    """Return once the real partition is as the model of Kafka's elections says, with the same brokers fenced."""
+
+    def agrees():
+        known = read_cluster(brokers)
+        real = next((item for item in known.partitions if item.name == f"{topic}-0"), None) if known else None
+        return model.agrees_with(real) and known.unfenced & set(model.replicas) == model.unfenced
+
+    wait_for(f"{model.describe(topic)}", 90, agrees)
