@@ -21,6 +21,9 @@ def text_block(lines: Iterable[str], title: str = "", width: int = WIDTH) -> str
 
 def _wrap(line: str, width: int) -> list[str]:
     text = line.lstrip(" ")
+    # A word with its path is one entry of a list, and a command is copied as a whole.
+    if text.startswith(("change /", "write /", "remove /", "ansible-playbook ")):
+        return [line]
     indent = line[: len(line) - len(text)]
     pieces = textwrap.wrap(
         text,
