@@ -1,6 +1,6 @@
 # The targets that people type; CI runs `make test`, then `make more`. `make` alone lists them.
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-down preview status image artifacts lint unit package molecule more long test clean
+.PHONY: help demo demo-down preview status image artifacts lint unit package molecule more long soak test clean
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -43,7 +43,10 @@ more: ## ansible-test sanity, and the other scenarios that fit into 75 minutes, 
 	@tools/test sanity more
 
 long: ## all that `make test` leaves out, also the oldest and newest ansible-core; takes hours
-	@tools/test sanity long
+	@KRAFTOPS_MATRIX=full tools/test unit sanity long
+
+soak: ## random operations and accidents on a real cluster; SEED=7 STEPS=12 replays some
+	@KRAFTOPS_SOAK_SEED=$(or $(SEED),$$(date +%s)) KRAFTOPS_SOAK_STEPS=$(or $(STEPS),40) PYTEST_ADDOPTS='-s -k soak' tools/molecule test -s accidents
 
 clean: ## remove caches in the checkout and all containers of the tests; the cache outside stays
 	@rm -rf .ansible .mypy_cache .pytest_cache .ruff_cache ./*.tar.gz

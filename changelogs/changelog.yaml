@@ -18,13 +18,14 @@ releases:
       - Checks the inventory and the hosts before any change, and lists all problems at once.
       - Plans every change. Dynamic properties are set live; other nodes restart one at a time, when partitions and quorum can spare them, and are rolled
         back if they do not return.
-      - Refuses what would lose data or a node's identity, unless it is confirmed by name for that run.
+      - Refuses what would lose data or a node's identity, unless it is confirmed by name for that run. One guard decides for all playbooks.
       - Secures new clusters with TLS, SCRAM or client certificates, ACLs and quotas. Takes running clusters from plaintext to TLS, renews certificates
         without a restart, and replaces the CA.
       - Changes log levels live on all nodes, also for a limited time, and limits the disk space of Kafka's own logs.
       - Manages declared topics, and evens out replicas, bytes and leaders with few moves.
       - Adds, replaces and removes nodes, upgrades and downgrades Kafka, reboots hosts, and uninstalls a cluster.
-      - Backs up configuration and metadata, and recovers a quorum whose majority has lost its disks.
+      - Backs up configuration and metadata, recovers a quorum whose majority has lost its disks, and brings back offline partitions from their best surviving
+        copy.
       - Adopts running KRaft clusters that were set up in another way.
       - Installs exporters, Prometheus, Alertmanager and Grafana, or writes the files for existing ones, with dashboards and a runbook for every alert.
       - Collects the logs of all nodes for an incident, counts log events, and ships logs to Elasticsearch or OpenSearch.

@@ -32,6 +32,7 @@ clusters:
   K12: {hosts: "`inventories/example`, Debian 13"}
   K13: {hosts: "seven bare hosts, Debian 13"}
   K14: {hosts: "`molecule/alerting/inventory`, Debian 13, hardened, with `monitoring_tls`"}
+  K15: {hosts: "`molecule/accidents/inventory`, Debian 13, with TLS, logins and ACLs"}
 
 claims:
   cluster:
@@ -248,3 +249,16 @@ claims:
     affected_by: [roles/alertmanager/*, roles/prometheus/*, roles/monitoring/*, roles/kafka_exporter/*, plugins/module_utils/_steps/systemd_units.py]
     shows: >-
       two monitoring hosts send an alert once, also while one of them is stopped; a service that ends at every start fails every run
+  accidents:
+    cluster: K15
+    minutes: 18
+    limit: 60
+    fresh: true
+    affected_by:
+      [playbooks/remove.yml, playbooks/replace.yml, playbooks/uninstall.yml, playbooks/recover_partitions.yml, roles/kafka_removal/*,
+       roles/kafka_uninstall/*, roles/kafka_recovery/*, plugins/module_utils/_guard/*, plugins/module_utils/_recovery/*,
+       plugins/module_utils/_steps/kafka_storage.py]
+    shows: >-
+      after a power failure with a dead disk, the empty broker is refused and the best copy is elected; the first broker is drained before it
+      stops; a requested restart continues; comments restart nothing; random operations and accidents; an uninstall keeps the data; no
+      acknowledged message is lost

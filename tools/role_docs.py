@@ -1,4 +1,4 @@
-"""Write each role's README.md from its argument_specs: `python -m tools.role_docs`; with --check only tell whether they are up to date."""
+"""Write each role's README.md, and docs/reference.md, from the argument_specs: `python -m tools.role_docs [--check]`."""
 
 from __future__ import annotations
 
@@ -10,8 +10,11 @@ from typing import Any
 
 import yaml
 
+from tools.reference import write_confirmations, write_ports, write_versions
+
 ROOT = Path(__file__).resolve().parent.parent
 ROLES = ROOT / "roles"
+REFERENCE = ROOT / "docs/reference.md"
 # Ansible's markup in descriptions: C(code), V(value), O(option), P(plugin#kind), M(module).
 MARKUP = re.compile(r"\b([CVOPM])\(([^)]*)\)")
 
@@ -47,32 +50,64 @@ def write_options(options: dict[str, Any]) -> list[str]:
     return lines
 
 
-def write_readme(role: str) -> str:
-    """Return the page of a role."""
+def read_spec(role: str) -> dict[str, Any]:
+    """Return the only entry point of a role."""
     specs = yaml.safe_load((ROLES / role / "meta/argument_specs.yml").read_text(encoding="utf-8"))["argument_specs"]
     [spec] = specs.values()
+    return dict(spec)
+
+
+def write_readme(role: str) -> str:
+    """Return the page of a role."""
+    spec = read_spec(role)
     lines = [f"# {role}", "", f"{spec['short_description']}.", ""]
     lines += [line for text in read_description(spec) for line in (write_text(text), "")]
     lines += [*write_options(spec["options"]), ""] if spec["options"] else ["It has no variables.", ""]
     return "\n".join([*lines, "Made from `meta/argument_specs.yml` by `python -m tools.role_docs`.", ""])
 
 
+def write_reference() -> str:
+    """Return the page with all ports, confirmations and variables; Kafka's roles come first."""
+    roles = sorted(
+        (path.name for path in ROLES.iterdir() if path.is_dir()), key=lambda name: (name[:5] != "kafka", name)
+    )
+    specs = {role: spec for role in roles if (spec := read_spec(role))["options"]}
+    options = {name: option for spec in specs.values() for name, option in spec["options"].items()}
+    lines = ["# Reference", "", "[Ports](#ports) · [Confirmations](#confirmations) · [Variables](#variables)", ""]
+    lines += ["## Kafka versions", "", *write_versions(), ""]
+    lines += [
+        "## Ports",
+        "",
+        "All are TCP. The control node needs only ssh. `kafka_listeners` adds ports for clients.",
+        "",
+    ]
+    lines += [*write_ports(options), "", "## Confirmations", ""]
+    lines += [
+        "Each permits one risky step, and counts only on the command line ([data_safety.md](data_safety.md)).",
+        "",
+    ]
+    lines += [*write_confirmations(), "", "## Variables", "", "Set them in the inventory, or with `-e`.", ""]
+    for role, spec in specs.items():
+        lines += [f"### {role}", "", f"{spec['short_description']}.", "", *write_options(spec["options"]), ""]
+    return "\n".join([*lines, "Made by `python -m tools.role_docs`.", ""])
+
+
 def main() -> int:
     """Write the pages, or tell which are out of date."""
-    pages = {role.name: write_readme(role.name) for role in sorted(ROLES.iterdir()) if role.is_dir()}
+    pages = {role / "README.md": write_readme(role.name) for role in sorted(ROLES.iterdir()) if role.is_dir()}
+    pages[REFERENCE] = write_reference()
     if "--check" not in sys.argv[1:]:
-        for role, text in pages.items():
-            (ROLES / role / "README.md").write_text(text, encoding="utf-8")
+        for path, text in pages.items():
+            path.write_text(text, encoding="utf-8")
         return 0
-    old = [role for role, text in pages.items() if read_page(role) != text]
-    for role in old:
-        print(f"roles/{role}/README.md is out of date: python -m tools.role_docs")
+    old = [path for path, text in pages.items() if read_page(path) != text]
+    for path in old:
+        print(f"{path.relative_to(ROOT)} is out of date: python -m tools.role_docs")
     return 1 if old else 0
 
 
-def read_page(role: str) -> str:
-    """Return a role's page as it is now; empty where there is none."""
-    path = ROLES / role / "README.md"
+def read_page(path: Path) -> str:
+    """Return a page as it is now; empty where there is none."""
     return path.read_text(encoding="utf-8") if path.is_file() else ""
 
 

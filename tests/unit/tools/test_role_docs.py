@@ -11,7 +11,17 @@ ROLES = sorted(path.name for path in role_docs.ROLES.iterdir() if path.is_dir())
 
 @pytest.mark.parametrize("role", ROLES)
 def test_up_to_date(role: str) -> None:
-    assert role_docs.read_page(role) == role_docs.write_readme(role), "python -m tools.role_docs"
+    page = role_docs.read_page(role_docs.ROLES / role / "README.md")
+    assert page == role_docs.write_readme(role), "python -m tools.role_docs"
+
+
+def test_the_reference_is_up_to_date_and_has_every_variable_and_port():
+    page = role_docs.read_page(role_docs.REFERENCE)
+    assert page == role_docs.write_reference(), "python -m tools.role_docs"
+    names = [name for role in ROLES for name in role_docs.read_spec(role)["options"]]
+    assert [name for name in names if f"\n| `{name}` |" not in page] == []
+    ports = page.partition("## Ports")[2].partition("\n## ")[0]
+    assert [name for name in names if name.endswith("_port") and f"| `{name}` |" not in ports] == []
 
 
 def test_text() -> None:

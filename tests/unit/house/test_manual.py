@@ -1,0 +1,91 @@
+"""Every playbook, variable and link that a page or runbook names exists, and commands work with an installed collection."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from tests.lab.pages import GETTING_STARTED, ROOT, read_blocks
+from tools import role_docs
+
+README = ROOT / "README.md"
+GUIDES = sorted(ROOT.glob("docs/*.md"))
+PAGES = {
+    str(path.relative_to(ROOT)): path for path in [README, ROOT / "packaging/README.md", *ROOT.glob("docs/**/*.md")]
+}
+PLAYBOOKS = {path.stem for path in ROOT.glob("playbooks/*.yml")}
+PLUGINS = {path.stem for path in ROOT.glob("plugins/*/*.py")}
+ROLES = {path.name for path in role_docs.ROLES.iterdir() if path.is_dir()}
+VARIABLES = {name for role in ROLES for name in role_docs.read_spec(role)["options"]}
+GROUPS = {"kafka_brokers", "kafka_controllers"}
+PREFIXES = "kafka|host|grafana|prometheus|alertmanager|monitoring|mtail|log_shipper|jmx_exporter|node_exporter"
+# Where a name is a variable for certain: after -e, or as a key in YAML.
+SET = re.compile(rf"(?:-e '?(?:{{\")?|^ *|`)((?:{PREFIXES})_\w+)(?:=|\"?: )", re.MULTILINE)
+NAMED = re.compile(rf"`((?:{PREFIXES})_\w+)`")
+
+pages = pytest.mark.parametrize("name", sorted(PAGES))
+
+
+def read(name):
+    return PAGES[name].read_text(encoding="utf-8")
+
+
+@pytest.fixture(scope="module")
+def other_names():
+    """Metrics, and other words of the product that look like variables."""
+    files = [*ROOT.glob("templates/**/*.*"), *ROOT.glob("plugins/**/*.py"), *ROOT.glob("roles/*/[ft]*[se]s/*")]
+    text = "".join(path.read_text(encoding="utf-8") for path in files if path.is_file())
+    return {*re.findall(r"\w+", text), *ROLES, *PLUGINS}
+
+
+@pages
+def test_playbooks_exist_and_are_named_as_installed(name):
+    text = read(name)
+    assert set(re.findall(r"kraftops\.kafka\.(\w+)", text)) - PLAYBOOKS - PLUGINS - ROLES == set()
+    commands = [line for line in re.findall(r"ansible-playbook +[^\n`]+", text) if not line.endswith("@…")]
+    assert [line for line in commands if not re.search(r"-i \S+ .*kraftops\.kafka\.", line)] == []
+    assert set(re.findall(r"kraftops\.kafka\.(\w+)", "\n".join(commands))) - PLAYBOOKS == set()
+    files = set(re.findall(r"`(\w+)\.yml[ `]", text))
+    assert {stem for stem in files - PLAYBOOKS if not is_other_file(stem)} == set()
+
+
+def is_other_file(stem):
+    """A file of the collection, or one that it writes."""
+    folders = ("roles", "templates", "packaging", "inventories", "playbooks/stages")
+    return stem == "vars" or any(any((ROOT / folder).rglob(f"{stem}.yml*")) for folder in folders)
+
+
+@pages
+def test_variables_exist(name, other_names):
+    text = read(name)
+    assert set(SET.findall(text)) - VARIABLES - GROUPS == set()
+    # The names of some counters are put together in the code.
+    assert {word for word in set(NAMED.findall(text)) - VARIABLES - other_names if not word.endswith("_total")} == set()
+
+
+def find_anchors(path):
+    headings = re.findall(r"^#+ (.+)$", path.read_text(encoding="utf-8"), re.MULTILINE)
+    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
+
+
+@pages
+def test_links_lead_somewhere(name):
+    broken = []
+    for file, anchor in re.findall(r"\]\((?!https?:)([^)#\s]*)#?([^)\s]*)\)", read(name)):
+        target = PAGES[name].parent / file if file else PAGES[name]
+        if not target.exists() or (anchor and anchor not in find_anchors(target)):
+            broken.append(f"{file}#{anchor}")
+    assert broken == []
+
+
+def test_the_readme_lists_every_page():
+    table = read("README.md").partition("## Documentation")[2]
+    assert [path.name for path in GUIDES if f"(docs/{path.name})" not in table] == []
+
+
+def test_getting_started_begins_with_the_quick_start():
+    """So the scenario getting_started runs the commands of both."""
+    quick = read_blocks(read("README.md"))
+    assert [block.path for block in quick] == ["", "ansible.cfg", "inventory/hosts.yml", ""]
+    assert read_blocks(GETTING_STARTED.read_text(encoding="utf-8"))[: len(quick)] == quick
