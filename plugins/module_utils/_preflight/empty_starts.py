@@ -25,7 +25,12 @@ def is_emptied(member: Member, disk: Disk) -> bool:
 
 def find_emptied(members: Sequence[Member]) -> list[Member]:
     """Return the nodes of the run with such a directory."""
-    return [item for item in members if item.in_run and (_loses_replicas(item) or _loses_votes(item))]
+    brokers = [item for item in members if "broker" in item.node["roles"]]
+    # After a first run that ended between controllers and brokers, no broker can be asked, and none has a copy to lose.
+    is_unused = any(item.manifest for item in brokers) and all(item.report and not item.started for item in brokers)
+    return [
+        item for item in members if item.in_run and ((_loses_replicas(item) and not is_unused) or _loses_votes(item))
+    ]
 
 
 def _loses_replicas(member: Member) -> bool:

@@ -5,7 +5,9 @@
   kraftops.kafka.kafka_partition_balance:
     bootstrap: "{{ __kafka_cluster.bootstrap }}"
     names: "{{ dict(__kafka_mates | map(attribute='node_id') | map('string') | zip(__kafka_cluster.brokers)) }}"
-    execute: "{{ __kafka_drain.execute if __kafka_drain is defined else lookup('kraftops.kafka.confirmed', 'kafka_balance_execute', cluster=__kafka_cluster.name) }}"
+    execute: >-
+      {{ __kafka_drain.execute if __kafka_drain is defined
+         else lookup('kraftops.kafka.confirmed', 'kafka_balance_execute', cluster=__kafka_cluster.name) }}
     cancel: "{{ __kafka_drain is not defined and lookup('kraftops.kafka.confirmed', 'kafka_balance_cancel', cluster=__kafka_cluster.name) }}"
     drain: "{{ __kafka_drain.brokers if __kafka_drain is defined else kafka_balance_drain }}"
     exclude_brokers: "{{ kafka_balance_exclude_brokers }}"

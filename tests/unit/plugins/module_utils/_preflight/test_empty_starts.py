@@ -17,6 +17,17 @@ def test_nothing_is_asked_at_a_first_start(fleet):
     assert ask(fleet) is None
 
 
+def test_nor_for_a_broker_that_missed_it_while_no_other_has_started(fleet):
+    fleet.decide()
+    fleet.record()
+    fleet.format(*(name for name in fleet.reports if name != "broker-1"))
+    fleet.start("controller-1", "controller-2", "controller-3")
+    fleet.reports["broker-1"]["manifest"] = None
+    assert ask(fleet) is None
+    fleet.start("broker-2")
+    assert ask(fleet) == ([11], [])
+
+
 @pytest.mark.parametrize(("host", "node_id"), [("broker-1", 11), ("broker-3", 13)])
 @pytest.mark.parametrize("is_running", [False, True])
 @pytest.mark.parametrize("how", ["replace", "accept"])
