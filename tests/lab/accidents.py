@@ -60,6 +60,8 @@ class Operator:
     def __init__(self, live):
         """Begin with a whole cluster."""
         self.live, self.failures, self.recoveries = live, [], 0
+        # A container that reboots ends, and Docker has to start it again.
+        docker("update", "--restart=always", *(name_container(name) for name in live.nodes))
 
     def take_step(self, step):
         """Run the operation into its accident, repair what that has broken, and finish the operation."""

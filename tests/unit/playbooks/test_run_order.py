@@ -22,7 +22,7 @@ ANSIBLE_PLAYBOOK = str(Path(sys.executable).parent / "ansible-playbook")
 NODES = ["controller-1", "controller-2", "controller-3", "broker-1", "broker-2", "broker-3"]
 CONTROLLERS = NODES[:3]
 FRONT_DOORS = sorted(path.stem for path in PLAYBOOKS.glob("*.yml"))
-READING = {"validate", "plan", "status", "log_report", "logs", "backup", "adopt"}
+READING = {"validate", "plan", "status", "log_report", "logs", "backup", "adopt", "create_authority"}
 WORKING = {
     *(
         "plan_changes",
@@ -98,6 +98,7 @@ def test_a_front_door_begins_with_the_check_of_the_inventory(name: str) -> None:
 
 
 OTHERS = {
+    "create_authority",
     "recover_partitions",
     "adopt",
     "replace",
