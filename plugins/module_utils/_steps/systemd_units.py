@@ -77,9 +77,24 @@ def is_looping(state: dict[str, str], ready_url: Optional[str]) -> bool:
     if is_waiting(state):
         lived = int(state["ExecMainExitTimestampMonotonic"]) - int(state["ExecMainStartTimestampMonotonic"])
         return lived / 1e6 < SHORT_LIFE
-    if not ready_url or not int(state.get("NRestarts") or 0) or time.time() - started_at(state) < SHORT_LIFE:
+    starts = int(state.get("NRestarts") or 0) + 1
+    if not ready_url or starts < ATTEMPTS or time.time() - started_at(state) < SHORT_LIFE:
         return False
     return _local_http.get_answer(ready_url, timeout=5) is None
+
+
+def watch_unit(module: AnsibleModule, unit: dict[str, Any]) -> dict[str, str]:
+    """Return the properties of a unit. A process that has only just started may be about to end again, so it is watched first."""
+    longest = SHORT_LIFE if unit["ready_url"] else GRACE
+    deadline = time.monotonic() + longest
+    while True:
+        state = show_unit(module, unit["name"])
+        is_young = state.get("SubState") == "running" and time.time() - started_at(state) < longest
+        if not is_young or time.monotonic() > deadline:
+            return state
+        if unit["ready_url"] and _local_http.get_answer(unit["ready_url"], timeout=5) is not None:
+            return state
+        time.sleep(0.3)
 
 
 def find_verbs(state: dict[str, str], unit: dict[str, Any], unread: bool) -> list[str]:
@@ -99,6 +114,8 @@ def find_obstacle(module: AnsibleModule, unit: dict[str, Any]) -> str:
     """Wait until a started unit is ready; return the reason if it does not become ready."""
     grace = 0 if unit["name"].endswith(".timer") else GRACE
     deadline = time.monotonic() + (module.params["timeout"] if unit["ready_url"] else grace)
+    # Not systemd's count of restarts, which begins again when something else restarts the unit.
+    ends: set[str] = set()
     while True:
         answer = _local_http.get_answer(unit["ready_url"], timeout=5) if unit["ready_url"] else None
         if answer is not None and answer.status == 200:
@@ -106,7 +123,8 @@ def find_obstacle(module: AnsibleModule, unit: dict[str, Any]) -> str:
         properties = show_unit(module, unit["name"])
         state = properties["ActiveState"]
         # With a URL there is time for further starts: the first may have met a broker that was just restarting.
-        if is_waiting(properties) and (not unit["ready_url"] or int(properties["NRestarts"]) >= ATTEMPTS - 1):
+        ends |= {properties["ExecMainExitTimestampMonotonic"]} if is_waiting(properties) else set()
+        if len(ends) >= (ATTEMPTS if unit["ready_url"] else 1):
             return "it ends at every start"
         if state == "failed" or (unit["ready_url"] and time.monotonic() > deadline):
             asked = (
@@ -123,7 +141,7 @@ def find_obstacle(module: AnsibleModule, unit: dict[str, Any]) -> str:
 def settle_unit(module: AnsibleModule, unit: dict[str, Any], unread: bool) -> list[str]:
     """Bring one unit to its desired state; return the actions."""
     name = unit["name"]
-    state = show_unit(module, name)
+    state = watch_unit(module, unit)
     if module.check_mode and state["LoadState"] == "not-found":
         return [f"enable {name}", f"start {name}"]
     verbs = find_verbs(state, unit, unread)

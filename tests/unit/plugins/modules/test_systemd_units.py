@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -32,12 +33,14 @@ class Systemd:
         self.told: list[str] = []
         self.loaded: list[str] = []
         self.refuses = ""
+        self.later: Iterator[dict[str, str]] = iter(())
 
     def run_command(self, command: list[str]) -> tuple[int, str, str]:
         if command[0] == "journalctl":
             return 0, "last words\n", ""
         verb = command[1]
         if verb == "show":
+            self.state.update(next(self.later, {}))
             return 0, "\n".join(f"{key}={value}" for key, value in self.state.items()), ""
         if verb == "list-units":
             return 0, "\n".join(f"{name} loaded active running x" for name in self.loaded), ""
@@ -179,10 +182,17 @@ def ended_after(seconds: float, **state: str) -> dict[str, str]:
 def test_a_service_that_ends_at_every_start(run_module: Any, systemd: Any, web: Any, with_url: bool) -> None:
     """Also if nothing has changed since the run that left it so."""
     web.answer = lambda _request: (503, "")
-    systemd(**ended_after(0.2))
+    systemd().later = (ended_after(number / 100) for number in range(100))
     arguments = {"units": [{"name": NAME, "ready_url": web.url if with_url else None}]}
     assert run_module(systemd_units.main, arguments, check=True)["actions"] == [f"restart {NAME}"]
     assert "did not become ready: it ends at every start. End of" in run_module(systemd_units.main, arguments)["msg"]
+
+
+def test_a_service_that_is_found_in_the_moment_before_it_ends_again(run_module: Any, systemd: Any) -> None:
+    young = {"SubState": "running", "ExecMainStartTimestampMonotonic": str(int(time.monotonic() * 1e6))}
+    systemd().later = iter([young, young, ended_after(0.2)])
+    arguments = {"units": [{"name": NAME, "ready_url": "http://127.0.0.1:1/"}]}
+    assert run_module(systemd_units.main, arguments, check=True)["actions"] == [f"restart {NAME}"]
 
 
 def test_a_service_that_has_crashed_once_is_left_to_systemd(run_module: Any, systemd: Any) -> None:
