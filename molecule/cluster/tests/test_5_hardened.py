@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from tests.lab.live import Live
+import yaml
+
+from tests.lab.live import ROOT, Live
 
 DECOY = "decoy.service"
 
@@ -35,3 +37,12 @@ def test_a_library_update_restarts_other_services_but_not_kafka(live: Live) -> N
         live.run(host, f"systemctl stop {DECOY}")
     assert after[0] == before[0]
     assert after[1] != before[1]
+
+
+def test_mtail_compiles_a_program_beside_the_one_that_runs(live: Live) -> None:
+    check = yaml.safe_load((ROOT / "roles/mtail/vars/main.yml").read_text())["__mtail_check"].replace(
+        "%s", "/run/program"
+    )
+    host = live.hosts[next(iter(live.nodes))]
+    writes = ("cat /etc/kafka_mtail/kafka_log.mtail", "echo counter a limit")
+    assert [host.run(f"{write} > /run/program; {check}").rc for write in writes] == [0, 1]
