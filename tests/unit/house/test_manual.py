@@ -60,8 +60,9 @@ def is_other_file(stem):
 def test_variables_exist(name, other_names):
     text = read(name)
     assert set(SET.findall(text)) - VARIABLES - GROUPS == set()
-    # The names of some counters are put together in the code.
-    assert {word for word in set(NAMED.findall(text)) - VARIABLES - other_names if not word.endswith("_total")} == set()
+    # The code puts the names of the shipper's metrics together.
+    named = {word.removeprefix("kafka_log_shipper_") for word in NAMED.findall(text)}
+    assert named - VARIABLES - other_names == set()
 
 
 def find_anchors(path):
