@@ -11,6 +11,7 @@ find /var/lib/apt/lists -type f -delete
 cat >/etc/needrestart/conf.d/automatic.conf <<'PERL'
 $nrconf{restart} = 'a';
 PERL
+# shellcheck disable=SC2016 # these are fields of dpkg-query
 dpkg-query --show --showformat='${Package}\n' 'openjdk-*-jre-headless' | xargs dpkg-query --show --showformat='${db:Status-Abbrev}${Package}\n' |
   sed -n 's/^ii //p' | xargs apt-mark hold procps
 echo 'Defaults umask=0077' >/etc/sudoers.d/umask
