@@ -44,7 +44,9 @@ class ActionModule(ActionBase):
             if not (answer.get("failed") and LOCKED.search(f"{answer.get('msg')} {answer.get('stderr')}")):
                 return {**result, **answer}
             if time.monotonic() >= deadline:
-                advice = f"Another package manager still runs after {options['timeout']} s. Run again when it has ended."
+                advice = (
+                    f"Another package manager still runs after {options['timeout']} s. Run again when it has ended."
+                )
                 return {**result, **answer, "msg": f"{advice} {answer.get('msg')}"}
             # Ansible shows the same warning only once.
             Display().warning(f"{(task_vars or {}).get('inventory_hostname')}: waiting for another package manager.")
