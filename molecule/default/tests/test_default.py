@@ -9,12 +9,13 @@ from tests.lab.live import wait_for
 from tests.lab.metrics import Prometheus
 from tests.lab.wire import Wire
 
-testinfra_hosts = ["ansible://all"]
 
+def test_the_services_run_and_start_at_boot(live):
+    def all_run():
+        states = live.unit_states("ActiveState,UnitFileState").values()
+        return all(state == {"ActiveState": "active", "UnitFileState": "enabled"} for state in states)
 
-def test_the_services_run_and_start_at_boot(host, live):
-    units = [host.service(unit) for unit in live.units(host.backend.get_hostname())]
-    assert [unit.name for unit in units if not (unit.is_running and unit.is_enabled)] == []
+    wait_for("every service to run and be enabled", 30, all_run)
 
 
 def test_a_client_reads_what_it_wrote(live):
@@ -24,7 +25,7 @@ def test_a_client_reads_what_it_wrote(live):
         wire.create_topic(topic, 1)
     try:
         live.run(client, f"echo hello | {live.kcat} -P -t {topic} -X acks=all")
-        assert live.run(client, f"timeout 120 {live.kcat} -C -t {topic} -o beginning -c 1") == "hello\n"
+        assert live.run(client, f"timeout 120 {live.kcat} -C -q -t {topic} -o beginning -c 1") == "hello\n"
     finally:
         with Wire(live.brokers[0].endpoint) as wire:
             wire.delete_topic(topic)
