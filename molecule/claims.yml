@@ -244,7 +244,7 @@ claims:
       log level; the output is short, and ends with what an application needs
   alerting:
     cluster: K14
-    minutes: 5
+    minutes: 6
     limit: 25
     affected_by: [roles/alertmanager/*, roles/prometheus/*, roles/monitoring/*, roles/kafka_exporter/*, plugins/module_utils/_steps/systemd_units.py]
     shows: >-

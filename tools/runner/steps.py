@@ -21,6 +21,7 @@ CLAIMS, BESIDE, DOCKER = "claims", "beside", "docker"
 PYTHON_SCRIPTS = ("tools/containers", "tools/demo", "tools/promtool-check")
 BASH_SCRIPTS = (
     "tools/engine",
+    "tools/hardened_host.sh",
     "tools/image",
     "tools/molecule",
     "tools/node",

@@ -61,7 +61,7 @@ def test_variables_exist(name, other_names):
     text = read(name)
     assert set(SET.findall(text)) - VARIABLES - GROUPS == set()
     # The code puts the names of the shipper's metrics together.
-    named = {word.removeprefix("kafka_log_shipper_") for word in NAMED.findall(text)}
+    named = {word.removeprefix("kafka_log_shipper_") for word in NAMED.findall(text) if not word.endswith("_")}
     assert named - VARIABLES - other_names == set()
 
 

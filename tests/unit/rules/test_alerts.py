@@ -26,26 +26,7 @@ MOST_CORE, MOST_CRITICAL = 35, 12
 # TLS adds these: each announces an outage that no other alert sees coming.
 CORE_WITH_TLS = {"KafkaCertificateExpiresSoon", "KafkaCertificateExpiresVerySoon", "KafkaControllerLoginFailing"}
 # Playbooks that pages may name; those that other parts of the collection bring are named already.
-PLAYBOOKS = {
-    "plan",
-    "site",
-    "rolling_restart",
-    "status",
-    "log_levels",
-    "log_report",
-    "topics",
-    "users",
-    "balance",
-    "upgrade",
-    "finalize",
-    "replace",
-    "remove",
-    "recover_quorum",
-    "replace_authority",
-    "logs",
-    "certificates",
-    "security",
-}
+PLAYBOOKS = {path.stem for path in ROOT.glob("playbooks/*.yml")}
 COMMANDS = {tool.name for tool in _tools.TOOLS}
 OLD = ("jmx-broker-3.9.2", "jmx-controller-3.9.2")
 NEW = ("jmx-broker-4.3.1", "jmx-controller-4.3.1")

@@ -49,6 +49,7 @@ def test_hosts_with_the_same_differences_share_a_line(hostvars: dict[str, Any]) 
     assert component_lines(HOSTS, hostvars) == ["broker-2, broker-1: mtail: start kafka_mtail.service"]
     hostvars["broker-1"]["__kafka_compared"] = compared(*(f"write /{number}" for number in range(8)))
     assert component_lines(["broker-1"], hostvars) == [
-        "broker-1: mtail: write /0; write /1; write /2; write /3; write /4; write /5; and 2 more"
+        "broker-1: mtail: 8 files",
+        *(f"  write /{number}" for number in range(8)),
     ]
     assert component_lines(["broker-3"], hostvars) == []
