@@ -125,3 +125,15 @@ def test_a_long_wait_names_the_node_of_the_whole_roll(play):
     turns = [f"Restart: {host} (node {place} of 3)" for place, host in enumerate("bac", 1)]
     assert [line for line in lines if line.startswith("Restart")] == turns
     assert any(re.fullmatch(r"  c \(node 3 of 3\): Wait for it \(\d+ s so far\)", line) for line in lines), lines
+
+
+@pytest.mark.parametrize(
+    ("playbook", "last"),
+    [
+        ("users", "orders: has no TLS, and so no users; nothing was changed."),
+        ("certificates", "No certificate of a running node was due, so none was renewed."),
+    ],
+)
+def test_a_playbook_with_nothing_to_do_says_so_last(replay, playbook, last):
+    run = replay(f"playbooks/{playbook}.yml")
+    assert [line for line in run.output.splitlines() if not PROGRESS.match(line)][-2] == last, run.output
