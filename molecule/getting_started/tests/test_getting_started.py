@@ -39,7 +39,7 @@ def typed(tmp_path_factory):
     def run(command):
         streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
         done = subprocess.run(
-            ["bash", "-o", "pipefail", "-ec", command], cwd=folder, env=environment, text=True, **streams
+            ["bash", "-o", "pipefail", "-ec", command], cwd=folder, env=environment, text=True, check=False, **streams
         )
         print(f"$ {command}\n{done.stdout}")
         assert done.returncode == 0, f"{command}\n{done.stdout}"
