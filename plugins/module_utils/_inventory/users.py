@@ -82,12 +82,14 @@ def _split_problem(problem: str) -> Finding:
 
 
 def _check_agreement(brokers: Mapping[Declaration, list[str]], findings: Findings) -> None:
-    """Report brokers with different declarations: any one of them applies its own to the whole cluster."""
+    """Warn about brokers with different declarations. Such inventories work, for example with a password file in each inventory folder."""
     for name in VARIABLES:
         values = [declaration.given.get(name) for declaration in brokers]
         if any(value != values[0] for value in values):
             why = f"differs between brokers: {' / '.join(map(list_hosts, brokers.values()))}"
-            findings.problem(("", name), None, why, "Set it once for the whole cluster")
+            findings.warning(
+                ("", name), None, f"{why}; the first one that runs decides", "Set it once for the whole cluster"
+            )
 
 
 def _find_ineffective(cluster: Cluster, access: Access) -> Iterator[Finding]:

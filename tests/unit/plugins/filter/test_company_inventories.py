@@ -98,9 +98,10 @@ def test_accepted(secured: Any, variables: dict[str, Any]) -> None:
     assert (secured.set("all", **variables).problems(), secured.warnings()) == ([], [])
 
 
-def test_brokers_must_have_the_same_users(secured: Any) -> None:
-    [line] = secured.set("broker-3", kafka_users={}).problems()
-    assert line.startswith("kafka_users: differs between brokers: broker-1, broker-2 / broker-3.")
+def test_brokers_with_different_users_are_named(secured: Any) -> None:
+    assert secured.set("broker-3", kafka_users={}).problems() == []
+    [line] = secured.warnings()
+    assert line.startswith("kafka_users: differs between brokers: broker-1, broker-2 / broker-3;")
 
 
 def test_a_user_that_nobody_declared(secured: Any) -> None:
