@@ -4,6 +4,13 @@
     stage: started
     decision: "{{ __kafka_decision }}"
 
+# Without its disk, a node fails until it reaches the start limit of its unit, and systemd then refuses to start it for ten minutes.
+- name: Service | Let systemd forget failed starts
+  ansible.builtin.command: systemctl reset-failed kafka.service # noqa: command-instead-of-module (the module cannot do it)
+  changed_when: false
+  failed_when: false # systemd may not have loaded the unit yet
+  when: __kafka_decision.started and not __kafka_running
+
 - name: Service | Start Kafka
   ansible.builtin.systemd_service:
     name: kafka.service

@@ -16,6 +16,7 @@ GATE = {
 VOTERS = [{"node_id": number, "directory_id": f"directory-{number}", "endpoints": []} for number in (1, 2, 3)]
 ANSWERS = {
     "alertmanager_silence": {"silence": {}, "note": ""},
+    "command": {"changed": True, "rc": 0},
     "installed_files": {"changed": True, "kept": []},
     "kafka_backup": {"changed": True, "folder": "/backup/now", "files": [], "bytes": 1, "deleted": []},
     "kafka_configs": {"changed": True, "changes": [], "silent": {}, "notes": [], "waited_seconds": 0},

@@ -286,6 +286,19 @@ def test_a_broker_is_drained_through_another_one_without_new_replication_factors
     assert (drain.host != host, drain.arguments["drain"], drain.arguments["topics"]) == (True, [str(BROKERS[host])], [])
 
 
+def test_a_node_that_has_reached_its_start_limit_is_started_with_its_new_disk(replay):
+    run = replay(
+        "playbooks/kafka.yml",
+        "--limit",
+        "broker-1",
+        "-e",
+        f"kafka_accept_new_disk=broker-1:{DATA}",
+        changes=empty_disk("broker-1"),
+    )
+    tasks = [call.task for call in run.orders("command", "systemd_service")]
+    assert tasks == ["Service | Let systemd forget failed starts", "Service | Start Kafka"], run.output
+
+
 def test_a_broker_that_still_has_replicas_is_not_stopped(replay):
     refusal = Record("kafka_data_guard", ["*"], {"failed": True, "msg": "it still has replicas"})
     run = replay("playbooks/remove.yml", "-e", "kafka_remove=broker-1", changes=[partitions(most_replicas=2), refusal])
