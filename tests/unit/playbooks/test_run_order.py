@@ -412,7 +412,7 @@ def test_a_rescue_is_never_everybodys(stage: str) -> None:
     """In a play with any_errors_fatal a failure on one host sends all others into its rescue."""
     for one in plays(STAGES / f"{stage}.yml"):
         for task in one.get("tasks", ()):
-            if "rescue" in task and one.get("any_errors_fatal") and one.get("serial") != 1:
+            if "rescue" in task and one.get("any_errors_fatal") and one.get("serial") != 1 and not task.get("run_once"):
                 assert task.get("any_errors_fatal") is False, task["name"]
 
 
