@@ -8,8 +8,8 @@ releases:
       - The playbooks ``site`` and ``kafka`` create the topics of ``kafka_topics`` that are missing. Remove those that should not exist.
       - In ``kafka_log_file_size``, ``100MB`` is 100,000,000 bytes. Write ``100MiB`` for 104,857,600.
       - Of several clusters in one inventory, all but one must set ``kafka_exporter_port``.
-      - Settings that cannot work are refused, such as ACLs that match nothing, permissions of an absent user, mapping rules that rename nodes, one advertised
-        address for several brokers, and users that differ between brokers.
+      - Settings that cannot work are refused, such as ACLs that match nothing, permissions of an absent user, mapping rules that rename nodes, and one
+        advertised address for several brokers.
       - A run in an AWX or CI job creates no CA; run ``create_authority`` first. ``adopt`` refuses clusters with TLS, an authorizer, several listeners or
         NAT.
       - The default lag exporter is scraped every 45 s instead of every 15 s.
