@@ -21,6 +21,7 @@ BAD = {
     "kafka_log_level_ttl": "3d",
     "kafka_log_levels_serial": ["half"],
     "kafka_log_levels": {"kafka": "off"},
+    "grafana_admin_password": "set, so that there is no warning",
 }
 BAD_LINES = [
     "6 problems:",

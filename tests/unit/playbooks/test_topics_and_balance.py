@@ -23,12 +23,17 @@ WRONG: dict[str, tuple[dict[str, Any], list[str]]] = {
     "topics": (
         {
             "kafka_topics": [{"name": "a", "partitions": "many"}, {"partition": 3}, {"name": "b", "partition": 3}],
-            "kafka_topics_allow_delete": "perhaps",
+            "kafka_topics_allow_delete": {"perhaps": True},
         },
-        ["partitions is not a whole number", "missing name", "'partition': 3", "kafka_topics_allow_delete = perhaps"],
+        [
+            "partitions is not a whole number",
+            "missing name",
+            "'partition': 3",
+            "kafka_topics_allow_delete = {'perhaps': true}",
+        ],
     ),
     "balance": (
-        {"kafka_balance_execute": "perhaps", "kafka_balance_tolerance": "little", "kafka_balance_batch": "few"},
+        {"kafka_balance_execute": {"perhaps": True}, "kafka_balance_tolerance": "little", "kafka_balance_batch": "few"},
         ["kafka_balance_execute", "kafka_balance_tolerance", "kafka_balance_batch"],
     ),
 }
