@@ -63,7 +63,7 @@ def _check_issuer(issuer: x509.Certificate, below: int) -> Iterator[str]:
 
 def _check_any(certificate: x509.Certificate) -> Iterator[str]:
     method = certificate.signature_hash_algorithm
-    # Nobody checks the signature of a root.
+    # TLS does not check the signature of a root.
     if method and method.name in WEAK_HASHES and not is_root(certificate):
         yield f"is signed with {method.name.upper()}"
     for extension in certificate.extensions:

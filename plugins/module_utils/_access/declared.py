@@ -220,7 +220,7 @@ def _check_entity(item: Any, taken: set[QuotaEntity]) -> Iterator[str]:
     elif entity.ip not in ("", DEFAULT) and ip_of(entity.ip) is None:
         yield f'ip {entity.ip} is not an IP address. Use one address, or "*"'
     elif entity.user.startswith("User:"):
-        yield f"user {entity.user} would limit nobody, because quotas name users without a type. Remove User:"
+        yield f"user {entity.user} would limit no client, because quotas name users without a type. Remove User:"
     elif any(_check_subject(entity.user)):
         yield from (f"user {entity.user} is {why}" for why in _check_subject(entity.user))
     elif entity in taken:
@@ -358,6 +358,6 @@ def _check_principal(principal: Any) -> Iterator[str]:
     elif isinstance(principal, (list, Mapping, bool)) or ("," in name and not is_subject(name)):
         yield f"principal {principal} is not one name. Write one ACL for each user"
     elif OTHER_TYPE.match(name) or name != name.strip():
-        yield f"principal '{principal}' matches nobody. Use the user's name alone, or with User: directly before it"
+        yield f"principal '{principal}' matches no user. Use the user's name alone, or with User: directly before it"
     else:
         yield from (f"principal {name} is {why}" for why in _check_subject(name))

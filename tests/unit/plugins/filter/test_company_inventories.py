@@ -34,8 +34,8 @@ def secured(inventory: Any) -> Any:
 REFUSED: list[tuple[dict[str, Any], str]] = [
     ({"kafka_acls": [acl(principal=["shop", "web"])]}, "principal ['shop', 'web'] is not one name"),
     ({"kafka_acls": [acl(principal="shop,web")]}, "principal shop,web is not one name"),
-    ({"kafka_acls": [acl(principal="user:shop")]}, "principal 'user:shop' matches nobody"),
-    ({"kafka_acls": [acl(principal="User: shop")]}, "principal 'User: shop' matches nobody"),
+    ({"kafka_acls": [acl(principal="user:shop")]}, "principal 'user:shop' matches no user"),
+    ({"kafka_acls": [acl(principal="User: shop")]}, "principal 'User: shop' matches no user"),
     ({"kafka_acls": [acl(principal="CN=app, O=Example")]}, "principal CN=app, O=Example is not the subject"),
     ({"kafka_acls": [acl(principal="CN=app-*")]}, "needs a principal other than CN=app-*"),
     ({"kafka_acls": [acl(principal="CN=kafka-node,O=orders")]}, "would deny nothing, because that is a super user"),
@@ -57,7 +57,7 @@ REFUSED: list[tuple[dict[str, Any], str]] = [
     ),
     ({"kafka_users": {"CN=kraftops-admin,O=orders": {"state": "absent"}}}, "keeps its rights as a super user"),
     ({"kafka_users": {"CN=ü": {}, r"CN=\C3\BC": {}}}, "is declared already, in another spelling"),
-    ({"kafka_quotas": [{"user": "User:shop", "state": "absent"}]}, "user User:shop would limit nobody"),
+    ({"kafka_quotas": [{"user": "User:shop", "state": "absent"}]}, "user User:shop would limit no client"),
     ({"kafka_monitor_principal": "CN=monitor-*"}, "kafka_monitor_principal: needs a principal other than CN=monitor-*"),
     (
         {"kafka_acls": [acl(principal="CN=kraftops-monitor,O=orders", operation="describe", topic="*")]},
