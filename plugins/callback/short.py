@@ -16,6 +16,7 @@ description:
   - Prints failures whole, and once if several hosts have the same. Never hides a warning, an unreachable host, a diff or a debug message.
   - With C(-v), the output is that of P(ansible.builtin.default#callback).
 extends_documentation_fragment:
+  - kraftops.kafka.audience.public
   - ansible.builtin.default_callback
   - ansible.builtin.result_format_callback
 requirements:

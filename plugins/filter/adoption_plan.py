@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: adoption_plan
 short_description: Describe a running cluster as an inventory of this collection
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Turns the results of M(kraftops.kafka.kafka_installation_info) into variables of this collection, and compares what they lead to with

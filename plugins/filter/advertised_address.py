@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: advertised_address
 short_description: Find the IP address that a host tells its peers
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Alertmanager accepts no name as its advertised address, and by itself finds only a private IPv4 address.

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: alertmanager_config
 short_description: Build the configuration of Alertmanager
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Routes alerts by severity to the matching receivers, and the alert Watchdog to a separate receiver. Inhibits alerts that only follow

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: changing_hosts
 short_description: Return the hosts if the plan changes or restarts running nodes
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Returns all hosts if the plan of the run contains a change or a restart, else none, so that Ansible skips the play as a whole.

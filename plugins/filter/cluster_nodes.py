@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: cluster_nodes
 short_description: List the nodes of a cluster with their listeners
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.public]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Returns the option C(nodes) of M(kraftops.kafka.kafka_cluster_info) and M(kraftops.kafka.kafka_restart_gate).

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: cluster_plans
 short_description: Plan the changes of all clusters of an inventory
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Collects what the tasks of P(kraftops.kafka.kafka_plan#role) read from each node, and plans the changes.

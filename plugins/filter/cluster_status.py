@@ -7,6 +7,7 @@ DOCUMENTATION = r"""
 name: cluster_status
 short_description: Show clusters on one screen
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Combines the model with the results of M(kraftops.kafka.kafka_node_info) on each node and of M(kraftops.kafka.kafka_cluster_info).

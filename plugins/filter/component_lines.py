@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: component_lines
 short_description: Show how the components of hosts differ from their desired state
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Reads what M(kraftops.kafka.component_info) has reported of each host. Hosts with the same differences share a line.

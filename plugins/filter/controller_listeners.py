@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: controller_listeners
 short_description: Return the listeners of a controller, as the quorum records them
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Returns the option C(listeners) of M(kraftops.kafka.kafka_quorum_voter).

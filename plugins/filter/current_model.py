@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: current_model
 short_description: Add the listeners that the nodes have to the cluster model
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - The model of the inventory assumes that clusters are as secure as C(kafka_security) says. A running cluster may not be there yet.

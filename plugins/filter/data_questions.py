@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: data_questions
 short_description: Find out whether a change affects data on a broker's disks
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Compares the desired properties of a broker with its loaded and live ones.

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: differing_hosts
 short_description: Find the hosts on which a component differs from its desired state
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Reads what M(kraftops.kafka.component_info) has reported of each host, and for Kafka itself also the plan, which knows whether the node

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: election_plan
 short_description: Plan the recovery of partitions whose last in-sync copy is lost
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Chooses the best surviving copy of each partition without a leader, and says what may be lost.

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: endpoint
 short_description: Join an address and a port
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.public]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Returns C(host:port), with the brackets that an IPv6 address needs.

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: failure_text
 short_description: Describe the failed task of a block
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - For use in C(rescue). Does not show the message of a task with C(no_log).

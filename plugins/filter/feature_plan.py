@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: feature_plan
 short_description: Plan which features of a cluster to finalize
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Compares the finalized features with those of a new cluster of the declared version.

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: fetched_logs
 short_description: List the hosts whose logs were fetched, and the reasons for the others
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description: Collects the results of M(kraftops.kafka.kafka_log_fetch), registered as C(__kafka_logs_fetched) on each host.
 options:

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: host_system
 short_description: Find the Java packages of a host's operating system
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Looks up the host in the table of supported systems, which the preflight also uses.

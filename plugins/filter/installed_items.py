@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: installed_items
 short_description: List the units, files and programs of the components of a host
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Reads the same steps with which the components are set up and compared. So nothing is forgotten, and nothing else is listed.

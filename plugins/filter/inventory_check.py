@@ -15,6 +15,7 @@ DOCUMENTATION = r"""
 name: inventory_check
 short_description: Check a whole inventory without contacting a host
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.public]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Runs all checks on all hosts and clusters, and reports findings shared by several hosts once.

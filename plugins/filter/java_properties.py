@@ -13,6 +13,7 @@ DOCUMENTATION = r"""
 name: java_properties
 short_description: Write a dict as the lines of a Java properties file
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.public]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Java reads exactly the given keys and values from the result, whatever characters they contain.

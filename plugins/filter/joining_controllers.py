@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: joining_controllers
 short_description: Return the controllers that still have to join the quorum
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Compares the inventory with the voters of each running cluster, as M(kraftops.kafka.kafka_cluster_info) has reported them.

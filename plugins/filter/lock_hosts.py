@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: lock_hosts
 short_description: List the hosts that hold the locks for the clusters of a run
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Returns the declared controllers of each cluster with a node in the run, including those that do not answer or are outside its limit.

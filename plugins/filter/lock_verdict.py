@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: lock_verdict
 short_description: Decide whether a run holds the locks of its clusters
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - A run holds the lock of a cluster if it holds it on a majority of the declared controllers. Two runs that see different parts of a

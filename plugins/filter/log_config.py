@@ -14,6 +14,7 @@ DOCUMENTATION = r"""
 name: log_config
 short_description: Compute the logging configuration of one node
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Kafka 4.x gets C(log4j2.yaml), which it reloads on changes; Kafka 3.9 gets C(log4j.properties).

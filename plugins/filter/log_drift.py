@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: log_drift
 short_description: Compare live log levels with the declared ones
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description: Builds one report from what the module M(kraftops.kafka.kafka_log_levels) returned on each node in check mode.
 positional: hostvars, hosts

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: log_levels_report
 short_description: Describe the result of changing log levels
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description: Describes the results of M(kraftops.kafka.kafka_log_levels) on the nodes of a run.
 positional: hostvars, hosts, options, check

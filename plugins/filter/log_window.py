@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: log_window
 short_description: Compute the time range of the requested logs
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Times need a UTC offset (C(Z) or C(+02:00)), as in the logs, because the hosts may be in different time zones.

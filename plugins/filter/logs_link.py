@@ -11,6 +11,7 @@ DOCUMENTATION = r"""
 name: logs_link
 short_description: Add links to a log search to a dashboard
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - In the collection's dashboards, each series of a node links to the event counts of that node. This adds a second link, to their text.

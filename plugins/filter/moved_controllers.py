@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: moved_controllers
 short_description: Return the controllers with another address than the quorum has recorded
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Compares the inventory with the voters of each running cluster, as M(kraftops.kafka.kafka_cluster_info) has reported them.

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: other_versions
 short_description: Return the nodes that do not run the declared version of Kafka
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Reads the results of M(kraftops.kafka.host_info). Skips nodes that did not answer, and blank ones.

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: own_authorities
 short_description: List the CAs that the collection creates for an inventory
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - One for each secured cluster with C(kafka_tls_mode) V(own), and one for C(monitoring_tls).

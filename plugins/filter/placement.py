@@ -14,6 +14,7 @@ DOCUMENTATION = r"""
 name: placement
 short_description: Check replication and racks, and describe which failures a cluster survives
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.public]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Checks replication factor and min ISR against the number of brokers, and the placement of quorum and replicas over racks.

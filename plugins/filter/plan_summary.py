@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: plan_summary
 short_description: Summarize the live changes, restarts and refusals of a plan, and estimate its duration
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - A change shared by several nodes counts once, as in the plan.

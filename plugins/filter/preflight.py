@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: preflight
 short_description: Check the hosts' reports against the cluster model
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Decides from live reports whether a run may change anything, and how to treat each node's disks.

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: preflight_questions
 short_description: Compute the options of M(kraftops.kafka.host_info) for a host
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description: Derives directories, ports, names and users from the cluster model.
 positional: host, part

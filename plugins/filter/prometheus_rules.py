@@ -16,6 +16,7 @@ DOCUMENTATION = r"""
 name: prometheus_rules
 short_description: Build the Prometheus rule files for the clusters of an inventory
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Sets the thresholds from the inventory in the collection's rules, omits rules that are not in the profile, adds the nodes that the

@@ -13,6 +13,7 @@ DOCUMENTATION = r"""
 name: quorum
 short_description: Check the number of controllers
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.public]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Refuses even numbers, and odd numbers that are not in C(kafka_quorum_sizes).

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: recovery_plan
 short_description: Plan the recovery of a quorum that has lost its majority
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Finds the controllers that have lost their metadata log, and the best copy that is left on any node.

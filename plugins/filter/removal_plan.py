@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: removal_plan
 short_description: Plan the removal of nodes from a cluster
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Checks whether the brokers that stay can hold all replicas, and whether the controllers that stay keep a majority.

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: requesting_hosts
 short_description: Find the hosts that request certificates from another authority than the cluster's own
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description: Reads what M(kraftops.kafka.host_info) has reported of each host.
 positional: hostvars

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: roll_turns
 short_description: Divide the restarting nodes into the plays of a rolling restart
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Omits nodes without a process, which are started without a turn.

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: run_outcome
 short_description: Say what a run did, and after a first start how to use the cluster
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Returns one line for each cluster and monitoring host of the run.

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: run_report
 short_description: Report what a run did, what it did not complete, and its notes
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Collects the changes on each node, their reasons, and the duration of each part of its turn, from the results of the run.

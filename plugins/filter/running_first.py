@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: running_first
 short_description: Put the first host with a running Kafka before the others
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Reads the result of M(kraftops.kafka.kafka_process_info), registered as C(__kafka_loaded) on each host, or that of

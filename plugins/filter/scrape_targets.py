@@ -16,6 +16,7 @@ DOCUMENTATION = r"""
 name: scrape_targets
 short_description: Compute the scrape targets of Prometheus
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Every target has the inventory name as the label C(instance), and C(cluster), C(role), C(node_id) and C(rack) if they apply.

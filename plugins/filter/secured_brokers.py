@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: secured_brokers
 short_description: Return one broker of each cluster with TLS
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Returns the hosts of a play that changes something in a secured cluster through any of its brokers.

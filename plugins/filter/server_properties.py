@@ -16,6 +16,7 @@ DOCUMENTATION = r"""
 name: server_properties
 short_description: Compute the complete server.properties of one node
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Merges the user's properties with those that the collection computes, which take precedence.

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: tagged_components
 short_description: Select the components that a run sets up, by its tags
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - A run that is limited by C(--tags) or C(--skip-tags) compares and shows only what it would also change.

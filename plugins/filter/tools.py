@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: tools
 short_description: Build scripts for Kafka's command line tools on one node
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description: Renders C(kafka-topics), C(kafka-configs) and the others as scripts that know the cluster's address and run java directly.
 positional: host, java

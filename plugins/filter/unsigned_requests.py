@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: unsigned_requests
 short_description: Describe the certificate requests that wait for a signature
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description: Reads what M(kraftops.kafka.kafka_certificate_request) has returned on each host.
 positional: hostvars

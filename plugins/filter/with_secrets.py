@@ -18,6 +18,7 @@ DOCUMENTATION = r"""
 name: with_secrets
 short_description: Replace the references in a node's properties by the secrets
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - The model is a fact on every host, so it has only references to secrets, by host, variable and key, with a digest.

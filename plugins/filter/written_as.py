@@ -16,6 +16,7 @@ DOCUMENTATION = r"""
 name: written_as
 short_description: Quote text for a file format, so that its reader gets exactly that text
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - For formats that have no filter in Ansible. Use C(to_json) and C(to_yaml) for JSON and YAML, and C(quote) for shells.

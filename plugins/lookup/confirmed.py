@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: confirmed
 short_description: Return a confirmation if it was given for this run
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - A confirmation counts if it comes from the command line or from the playbook. One in the inventory would turn a guard off for every

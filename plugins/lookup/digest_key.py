@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: digest_key
 short_description: The random key of this run, for the digests that stand for secrets
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - In plans, differences and reports a digest stands for a secret. It is keyed, so that nobody can try out guesses.

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: host_library
 short_description: What programs on a host need of this collection
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Some programs of the collection run on hosts without Ansible, such as the probes. They import helpers of the collection.

@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: play_variables
 short_description: The variables that a playbook sets, and the inventory does not
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - The model of the clusters is read from the variables of the hosts. C(vars) and C(vars_files) of a play, or of an

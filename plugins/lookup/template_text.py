@@ -8,6 +8,7 @@ DOCUMENTATION = r"""
 name: template_text
 short_description: The rendered text of a template
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - The same as P(ansible.builtin.template#lookup) without options, for roles that render many templates on each host.

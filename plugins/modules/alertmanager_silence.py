@@ -9,6 +9,7 @@ DOCUMENTATION = r"""
 module: alertmanager_silence
 short_description: Silence selected alerts of one node for a limited time
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.public]
 description:
   - Creates a silence for planned work, which expires automatically, or ends it early.
   - Silences only the listed alerts, and only those of one node. Alerts that planned work does not explain are refused, such as

@@ -9,6 +9,7 @@ DOCUMENTATION = r"""
 module: artifact_install
 short_description: Keep a pinned artifact installed in its versioned folder
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 description:
   - Installs one component and version of the artifact catalogue as C(<root>/<component>/<component>-<version>).
   - Verifies the digest of the artifact before unpacking it, and the content of the installed files in every run.

@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Compares packages, users, programs, files and services of all components in one call, which takes about as long as one task.
   - Uses the same code as the modules that change them, in check mode. Changes nothing.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.digests]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.digests]
 options:
   components:
     description:

@@ -16,7 +16,7 @@ description:
   - Replaces each file atomically, with its owner and mode.
   - Refuses a symbolic link in place of a file.
   - Can hold a file back, which reports the difference and leaves the file unchanged.
-extends_documentation_fragment: [kraftops.kafka.attributes.diff, kraftops.kafka.digests]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff, kraftops.kafka.digests]
 options:
   directories:
     description: Directories that must exist before the files are written, parents first.

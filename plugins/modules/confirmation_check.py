@@ -13,7 +13,7 @@ description:
   - Warns about each confirmation in the inventory, such as C(kafka_confirm_data_loss). It does not count there.
   - Fails if the run has several clusters and a confirmation names none, or if its tags leave out what was confirmed.
   - Runs on the control node, after the inventory has been validated.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

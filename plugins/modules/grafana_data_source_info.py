@@ -13,7 +13,7 @@ description:
   - A running Grafana is not enough for dashboards to show data. The data source must be provisioned, its plugin loaded, and the
     program behind it reachable from Grafana. This module lets Grafana test all of that, like its button C(Save & test).
   - The module does not fail if the data source does not work; see RV(healthy) and RV(msg). It fails if Grafana refuses the login.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   url: {description: Address of Grafana on this host., type: str, required: true}
   user: {description: A user who may read the data source., type: str, default: admin}

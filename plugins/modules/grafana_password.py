@@ -9,6 +9,7 @@ DOCUMENTATION = r"""
 module: grafana_password
 short_description: Set the password of Grafana's administrator
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 description:
   - Grafana reads the password from its configuration only when it creates its database. This module tries to log in, and sets the
     password with Grafana's own command only if the login is refused.

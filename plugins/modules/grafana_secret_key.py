@@ -9,6 +9,7 @@ DOCUMENTATION = r"""
 module: grafana_secret_key
 short_description: Create the key that Grafana encrypts passwords with
 version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
 description:
   - Grafana encrypts the passwords of data sources and receivers in its database. Without C(security.secret_key) it uses a public
     default key from its source code.

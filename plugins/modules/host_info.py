@@ -14,7 +14,7 @@ description:
   - Changes nothing, and reads the host in check mode too.
   - Runs through an action plugin of the same name, which adds the control node's time before and after the request.
   - If no module can run on the host (sudo, Python), the action does not fail; it returns the error in C(unread), without a report.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   directories:
     description: Kafka's directories on this host.

@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Writes the mount of each log directory (C(kafka_log_dir_info)), to join disk metrics with Kafka's, and the speed of network devices
     (C(kafka_host_network_speed_bytes)) that the host itself does not know.
-extends_documentation_fragment: [kraftops.kafka.attributes.diff]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   path: {description: The file; its folder must exist., type: path, required: true}
   log_dirs: {description: Kafka's directories; they need not exist yet., type: list, elements: path, default: []}

@@ -13,7 +13,7 @@ description:
   - Deletes the versions of programs that M(kraftops.kafka.artifact_install) has installed, certificates with their keys, and then the
     directories that have become empty.
   - Never enters a mount, a directory that Kafka has formatted, or one of O(keep), and follows no link.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   directories:
     description: Directories with versions of a program, such as F(/opt/kafka), or others to delete if they are empty.

@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Writes a folder with YAML files. Either all of them appear, or none.
   - Never changes a folder that exists.
-extends_documentation_fragment: [kraftops.kafka.attributes.diff]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   path: {description: The new folder on the control node., type: path, required: true}
   files: {description: The data of each file by its path in the folder., type: dict, required: true}

@@ -14,7 +14,7 @@ description:
   - Writes the file atomically, owned by root and readable by everyone. The agent reloads it at the next scrape, without a restart.
   - If the agent answers, the module scrapes it until it reports the reload. If the reload fails or does not happen, the module
     restores the old file and fails.
-extends_documentation_fragment: [kraftops.kafka.attributes.diff]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   path: {description: The rules file., type: path, required: true}
   content: {description: The text of the file., type: str, required: true}

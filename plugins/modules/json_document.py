@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Writes a machine-readable document, such as a plan or a report, with sorted keys. Replaces the file atomically.
   - Writes in check mode too, and never reports a change, because it does not touch the hosts.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   path: {description: The file on the control node; its folder must exist., type: path, required: true}
   content: {description: The data., type: dict, required: true}

@@ -13,7 +13,7 @@ description:
   - Changes only the folder of the authority on the control node. M(kraftops.kafka.kafka_certificates) brings the hosts up to date.
   - Refuses a folder that vanishes with a job of AWX or CI.
   - Does not check whether the hosts are ready for the step; P(kraftops.kafka.preflight#filter) does.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   folder: {description: The folder of the authority., type: path, required: true}
   cluster: {description: The cluster's name., type: str, required: true}

@@ -13,7 +13,7 @@ description:
   - Writes to a new folder in O(path) that only root can read, and then deletes the oldest backups.
   - C(files.tar.gz) has F(/etc/kafka) with the manifest, the unit, and the C(meta.properties) of every directory. Private keys are left out.
   - C(metadata_log.tar.gz) has the newest snapshot of the metadata log and what follows it. Kafka can run meanwhile.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   path: {description: Folder for all backups of this host., type: path, required: true}
   time: {description: "The time in UTC, such as C(20261224T103000Z). The name of the backup begins with it.", type: str, required: true}

@@ -16,7 +16,7 @@ description:
   - A dedicated controller can reload from Kafka 4.3 on. No node can reload a certificate with another subject or authority, or with fewer
     names. The module reports these cases and changes nothing.
   - A node fetches the metadata log with the certificate that it was started with (KAFKA-20025), so it must restart before that expires.
-extends_documentation_fragment: [kraftops.kafka.attributes.diff, kraftops.kafka.connection.nodes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff, kraftops.kafka.connection.nodes]
 options:
   node_id:
     description: The id of this host's node, one of O(nodes).

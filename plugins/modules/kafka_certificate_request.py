@@ -14,7 +14,7 @@ description:
   - Creates the private key on the host, from where it never leaves. M(kraftops.kafka.kafka_certificates) installs the signed certificate.
   - Runs through an action plugin of the same name, whose only option is O(owner); it sets the others, and stores the request on the control
     node.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   owner:
     description: The certificate, as P(kraftops.kafka.preflight_questions#filter) returns it.

@@ -16,7 +16,7 @@ description:
   - Runs through an action plugin of the same name, which has the certificate authority on the control node, and creates it if it does not
     exist.
   - Or installs what another authority has signed, after M(kraftops.kafka.kafka_certificate_request) or with a key from the control node.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   mode:
     description:

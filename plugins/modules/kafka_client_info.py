@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Kafka 4 no longer serves the versions of requests that clients before 2.1 use. Kafka 3.9 counts them since its start (KIP-896).
   - Runs on the host of a broker, and asks its JMX exporter. Changes nothing.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   url:
     description: Where the JMX exporter serves its metrics.

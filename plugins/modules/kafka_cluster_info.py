@@ -13,7 +13,7 @@ description:
   - Asks the first broker that has provably applied everything that the active controller has committed. Changes nothing, and starts
     no JVM.
   - Does not fail if no broker answers; RV(reason) has the reason.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
+extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

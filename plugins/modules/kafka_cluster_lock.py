@@ -17,7 +17,7 @@ description:
   - Replaces the lock of a run whose process on the same control node has ended at once, and any other lock after it has expired.
   - Taking a lock that this run already holds renews it; releasing a lock that it does not hold does nothing.
   - Does not fail if another run holds the lock; see RV(refused).
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   state:
     description: V(held) takes or renews the lock; V(renewed) renews it if this run holds it; V(released) releases it.

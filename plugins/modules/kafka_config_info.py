@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Asks the node itself, a broker or a controller, through the admin API. Changes nothing.
   - Does not fail if the node does not answer; RV(reason) has the reason.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.address]
+extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes, kraftops.kafka.connection.address]
 options:
   node_id: {description: The node's id., type: int, required: true}
   keys:

@@ -17,7 +17,11 @@ description:
   - Skips brokers that are not serving and reports them in RV(silent); they read their file at their next start. The same applies to a
     node that stops answering after a cluster-wide change was stored.
   - Runs on any host that can reach the nodes.
-extends_documentation_fragment: [kraftops.kafka.attributes.diff, kraftops.kafka.connection.nodes, kraftops.kafka.digests]
+extends_documentation_fragment:
+  - kraftops.kafka.audience.internal
+  - kraftops.kafka.attributes.diff
+  - kraftops.kafka.connection.nodes
+  - kraftops.kafka.digests
 options:
   operations:
     description:

@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Asks the other nodes about partitions and quorum, and fails with the partitions at risk and the way out. Changes nothing.
   - Also fails if no node answers. Waits up to 30 seconds for an election, and until Kafka has noticed that a broker is stopped.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
 options:
   action: {description: "Whether the nodes start with empty disks, or stop for good.", type: str, choices: [format, stop], required: true}
   brokers: {description: Ids of the brokers., type: list, elements: int, default: []}

@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Reads the voters, features, topics, dynamic configs, users, ACLs and quotas. Changes nothing, and reads no password.
   - Does not fail if no broker answers; RV(reason) has the reason.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
 options:
   name: {description: The cluster's name., type: str, required: true}
 author: The kraftops.kafka maintainers (@kraftops)

@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Reads the finalized features, the registered nodes, and the configs whose rules differ between versions of Kafka. Changes nothing.
   - Does not fail if no broker answers; RV(reason) has the reason.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
+extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

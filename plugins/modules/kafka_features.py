@@ -13,7 +13,7 @@ description:
   - Raises the levels of features, one after the other. Never lowers one.
   - First asks Kafka whether it accepts all of them, and changes nothing if not. In check mode it only asks.
   - Kafka cannot lower C(metadata.version) again.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.bootstrap]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.connection.bootstrap]
 options:
   levels: {description: The desired level of each feature. They are raised in this order., type: dict, required: true}
 author: The kraftops.kafka maintainers (@kraftops)

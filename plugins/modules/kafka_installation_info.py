@@ -13,7 +13,7 @@ description:
   - Finds the running Kafka processes, and reads how they were started, and the files and directories that they use.
   - Changes nothing, and sends no requests to Kafka.
   - Returns digests in place of secrets, and of everything that may be one.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - After a restart, a broker leads no partitions until Kafka's automatic leader rebalance, which may take five minutes.
   - Elects this broker for every partition that has it as its first replica and in its ISR, but another broker as leader.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.address]
+extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes, kraftops.kafka.connection.address]
 options:
   node_id: {description: The broker that gets its leaders back., type: int, required: true}
 author: The kraftops.kafka maintainers (@kraftops)

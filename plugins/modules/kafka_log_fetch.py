@@ -14,7 +14,7 @@ description:
   - Finds the range by bisection, so large logs are not read in full. Changes nothing on the host.
   - Runs through an action plugin of the same name, which writes the text to a folder on the control node.
   - Lines without a readable time are kept with the event before them.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   directory: {description: Directory of the logs on the host., type: path, required: true}
   logs: {description: "Names of the logs, such as C(server.log).", type: list, elements: str, required: true}

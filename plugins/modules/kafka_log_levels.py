@@ -18,7 +18,7 @@ description:
   - Does not fail if the node is down or does not answer, or if a file cannot be written; see RV(reason). If the node is down, its log
     configuration is still written. If the node answers and refuses a level, restores the files and fails.
   - Runs on the node's own host.
-extends_documentation_fragment: [kraftops.kafka.attributes.diff, kraftops.kafka.connection.address]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff, kraftops.kafka.connection.address]
 options:
   node_id: {description: The node's id., type: int, required: true}
   path:

@@ -13,7 +13,7 @@ description:
   - Merges the events that M(kraftops.kafka.kafka_log_fetch) wrote into one file, each line prefixed with its host.
   - Counts the events of each host, and groups the errors by logger and message, ignoring numbers and ids.
   - Runs on the control node.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   folder: {description: "Folder with one subfolder per host.", type: path, required: true}
   dest: {description: The file to write., type: path, required: true}

@@ -11,7 +11,7 @@ short_description: Report a node's copy of the metadata log
 version_added: 0.1.0
 description:
   - Reads the files of the log, whether Kafka runs or not, and asks the node's controller who leads the quorum. Changes nothing.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   directory: {description: The node's C(metadata.log.dir)., type: path, required: true}
   controller:

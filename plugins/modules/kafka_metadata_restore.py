@@ -14,7 +14,7 @@ description:
     controllers.
   - Call it twice. First for all controllers with O(epoch), so that each forgets the leader that it knew, and those that have lost their log
     get that of O(archive). Then for the latter with O(identity). Without it, Kafka does not start, so no controller can vote too early.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   directory: {description: The node's C(metadata.log.dir)., type: path, required: true}
   epoch: {description: The epoch to begin with. It must be higher than any before., type: int}

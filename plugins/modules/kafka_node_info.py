@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Reads the state of the unit, the version and uptime of the running process, and its disk usage.
   - Sends no requests to Kafka and changes nothing.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes]
 options:
   directories: {description: Kafka's data directories on this host., type: list, elements: path, default: []}
   log_dir: {description: The directory of Kafka's own logs., type: path, required: true}

@@ -14,7 +14,7 @@ description:
   - A broker is ready when it is unfenced and can forward requests to the active controller.
   - Waits as long as the node makes progress (its own log grows), up to O(timeout).
   - Fails immediately if the unit has stopped, or if its process ended and systemd restarted it.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.listeners]
+extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes, kraftops.kafka.connection.listeners]
 options:
   node_id: {description: The node's id., type: int, required: true}
   stall_timeout: {description: Seconds without progress after which the module fails., type: int, default: 120}

@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Asks the first broker that has applied everything that the active controller has committed. Changes nothing.
   - Does not fail if no broker answers; RV(reason) has the reason.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.bootstrap]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.connection.bootstrap]
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

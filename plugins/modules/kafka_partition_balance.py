@@ -17,7 +17,7 @@ description:
     and reports the reason.
   - The next run with O(execute) finishes the moves of an interrupted run; a report lists them.
   - Runs on any host that can reach the brokers.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.bootstrap]
+extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes, kraftops.kafka.connection.bootstrap]
 options:
   names: {description: "Display names of the brokers, by id.", type: dict, default: {}}
   execute: {description: Execute the plan., type: bool, default: false}

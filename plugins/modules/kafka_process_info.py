@@ -13,7 +13,7 @@ description:
   - Reads the copies and digests that Kafka's unit stores at each start in C(/run/kafka/loaded), and compares the unit with systemd's
     state and with its file. The result always describes the running process, however it was started.
   - Changes nothing.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.digests]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.digests]
 options:
   unit:
     description: The unit that runs Kafka. For one of another installation, the properties are those in its file.

@@ -13,7 +13,7 @@ description:
   - Waits until a new controller has caught up before it becomes a voter. No other node restarts.
   - Refuses to remove a voter if too few of the others keep up; Kafka itself would not.
   - Needs a dynamic quorum (C(kraft.version) 1), as all clusters have that this collection has created.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
 options:
   node_id: {description: The controller's id., type: int, required: true}
   state: {description: Whether the controller must be a voter., type: str, choices: [present, absent], default: present}

@@ -13,7 +13,7 @@ description:
   - A registration outlives its node. As long as an old one exists, no feature of a new release can be finalized.
   - Refuses to unregister a broker that runs or still has replicas; Kafka itself would not.
   - Kafka can unregister controllers only from metadata.version 33 (Kafka 4.4) on. Before that, RV(remaining) lists them.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
 options:
   brokers: {description: Ids of the stopped brokers., type: list, elements: int, default: []}
   controllers: {description: Ids of the stopped controllers., type: list, elements: int, default: []}

@@ -11,7 +11,7 @@ short_description: Report how far the copies of partitions on a broker's disks r
 version_added: 0.1.0
 description:
   - Reads the last segment of each copy, whether Kafka runs or not. Changes nothing.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   directories: {description: The broker's C(log.dirs)., type: list, elements: path, required: true}
   partitions: {description: "Names of partitions, such as C(orders-0).", type: list, elements: str, required: true}

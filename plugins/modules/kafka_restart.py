@@ -14,7 +14,7 @@ description:
   - Reloads the unit, and resets systemd's counter of starts, because the unit's start limit is meant for crashes.
   - Can replace the unit of another installation, and back. systemd then does all steps by itself, too.
   - Does not wait until Kafka is ready; use M(kraftops.kafka.kafka_node_ready) for that.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   unit: {description: The unit to start., type: str, default: kafka.service}
   replaces:

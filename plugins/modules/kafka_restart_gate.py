@@ -17,7 +17,7 @@ description:
   - Does not ask a target about itself, unless there is no other node. An answer is valid only if the broker has provably applied
     everything that the active controller had committed when the check began. A broker that is behind is asked again; if it stays
     behind, the gate is closed with C(no_view).
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
+extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
 options:
   gate:
     description:

@@ -13,7 +13,7 @@ description:
   - With the note, M(kraftops.kafka.kafka_process_info) tells whether the node has restarted since. So a rolling restart that was
     interrupted continues with the other nodes.
   - Keeps an existing note, unless it is older than seven days.
-extends_documentation_fragment: [kraftops.kafka.attributes.diff]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   kind: {description: Whether Kafka restarts or the host reboots., type: str, choices: [restart, reboot], required: true}
   state: {description: Whether the request is open., type: str, choices: [present, absent], default: present}

@@ -15,7 +15,7 @@ description:
     segment, which is usually close to the file's last modification, but not always.
   - Excludes topics with their own limit, and topics that are only compacted, because the broker's limit does not apply to them.
   - Runs on the broker's host, and changes nothing.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.address]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.connection.address]
 options:
   directories: {description: The broker's data directories., type: list, elements: path, required: true}
   removed: {description: The directories whose replicas to count., type: list, elements: path, default: []}

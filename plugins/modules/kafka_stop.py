@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - A broker asks the active controller before it stops, and without one waits for five minutes. With O(kill) it does not wait, and checks
     its logs at the next start, as after a crash.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   kill: {description: End the process at once. Needed for a node that is also a broker., type: bool, default: false}
 author: The kraftops.kafka maintainers (@kraftops)

@@ -16,7 +16,7 @@ description:
   - Creates a missing directory before formatting it, and makes Kafka's user its owner (a new disk belongs to root).
   - Never formats a directory that contains a C(meta.properties). Before it formats one that replaces another, it asks the other nodes, as
     M(kraftops.kafka.kafka_data_guard) does.
-extends_documentation_fragment: [kraftops.kafka.attributes.diff]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   stage:
     description:

@@ -17,7 +17,7 @@ description:
   - Never removes partitions. A different replication factor means moving data; the module only reports it in RV(factors), and
     C(kraftops.kafka.balance) plans the change.
   - Runs on any host that can reach the brokers.
-extends_documentation_fragment: [kraftops.kafka.attributes.diff, kraftops.kafka.connection.bootstrap]
+extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes.diff, kraftops.kafka.connection.bootstrap]
 options:
   topics:
     description: The topics.

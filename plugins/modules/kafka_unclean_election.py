@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Loses the messages that the chosen replica does not have. P(kraftops.kafka.election_plan#filter) chooses the best one.
   - Refuses if a replica does not run and is not in O(without). Leaves partitions that have a leader unchanged.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.bootstrap]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.connection.bootstrap]
 options:
   leaders: {description: "By partition, the id of the broker that is to lead it.", type: dict, required: true}
   without: {description: Ids of the brokers whose copies are given up., type: list, elements: int, required: true}

@@ -15,7 +15,7 @@ description:
   - Never changes users, or ACLs of principals, that are not declared.
   - Reports undeclared ACLs of declared users, and removes them only with O(remove_acls).
   - Checks everything first. Reports all problems at once, and changes nothing if there is any.
-extends_documentation_fragment: [kraftops.kafka.attributes.diff, kraftops.kafka.connection.bootstrap]
+extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes.diff, kraftops.kafka.connection.bootstrap]
 options:
   clients:
     description: Listeners of brokers that take passwords, each as C(host:port); empty if no user has a password.

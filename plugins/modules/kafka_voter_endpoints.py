@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - All nodes find the controllers by a record in the metadata log, with the listeners of each.
   - A controller updates its own record after a restart, but Kafka 3.9 and 4.0 may not do so for minutes.
-extends_documentation_fragment: [kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
 options:
   voters:
     description: The controllers with the listeners that they have now.

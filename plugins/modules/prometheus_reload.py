@@ -18,7 +18,7 @@ description:
   - Asks the program to reload over HTTP, which returns the error on failure. If that is disabled, as in Prometheus by default, reloads
     the systemd unit and reads the result from the program's metrics and its journal.
   - Fails with the program's error if it rejects the files; the program continues with its previous configuration.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   url: {description: Address of the program on this host., type: str, required: true}
   program:

@@ -13,7 +13,7 @@ description:
   - Compares a composable index template with the search server's, and updates it if they differ.
   - Treats different notations of the same setting as equal (nested or dotted keys, numbers or strings).
   - Warns if no server answers, or fails with O(require). Always fails if a server refuses the request, and reports the user and the reason.
-extends_documentation_fragment: [kraftops.kafka.attributes.diff]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   urls:
     description: Addresses of the servers of one cluster, each with scheme and port; the first that answers is used.

@@ -14,7 +14,7 @@ description:
   - Wraps lines of more than 100 characters between words, with an indent.
   - Prints in check mode too, and never reports a change, because it does not touch the hosts.
   - With C(display_skipped_hosts=false), Ansible prints the name of a task only after its result, so the text appears above the task's name.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   lines: {description: "The lines, in order, or a text that is one line. An empty list prints nothing.", type: raw, required: true}
   title: {description: A heading above the lines., type: str, default: ""}

@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Runs M(ansible.builtin.apt) with needrestart suspended. Recommended packages are not installed.
   - Waits while another package manager runs, such as unattended-upgrades on a new machine.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   name: {description: The packages to install., type: list, elements: str}
   upgrade: {description: Upgrade all installed packages instead., type: bool, default: false}

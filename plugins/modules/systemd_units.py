@@ -15,7 +15,7 @@ description:
   - Fails if a service ends at every start, also if an earlier run left it so.
   - Never use it for Kafka itself, which restarts only at its turn in a rolling restart.
   - In check mode, reports a unit that does not exist yet as a change.
-extends_documentation_fragment: [kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   units:
     description: The units.

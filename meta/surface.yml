@@ -1,0 +1,163 @@
+---
+# Whom each role and plugin is for. Deprecated names are in runtime.yml. What a release offered keeps working, in either class.
+
+# For a user's own plays.
+public:
+  role:
+    - alertmanager
+    - grafana
+    - host
+    - jmx_exporter
+    - kafka_exporter
+    - kafka_topics
+    - kafka_users
+    - mtail
+    - node_exporter
+    - prometheus
+  module:
+    - alertmanager_silence
+    - kafka_cluster_info
+    - kafka_config_info
+    - kafka_feature_info
+    - kafka_leader_election
+    - kafka_node_info
+    - kafka_node_ready
+    - kafka_partition_balance
+    - kafka_restart_gate
+    - kafka_topics
+    - kafka_users
+  filter:
+    - cluster_nodes
+    - endpoint
+    - inventory_check
+    - java_properties
+    - placement
+    - quorum
+  callback:
+    - short
+
+# Parts of the playbooks, which prepare their input.
+internal:
+  role:
+    - kafka
+    - kafka_adoption
+    - kafka_backup
+    - kafka_balance
+    - kafka_common
+    - kafka_features
+    - kafka_lock
+    - kafka_log_levels
+    - kafka_logs
+    - kafka_plan
+    - kafka_preflight
+    - kafka_recovery
+    - kafka_removal
+    - kafka_report
+    - kafka_roll
+    - kafka_status
+    - kafka_tls
+    - kafka_uninstall
+    - log_shipper
+    - monitoring
+  module:
+    - artifact_install
+    - component_info
+    - config_files
+    - confirmation_check
+    - grafana_data_source_info
+    - grafana_password
+    - grafana_secret_key
+    - host_info
+    - host_metrics
+    - installed_files
+    - inventory_folder
+    - jmx_rules
+    - json_document
+    - kafka_authority
+    - kafka_backup
+    - kafka_certificate_reload
+    - kafka_certificate_request
+    - kafka_certificates
+    - kafka_client_info
+    - kafka_cluster_lock
+    - kafka_configs
+    - kafka_data_guard
+    - kafka_description_info
+    - kafka_features
+    - kafka_installation_info
+    - kafka_log_fetch
+    - kafka_log_levels
+    - kafka_log_merge
+    - kafka_metadata_info
+    - kafka_metadata_restore
+    - kafka_offline_info
+    - kafka_process_info
+    - kafka_quorum_voter
+    - kafka_registration
+    - kafka_replica_info
+    - kafka_restart
+    - kafka_restart_request
+    - kafka_retention_info
+    - kafka_stop
+    - kafka_storage
+    - kafka_unclean_election
+    - kafka_voter_endpoints
+    - prometheus_reload
+    - search_index_template
+    - show_text
+    - system_packages
+    - systemd_units
+  filter:
+    - adoption_plan
+    - advertised_address
+    - alertmanager_config
+    - changing_hosts
+    - cluster_plans
+    - cluster_status
+    - component_lines
+    - controller_listeners
+    - current_model
+    - data_questions
+    - differing_hosts
+    - election_plan
+    - failure_text
+    - feature_plan
+    - fetched_logs
+    - host_system
+    - installed_items
+    - joining_controllers
+    - lock_hosts
+    - lock_verdict
+    - log_config
+    - log_drift
+    - log_levels_report
+    - log_window
+    - logs_link
+    - moved_controllers
+    - other_versions
+    - own_authorities
+    - plan_summary
+    - preflight
+    - preflight_questions
+    - prometheus_rules
+    - recovery_plan
+    - removal_plan
+    - requesting_hosts
+    - roll_turns
+    - run_outcome
+    - run_report
+    - running_first
+    - scrape_targets
+    - secured_brokers
+    - server_properties
+    - tagged_components
+    - tools
+    - unsigned_requests
+    - with_secrets
+    - written_as
+  lookup:
+    - confirmed
+    - digest_key
+    - host_library
+    - play_variables
+    - template_text
