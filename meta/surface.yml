@@ -1,5 +1,5 @@
 ---
-# Whom each role and plugin is for. Deprecated names are in runtime.yml. What a release offered keeps working, in either class.
+# Whom each role and plugin is for. Deprecated modules are in runtime.yml. What a release offered keeps working, in every class.
 
 # For a user's own plays.
 public:
@@ -161,3 +161,10 @@ internal:
     - host_library
     - play_variables
     - template_text
+
+# With their successors. These filters warn by themselves: for one in runtime.yml, Ansible warns in every run, used or not.
+deprecated:
+  filter:
+    health_questions: cluster_nodes
+    listeners: server_properties
+    topology: inventory_check

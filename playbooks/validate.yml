@@ -6,10 +6,18 @@
     __kafka_show_tolerance: true
 
 - name: Say that the inventory is valid
-  hosts: kafka:monitoring
+  hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_external'] | default([]) }}"
   gather_facts: false
   become: false
   tasks:
+    # Only here: every further fact costs time in each task of the other playbooks.
+    - name: Validate | Provide the model for the plays that follow
+      ansible.builtin.set_fact:
+        kafka_model: "{{ __kafka_model }}"
+      run_once: true
+      no_log: true
+      tags: always
+
     - name: Validate | Say that the inventory is valid
       kraftops.kafka.show_text:
         lines: The inventory is valid.

@@ -14,7 +14,7 @@ description:
   - Returns the option C(nodes) of M(kraftops.kafka.kafka_cluster_info) and M(kraftops.kafka.kafka_restart_gate).
 positional: cluster
 options:
-  _input: {description: The cluster model., type: dict, required: true}
+  _input: {description: The fact C(kafka_model)., type: dict, required: true}
   cluster: {description: The cluster's name., type: str, required: true}
   unavailable:
     description: Names of nodes that are down, unreachable or in maintenance.
@@ -24,9 +24,10 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Status | Read the cluster
+# The playbook kraftops.kafka.validate sets kafka_model.
+- name: Read the cluster, but ask broker-3 last
   kraftops.kafka.kafka_cluster_info:
-    nodes: "{{ __kafka_model | kraftops.kafka.cluster_nodes('orders', unavailable=['broker-3']) }}"
+    nodes: "{{ kafka_model | kraftops.kafka.cluster_nodes('orders', unavailable=['broker-3']) }}"
 """
 
 RETURN = r"""

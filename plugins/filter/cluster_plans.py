@@ -53,6 +53,10 @@ options:
     description: Whether the run may change the release line of Kafka, or go back to an older patch.
     type: bool
     default: false
+  foreign:
+    description: Deprecated; use O(unmanaged). With it, the result also has C(interim) and C(dynamic).
+    choices: [report, remove]
+    type: str
 """
 
 EXAMPLES = r"""
@@ -89,6 +93,7 @@ from ..module_utils._model.model import from_plain
 from ..module_utils._model.results import read_results
 from ..module_utils._planning.cluster_plan import plan_cluster
 from ..module_utils._planning.options import read_options
+from ..plugin_utils._deprecated_calls import accept_foreign
 
 
 def cluster_plans(model: Any, hostvars: Any, hosts: Any, **given: Any) -> dict[str, Any]:
@@ -125,4 +130,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Any]:
         """Return the filter by name."""
-        return {"cluster_plans": cluster_plans}
+        return {"cluster_plans": accept_foreign(cluster_plans)}

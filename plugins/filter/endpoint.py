@@ -31,9 +31,9 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Show the local URL of Prometheus, http://127.0.0.1:9090 if it is bound to all addresses
+- name: Show http://127.0.0.1:9090, the local URL of a program that is bound to all addresses
   ansible.builtin.debug:
-    msg: "http://{{ prometheus_bind_address | kraftops.kafka.endpoint(prometheus_port, local=true) }}"
+    msg: "http://{{ '0.0.0.0' | kraftops.kafka.endpoint(9090, local=true) }}"
 """
 
 RETURN = r"""

@@ -9,6 +9,7 @@ from typing import Any
 from ..module_utils._base.secrets import use_key
 from ..module_utils._inventory import check as _inventory_check
 from ..plugin_utils._artifact_components import components
+from ..plugin_utils._deprecated_calls import accept_defaults
 from ..plugin_utils._role_specs import read_role_defaults, read_role_specs
 
 DOCUMENTATION = r"""
@@ -20,7 +21,7 @@ author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Runs all checks on all hosts and clusters, and reports findings shared by several hosts once.
   - Does not fail on an invalid inventory; the problems are in the result.
-positional: hostvars
+positional: hostvars, defaults
 options:
   _input:
     description: The variable C(groups).
@@ -40,12 +41,13 @@ options:
     type: list
     elements: str
     default: []
+  defaults: {description: Deprecated; the filter knows the defaults of all roles. Values that replace them., type: dict}
 """
 
 EXAMPLES = r"""
 - name: Check the inventory
-  kraftops.kafka.show_text:
-    lines: "{{ (groups | kraftops.kafka.inventory_check(hostvars)).lines }}"
+  ansible.builtin.debug:
+    msg: "{{ (groups | kraftops.kafka.inventory_check(hostvars)).lines }}"
 """
 
 RETURN = r"""
@@ -64,10 +66,11 @@ def inventory_check(
     hostvars: Mapping[str, Any],
     digest_key: str = "",
     play_variables: Collection[str] = (),
+    defaults: Mapping[str, Any] | None = None,
 ) -> dict[str, Any]:
     """Check an inventory; see DOCUMENTATION."""
     use_key(digest_key)
-    defaults = read_role_defaults()
+    defaults = {**read_role_defaults(), **(defaults or {})}
     checked = _inventory_check.inventory_check(
         groups, hostvars, defaults, read_role_specs(), components, play_variables
     )
@@ -80,4 +83,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Return the filter by name."""
-        return {"inventory_check": inventory_check}
+        return {"inventory_check": accept_defaults(inventory_check)}

@@ -29,7 +29,7 @@ EXAMPLES = r"""
 - name: Write the properties of a client
   ansible.builtin.copy:
     content: "{{ {'client.id': 'orders', 'group.id': 'bill: ing'} | kraftops.kafka.java_properties }}"
-    dest: /etc/orders/client.properties
+    dest: /etc/orders-client.properties
     mode: "0644"
 """
 

@@ -17,6 +17,10 @@ positional: hosts
 options:
   _input: {description: The cluster model., type: dict, required: true}
   hosts: {description: The hosts of the run., type: list, elements: str, required: true}
+  answered:
+    description: Deprecated. The nodes that answer, by name or before O(hosts). With it, the filter returns only such nodes.
+    type: list
+    elements: str
 """
 
 EXAMPLES = r"""
@@ -35,6 +39,7 @@ _value:
 from typing import Any
 
 from ..module_utils._base.untag import untag_value
+from ..plugin_utils._deprecated_calls import accept_answered
 
 
 def lock_hosts(model: Any, hosts: Any) -> list[str]:
@@ -54,4 +59,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Any]:
         """Return the filter by name."""
-        return {"lock_hosts": lock_hosts}
+        return {"lock_hosts": accept_answered(lock_hosts)}

@@ -17,7 +17,8 @@ options:
   hostvars: {description: The variables of all hosts., type: dict, required: true}
   hosts: {description: The nodes of the run., type: list, elements: str, required: true}
   options:
-    description: The options of the run, C(log_levels) of the filter P(kraftops.kafka.inventory_check#filter).
+    description: The options of the run, C(log_levels) of the filter P(kraftops.kafka.inventory_check#filter). The alias is deprecated.
+    aliases: [wish]
     type: dict
     required: true
   check: {description: Whether the run is in check mode., type: bool, default: false}
@@ -43,6 +44,7 @@ from ..module_utils._base.untag import untag_value
 from ..module_utils._logging import report
 from ..module_utils._model.model import from_plain
 from ..module_utils._model.results import read_results
+from ..plugin_utils._deprecated_calls import accept_wish
 
 
 def log_levels_report(model: Any, hostvars: Any, hosts: Any, options: Any, check: bool = False) -> dict[str, Any]:
@@ -66,4 +68,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Any]:
         """Return the filter by name."""
-        return {"log_levels_report": log_levels_report}
+        return {"log_levels_report": accept_wish(log_levels_report)}

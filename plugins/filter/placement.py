@@ -21,15 +21,16 @@ description:
   - With C(kafka_placement_policy=warn), findings about racks are only warnings.
 options:
   _input:
-    description: The C(model) that the filter P(kraftops.kafka.inventory_check#filter) returns.
+    description: The fact C(kafka_model), or the C(model) that the filter P(kraftops.kafka.inventory_check#filter) returns.
     type: dict
     required: true
 """
 
 EXAMPLES = r"""
+# The playbook kraftops.kafka.validate sets kafka_model.
 - name: Show which failures the clusters survive
   ansible.builtin.debug:
-    msg: "{{ (__kafka_model | kraftops.kafka.placement).answers }}"
+    msg: "{{ (kafka_model | kraftops.kafka.placement).answers }}"
 """
 
 RETURN = r"""

@@ -57,6 +57,10 @@ options:
     type: list
     elements: str
     default: []
+  others:
+    description: Deprecated; see O(hostvars). The results for nodes outside the run's limit, by name or before O(accept_new_disk).
+    type: list
+    elements: dict
 """
 
 EXAMPLES = r"""
@@ -108,6 +112,7 @@ from ..module_utils._preflight.security import (
 )
 from ..module_utils._preflight.takeover import check_quorum, check_takeover
 from ..module_utils._preflight.users import check_tags
+from ..plugin_utils._deprecated_calls import accept_others
 
 
 def confirmed(value: Any) -> frozenset[str]:
@@ -297,4 +302,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Any]:
         """Return the filter by name."""
-        return {"preflight": preflight}
+        return {"preflight": accept_others(preflight)}

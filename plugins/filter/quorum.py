@@ -19,15 +19,16 @@ description:
   - Refuses even numbers, and odd numbers that are not in C(kafka_quorum_sizes).
 options:
   _input:
-    description: The C(model) that the filter P(kraftops.kafka.inventory_check#filter) returns.
+    description: The fact C(kafka_model), or the C(model) that the filter P(kraftops.kafka.inventory_check#filter) returns.
     type: dict
     required: true
 """
 
 EXAMPLES = r"""
+# The playbook kraftops.kafka.validate sets kafka_model.
 - name: Show how many controllers may be lost
   ansible.builtin.debug:
-    msg: "{{ (__kafka_model | kraftops.kafka.quorum).clusters['orders'].tolerated }}"
+    msg: "{{ (kafka_model | kraftops.kafka.quorum).clusters['orders'].tolerated }}"
 """
 
 RETURN = r"""

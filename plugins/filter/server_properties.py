@@ -11,6 +11,7 @@ from ..module_utils._base.untag import untag_value
 from ..module_utils._config.properties import complete_properties
 from ..module_utils._model.find_node import model_and_host
 from ..module_utils._planning.staged_files import apply_stage
+from ..plugin_utils._deprecated_calls import accept_interim
 
 DOCUMENTATION = r"""
 name: server_properties
@@ -36,6 +37,7 @@ options:
       - The properties that the file must defer until the node's turn, from the plan of P(kraftops.kafka.cluster_plans#filter).
       - By default, the final content of the file is returned.
     type: dict
+  interim: {description: Deprecated; use O(staged). The same with the keys C(held) and C(kept)., type: dict}
 """
 
 EXAMPLES = r"""
@@ -72,4 +74,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         """Return the filter by name."""
-        return {"server_properties": server_properties}
+        return {"server_properties": accept_interim(server_properties)}

@@ -14,7 +14,7 @@ description:
   - Creates a silence for planned work, which expires automatically, or ends it early.
   - Silences only the listed alerts, and only those of one node. Alerts that planned work does not explain are refused, such as
     KafkaOfflinePartitions or KafkaUnderMinIsrPartitions.
-  - Only manages silences that this module created; their author is C(kraftops.kafka).
+  - Only manages silences that this module created; their author is O(author).
   - Connects to those with TLS with the certificate of this host that C(monitoring_tls) creates, if there is one.
   - If no Alertmanager answers, the module returns a note and does not fail. Without any Alertmanager it does nothing.
 attributes:
@@ -51,11 +51,12 @@ options:
     type: int
     default: 0
   comment: {description: The reason for the silence., type: str, default: Planned work}
+  author: {description: Who creates the silence. Only a silence of this author is found again., type: str, default: kraftops.kafka}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
 EXAMPLES = r"""
-- name: Silence | Silence the node at its turn
+- name: Silence one alert of broker-1 for five minutes
   kraftops.kafka.alertmanager_silence:
     urls: [http://monitor-1:9093]
     alerts: [KafkaNodeDown]
@@ -80,8 +81,6 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._monitoring.silences import Alertmanager, AlertmanagerError, Wanted, find_refusal, seconds_left
-
-AUTHOR = "kraftops.kafka"
 
 
 def present(manager: Alertmanager, wanted: Wanted, params: dict[str, Any], check: bool) -> dict[str, Any]:
@@ -118,6 +117,7 @@ def main() -> None:
             "seconds": {"type": "int", "default": 300},
             "grace": {"type": "int", "default": 0},
             "comment": {"type": "str", "default": "Planned work"},
+            "author": {"type": "str", "default": "kraftops.kafka"},
         },
         supports_check_mode=True,
     )
@@ -128,7 +128,7 @@ def main() -> None:
         module.fail_json(msg=why)
     if not params["urls"]:
         module.exit_json(changed=False, silence="", note="")
-    wanted = Wanted(tuple(params["alerts"]), labels, AUTHOR)
+    wanted = Wanted(tuple(params["alerts"]), labels, params["author"])
     act = present if params["state"] == "present" else absent
     try:
         module.exit_json(note="", **act(Alertmanager(params["urls"]), wanted, params, module.check_mode))

@@ -120,6 +120,11 @@ digest:
   type: dict
   returned: success
   sample: {prometheus: 87f21a66f96c597a189cef8d640e8921b621fc17a9feff707c332c4f3b3ddd56}
+packages:
+  description: Deprecated; the roles install them. Debian packages that the program needs on this host.
+  type: list
+  elements: str
+  returned: with RV(path)
 """
 
 import os
@@ -127,6 +132,8 @@ import os
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._artifact.install import InstallError
+from ..module_utils._deprecated.artifact_packages import find_packages
+from ..module_utils._host.info import operating_system
 from ..module_utils._steps.artifact_install import ARGUMENTS, install_component
 
 
@@ -140,7 +147,8 @@ def main() -> None:
         dict.fromkeys(("http_proxy", "https_proxy"), module.params["proxy"]) if module.params["proxy"] else {}
     )
     try:
-        module.exit_json(**install_component(module.params, module.check_mode))
+        packages = find_packages(module.params, operating_system())
+        module.exit_json(**install_component(module.params, module.check_mode), packages=packages)
     except (InstallError, OSError) as error:
         label = f"{module.params['component']} {module.params['version']}"
         module.fail_json(msg=str(error) if str(error).startswith(label) else f"{label}: {error}")

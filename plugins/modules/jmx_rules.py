@@ -23,6 +23,10 @@ options:
     type: dict
     required: true
   agent_url: {description: The metrics address of the agent on this host., type: str, required: true}
+  timeout: {description: Seconds that the agent may take to load the rules., type: int, default: 30}
+  mode: {description: Permissions of the file., type: str, default: "0644"}
+  owner: {description: Owner of the file., type: str, default: root}
+  group: {description: Group of the file., type: str, default: root}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

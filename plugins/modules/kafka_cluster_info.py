@@ -18,9 +18,12 @@ author: The kraftops.kafka maintainers (@kraftops)
 """
 
 EXAMPLES = r"""
-- name: Status | Read the cluster
+- name: Read the cluster
   kraftops.kafka.kafka_cluster_info:
-    nodes: "{{ __kafka_model | kraftops.kafka.cluster_nodes('orders') }}"
+    nodes:
+      - {name: broker-1, node_id: 11, broker: "SSL://broker-1:9096"}
+      - {name: broker-2, node_id: 12, broker: "SSL://broker-2:9096"}
+      - {name: broker-3, node_id: 13, broker: "SSL://broker-3:9096"}
 """
 
 RETURN = r"""

@@ -32,9 +32,9 @@ author: The kraftops.kafka maintainers (@kraftops)
 """
 
 EXAMPLES = r"""
-- name: Plan | Read the live properties of the node
+- name: Read a live property of broker 11
   kraftops.kafka.kafka_config_info:
-    address: broker-1:9092
+    address: SSL://broker-1:9096
     node_id: 11
     keys: [log.retention.ms]
 """
@@ -45,6 +45,7 @@ configs:
   returned: always
   type: dict
 reason: {description: Why the node did not answer; empty if it did., returned: always, type: str}
+why: {description: Deprecated name of RV(reason)., returned: with RV(reason), type: str}
 """
 
 from typing import Any
@@ -52,6 +53,7 @@ from typing import Any
 from ..module_utils._admin.configs import live_configs
 from ..module_utils._admin.module import ADDRESS, KafkaModule
 from ..module_utils._admin.node import AdminError
+from ..module_utils._deprecated.results import with_old_names
 
 # DescribeConfigsResponse.ConfigSource: set on this broker, set for the cluster.
 DYNAMIC = (2, 3)
@@ -90,9 +92,8 @@ def read_configs(module: KafkaModule) -> dict[str, Any]:
 def main() -> None:
     """Run the module."""
     texts = {"type": "list", "elements": "str", "default": [], "no_log": False}
-    KafkaModule({**ADDRESS, "node_id": {"type": "int", "required": True}, "keys": texts, "secrets": texts}).run_action(
-        read_configs
-    )
+    options = {**ADDRESS, "node_id": {"type": "int", "required": True}, "keys": texts, "secrets": texts}
+    KafkaModule(options).run_action(lambda module: with_old_names(read_configs(module)))
 
 
 if __name__ == "__main__":

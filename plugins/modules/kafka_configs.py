@@ -20,9 +20,21 @@ description:
 extends_documentation_fragment:
   - kraftops.kafka.audience.internal
   - kraftops.kafka.attributes.diff
-  - kraftops.kafka.connection.nodes
+  - kraftops.kafka.deprecated.configs
   - kraftops.kafka.digests
+requirements: [kafka-python, which the role P(kraftops.kafka.kafka#role) installs on every node]
 options:
+  nodes:
+    description: All nodes of the cluster, as the filter P(kraftops.kafka.cluster_nodes#filter) returns them. Required with O(operations).
+    type: list
+    elements: dict
+    suboptions:
+      name: {description: The node's name., type: str, required: true}
+      node_id: {description: The node's id., type: int, required: true}
+      broker: {description: Its listener as a broker; empty for a pure controller., type: str, default: ""}
+      controller: {description: Its controller listener; empty for a pure broker., type: str, default: ""}
+      available: {description: Whether it can be relied on., type: bool, default: true}
+  timeout: {description: Seconds to wait until every node uses the changes., type: int, default: 30}
   operations:
     description:
       - The operations, in order, in the format of P(kraftops.kafka.cluster_plans#filter).
@@ -30,7 +42,6 @@ options:
       - A task that sets a secret needs C(no_log), because Ansible itself shows the arguments with C(-vvv).
     type: list
     elements: dict
-    required: true
     suboptions:
       scope:
         description:
@@ -52,6 +63,7 @@ options:
       - Properties with secret values that their names do not reveal, as returned by the filter
         P(kraftops.kafka.server_properties#filter).
       - They are reported as digests.
+      - With the deprecated O(bootstrap), it has secret values instead, in the form of O(brokers).
     type: list
     elements: str
     default: []
@@ -61,13 +73,13 @@ author: The kraftops.kafka maintainers (@kraftops)
 EXAMPLES = r"""
 - name: Change | Keep messages for ten days
   kraftops.kafka.kafka_configs:
-    bootstrap: [broker-1:9092, broker-2:9092]
+    nodes: "{{ kafka_model | kraftops.kafka.cluster_nodes('orders') }}"
     operations:
       - {scope: cluster, key: log.retention.ms, operation: set, value: 864000000}
 
 - name: Change | Give one broker more threads, and let the others use their files again
   kraftops.kafka.kafka_configs:
-    bootstrap: [broker-1:9092]
+    nodes: "{{ kafka_model | kraftops.kafka.cluster_nodes('orders') }}"
     operations:
       - {scope: broker, id: 11, key: num.io.threads, operation: set, value: 16}
       - {scope: cluster, key: num.io.threads, operation: delete}
@@ -87,6 +99,11 @@ silent:
   returned: success
   type: dict
   sample: {"12": "not serving"}
+foreign:
+  description: Dynamic values that are neither declared nor managed, each with C(resource), C(key) and C(value).
+  returned: with the deprecated O(bootstrap)
+  type: list
+  elements: dict
 notes: {description: The same as text., returned: success, type: list, elements: str}
 waited_seconds:
   description: How long it took until every node used the changes.
@@ -95,14 +112,17 @@ waited_seconds:
 """
 
 import time
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
+
+from ansible.module_utils.basic import _load_params
 
 from ..module_utils._admin.module import NODES, KafkaModule
 from ..module_utils._admin.node import AdminError
 from ..module_utils._base.errors import InputError
 from ..module_utils._base.secrets import use_key
 from ..module_utils._config.property_types import canonical_value, text_of
+from ..module_utils._deprecated import declared_configs
 from ..module_utils._planning.apply_operations import (
     ClusterEndpoints,
     apply_changes,
@@ -112,10 +132,7 @@ from ..module_utils._planning.apply_operations import (
     wait_until_live,
 )
 from ..module_utils._planning.operation import CLUSTER, CONTROLLER, DELETE, SCOPES, SET, Operation
-from ..module_utils._planning.operation_effects import Change, find_changes
-
-# How long it may take until every node uses the changes.
-WAIT_SECONDS = 30
+from ..module_utils._planning.operation_effects import Change, ConfigSnapshot, find_changes
 
 
 def read_operation(number: int, given: Mapping[str, Any]) -> Operation:
@@ -172,34 +189,28 @@ def store_changes(module: KafkaModule, endpoints: ClusterEndpoints, changes: lis
     try:
         for group in apply_changes(endpoints, changes):
             stored += group
-        waited = wait_until_live(endpoints, changes, WAIT_SECONDS)
+        waited = wait_until_live(endpoints, changes, module.params["timeout"])
     except AdminError as problem:
         where = f"stopped after {len(stored)} of {len(changes)} changes: " if stored else ""
         module.fail_json(msg=f"{where}{problem}", **report_changes(endpoints, stored))
     if waited.missing:
-        text = f"stored, but after {WAIT_SECONDS} s: " + "; ".join(waited.missing)
+        text = f"stored, but after {module.params['timeout']} s: " + "; ".join(waited.missing)
         module.fail_json(msg=text, **report_changes(endpoints, changes), **describe_silent(endpoints, waited.silent))
     return waited.silent
 
 
-def change_configs(module: KafkaModule) -> dict[str, Any]:
-    """Apply the operations and return the module's result."""
-    params = module.params
-    use_key(params["digest_key"])
-    operations = [read_operation(number, given) for number, given in enumerate(params["operations"])]
-    endpoints = find_endpoints(list(module.read_listeners("broker").values()), module.read_listeners("controller"))
-    check_controllers(operations, endpoints)
-    snapshot = read_configs(endpoints)
+def carry_out(
+    module: KafkaModule,
+    endpoints: ClusterEndpoints,
+    snapshot: ConfigSnapshot,
+    changes: list[Change],
+    absent: Iterable[int],
+) -> dict[str, Any]:
+    """Validate and store the changes, and return the module's result; `absent` are the nodes in the options that do not serve."""
     answering = endpoints.only(snapshot.nodes)
-    changes = find_changes(filter(answering.serves, operations), snapshot, frozenset(params["secrets"]))
     refused = find_refusals(answering, snapshot, changes)
     if refused:
         module.fail_json(msg="nothing was changed: " + "; ".join(refused), refused=refused, changes=[])
-    absent = {
-        operation.node_id
-        for operation in operations
-        if operation.node_id is not None and not endpoints.serves(operation)
-    }
     silent = {**dict.fromkeys(absent, "not serving"), **snapshot.silent}
     result = report_changes(endpoints, changes)
     if changes and not module.check_mode:
@@ -207,6 +218,39 @@ def change_configs(module: KafkaModule) -> dict[str, Any]:
         silent.update(store_changes(module, answering, changes))
         result["waited_seconds"] = round(time.monotonic() - start, 1)
     return {**result, **describe_silent(endpoints, silent)}
+
+
+def change_configs(module: KafkaModule) -> dict[str, Any]:
+    """Apply the operations and return the module's result."""
+    params = module.params
+    operations = [read_operation(number, given) for number, given in enumerate(params["operations"])]
+    endpoints = find_endpoints(list(module.read_listeners("broker").values()), module.read_listeners("controller"))
+    check_controllers(operations, endpoints)
+    snapshot = read_configs(endpoints)
+    answering = endpoints.only(snapshot.nodes)
+    changes = find_changes(filter(answering.serves, operations), snapshot, frozenset(params["secrets"]))
+    absent = {
+        operation.node_id
+        for operation in operations
+        if operation.node_id is not None and not endpoints.serves(operation)
+    }
+    return carry_out(module, endpoints, snapshot, changes, absent)
+
+
+def change_declared(module: KafkaModule) -> dict[str, Any]:
+    """Apply the deprecated options and return the module's result."""
+    module.deprecate(declared_configs.WARNING, version="2.0.0", collection_name="kraftops.kafka")
+    declared = declared_configs.read_declared(module.params)
+    controllers = {node: module.parse_endpoint("controllers", text) for node, text in declared.controllers.items()}
+    endpoints = find_endpoints(module.read_bootstrap(), controllers)
+    snapshot = read_configs(endpoints)
+    changes = declared_configs.plan_declared(declared, snapshot)
+    others = report_changes(endpoints, declared_configs.find_foreign(declared, snapshot))["changes"]
+    foreign = [{"resource": item["resource"], "key": item["key"], "value": item["from"]} for item in others]
+    return {
+        **carry_out(module, endpoints, snapshot, changes, declared.nodes.keys() - snapshot.nodes.keys()),
+        "foreign": foreign,
+    }
 
 
 def main() -> None:
@@ -218,13 +262,25 @@ def main() -> None:
         "operation": {"type": "str", "choices": [SET, DELETE], "required": True},
         "value": {"type": "raw"},
     }
+    # AnsibleModule logs the arguments as it reads them, so it must know before whether `secrets` has values.
+    is_old = _load_params().get("bootstrap") is not None
+    names = {"type": "list", "elements": "str", "default": [], "no_log": False}
     options = {
-        **NODES,
-        "operations": {"type": "list", "elements": "dict", "required": True, "options": operation},
-        "secrets": {"type": "list", "elements": "str", "default": [], "no_log": False},
+        **declared_configs.OPTIONS,
+        "nodes": {**NODES["nodes"], "required": False},
+        "operations": {"type": "list", "elements": "dict", "options": operation},
+        "secrets": declared_configs.SECRETS if is_old else names,
+        "timeout": {"type": "int", "default": 30},
         "digest_key": {"type": "str", "no_log": True},
     }
-    KafkaModule(options).run_action(change_configs)
+    module = KafkaModule(
+        options,
+        required_one_of=[("operations", "bootstrap")],
+        required_together=[("operations", "nodes")],
+        mutually_exclusive=[("operations", name) for name in declared_configs.OPTIONS],
+    )
+    use_key(module.params["digest_key"])
+    module.run_action(change_declared if is_old else change_configs)
 
 
 if __name__ == "__main__":

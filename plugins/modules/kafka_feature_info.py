@@ -17,9 +17,12 @@ author: The kraftops.kafka maintainers (@kraftops)
 """
 
 EXAMPLES = r"""
-- name: Plan | Read what an upgrade depends on
+- name: Read what an upgrade depends on
   kraftops.kafka.kafka_feature_info:
-    nodes: "{{ __kafka_model | kraftops.kafka.cluster_nodes('orders') }}"
+    nodes:
+      - {name: broker-1, node_id: 11, broker: "SSL://broker-1:9096"}
+      - {name: broker-2, node_id: 12, broker: "SSL://broker-2:9096"}
+      - {name: broker-3, node_id: 13, broker: "SSL://broker-3:9096"}
 """
 
 RETURN = r"""

@@ -19,9 +19,9 @@ author: The kraftops.kafka maintainers (@kraftops)
 """
 
 EXAMPLES = r"""
-- name: Roll | Return the leaders
+- name: Give broker 11 its leaders back
   kraftops.kafka.kafka_leader_election:
-    address: broker-1:9092
+    address: SSL://broker-1:9096
     node_id: 11
 """
 

@@ -75,6 +75,7 @@ RETURN = r"""
 answered: {description: Whether the node answered., returned: always, type: bool}
 set_up: {description: Whether the host has a log configuration or a folder for it., returned: always, type: bool}
 reason: {description: "Why the node did not answer, or what it refused; else empty.", returned: always, type: str}
+why: {description: Deprecated name of RV(reason)., returned: with RV(reason), type: str}
 version: {description: "The version of the running process; empty if unknown.", returned: always, type: str}
 file_changed: {description: Whether the log configuration differed and was written., returned: always, type: bool}
 loaded:
@@ -94,6 +95,7 @@ missing_loggers:
   returned: always
   type: dict
   sample: {"kafka.sever": ["kafka.server"]}
+unlisted: {description: Deprecated name of RV(missing_loggers)., returned: with RV(missing_loggers), type: dict}
 log_filesystem:
   description: Mount point and space of the file system of O(log_dir), and the maximum size of the journal on it.
   returned: when O(log_dir) is given
@@ -116,6 +118,7 @@ from typing import Any, Optional
 from ..module_utils._admin.configs import RefusedError
 from ..module_utils._admin.module import ADDRESS, KafkaModule
 from ..module_utils._admin.node import AdminError, LibraryError
+from ..module_utils._deprecated.results import with_old_names
 from ..module_utils._files.atomic import replace_file
 from ..module_utils._files.compare import Difference, read_text
 from ..module_utils._host import log_filesystem as _log_filesystem
@@ -197,7 +200,7 @@ def build_result(config: Difference, outcome: Outcome, levels_changed: bool = Fa
         "changed": bool(config.changed or levels_changed or changes or outcome.temporary_changed),
         "file_changed": config.changed,
         "diff": [*diffs, diff_levels(changes)] if changes else diffs,
-        **outcome.as_result(),
+        **with_old_names(outcome.as_result()),
     }
 
 

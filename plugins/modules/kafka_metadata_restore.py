@@ -87,7 +87,7 @@ def replace_log(module: AnsibleModule, directory: str, epoch: int) -> None:
         os.unlink(os.path.join(directory, META))
     for old in (new, folder):
         shutil.rmtree(old, ignore_errors=True)
-    make_directories(module, [directory, new])
+    make_directories(module, [directory, new], USER)
     unpack_log(module.params["archive"], new)
     forget_leader(new, epoch)
     os.rename(new, folder)

@@ -20,7 +20,7 @@ author: The kraftops.kafka maintainers (@kraftops)
 """
 
 EXAMPLES = r"""
-- name: Status | Read this node
+- name: Read this node
   kraftops.kafka.kafka_node_info:
     directories: [/var/lib/kafka/data]
     log_dir: /var/log/kafka

@@ -37,10 +37,10 @@ author: The kraftops.kafka maintainers (@kraftops)
 """
 
 EXAMPLES = r"""
-- name: Start | Wait until the broker is unfenced
+- name: Wait until broker-1, the host of this task, is unfenced
   kraftops.kafka.kafka_node_ready:
     node_id: 11
-    broker: broker-1:9092
+    broker: SSL://broker-1:9096
     log: /var/log/kafka/server.log
 """
 

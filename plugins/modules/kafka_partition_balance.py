@@ -52,11 +52,11 @@ author: The kraftops.kafka maintainers (@kraftops)
 """
 
 EXAMPLES = r"""
-- name: Balance | Report and plan
+- name: Report the balance and plan the moves, without moving anything
   kraftops.kafka.kafka_partition_balance:
-    bootstrap: [broker-1:9092, broker-2:9092]
-    names: {11: broker-1, 12: broker-2, 13: broker-3, 14: broker-4}
-    drain: [broker-3]
+    bootstrap: ["SSL://broker-1:9096", "SSL://broker-2:9096"]
+    names: {"11": broker-1, "12": broker-2, "13": broker-3}
+    exclude_topics: [customers]
 """
 
 RETURN = r"""

@@ -88,90 +88,11 @@ state:
           type: list
 """
 
-import time
-from typing import Any, Optional
-
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._base.secrets import use_key
-from ..module_utils._host import process_state as _loaded_state
-from ..module_utils._host.info import parse_assignments, read_text
-from ..module_utils._host.installation import OWN_OPTIONS, describe_process, find_processes
-from ..module_utils._host.restart_requests import find_served, read_marks, read_requests
-
-SHOWN = (
-    "ActiveState,MainPID,NRestarts,InvocationID,ExecMainStartTimestampMonotonic,"
-    "UnitFileState,NeedDaemonReload,FragmentPath,DropInPaths,Environment"
-)
-LOG4J = "log4j.properties"
-LOADED = ("properties", "jvm_options", "log_config", "java", "kafka", "files")
-
-
-def show(module: AnsibleModule) -> dict[str, str]:
-    """Return the unit's properties in systemd; empty without systemd."""
-    systemctl = module.get_bin_path("systemctl")
-    if not systemctl:
-        return {}
-    unit = module.params["unit"]
-    code, out, err = module.run_command([systemctl, "show", unit, f"--property={SHOWN}"])
-    if code != 0:
-        module.fail_json(msg=f"systemctl show {unit}: {err.strip() or out.strip()}")
-    return parse_assignments(out)
-
-
-def why_unknown(running: bool, loaded: dict[str, Any], invocation: str) -> str:
-    """Return why the copies do not belong to the running process; empty if they do."""
-    if not running:
-        return "no process is running"
-    if not loaded["invocation"]:
-        return "there are no copies from its start"
-    return "" if loaded["invocation"] == invocation else "the copies are from another start"
-
-
-def read_predecessor(pid: int) -> Optional[dict[str, Any]]:
-    """Return what a process of another installation was started with, as far as it is known; None for one of this collection."""
-    words = find_processes().get(pid)
-    if words is None or OWN_OPTIONS in words:
-        return None
-    found = describe_process(pid, words)
-    return {
-        **dict.fromkeys(LOADED),
-        **{key: found[key] for key in ("properties", "jvm_options")},
-        "files": {},
-        "need_daemon_reload": "unknown",
-    }
-
-
-def report(module: AnsibleModule) -> dict[str, Any]:
-    """Read everything."""
-    state, secrets = show(module), module.params["secrets"]
-    pid = int(state.get("MainPID") or 0)
-    monotonic = int(state.get("ExecMainStartTimestampMonotonic") or 0)
-    before = read_predecessor(pid)
-    loaded = before or _loaded_state.read_loaded(_loaded_state.FOLDER, False, secrets)
-    why = "" if before else why_unknown(pid > 0, loaded, state.get("InvocationID", ""))
-    environment = read_text(f"/proc/{pid}/environ").replace("\0", "\n") if pid else ""
-    own, folder = loaded if not why else None, _loaded_state.CONFIG_FOLDER
-    return {
-        "running": pid > 0,
-        "active_state": state.get("ActiveState", ""),
-        "pid": pid,
-        "started": round(time.time() - time.monotonic() + monotonic / 1e6, 3) if monotonic else 0.0,
-        "started_monotonic": monotonic,
-        "invocation": state.get("InvocationID", ""),
-        "restarts": int(state.get("NRestarts") or 0),
-        "known": not why,
-        "why": why,
-        **{key: own[key] if own else None for key in LOADED},
-        "changed_files": _loaded_state.changed_files(own, state.get("FragmentPath", "")) if own else None,
-        "disk": {
-            **_loaded_state.read_files(folder, False, secrets),
-            "appenders": _loaded_state.appenders_digest(LOG4J, read_text(f"{folder}/{LOG4J}")),
-            "dynamic_keys": _loaded_state.read_dynamic_keys(folder),
-            "served": find_served(read_requests(time.time()), read_marks(state.get("InvocationID", ""))),
-        },
-        "unit": _loaded_state.unit_state(own, state, environment or None),
-    }
+from ..module_utils._host import process_state
+from ..module_utils._host.process_report import report_process
 
 
 def main() -> None:
@@ -185,7 +106,8 @@ def main() -> None:
         supports_check_mode=True,
     )
     use_key(module.params["digest_key"])
-    module.exit_json(changed=False, state=report(module))
+    state = report_process(module, process_state.FOLDER, process_state.CONFIG_FOLDER, module.params["secrets"])
+    module.exit_json(changed=False, state=state)
 
 
 if __name__ == "__main__":

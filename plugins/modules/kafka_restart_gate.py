@@ -57,13 +57,30 @@ author: The kraftops.kafka maintainers (@kraftops)
 """
 
 EXAMPLES = r"""
-- name: Roll | Wait until the cluster can spare broker-2
+- name: Wait until the cluster can spare broker-2, a broker and controller
   kraftops.kafka.kafka_restart_gate:
     gate: before
-    nodes: "{{ __kafka_model | kraftops.kafka.cluster_nodes('orders') }}"
+    nodes:
+      - {name: broker-1, node_id: 11, broker: "SSL://broker-1:9096", controller: "SSL://broker-1:9095"}
+      - {name: broker-2, node_id: 12, broker: "SSL://broker-2:9096", controller: "SSL://broker-2:9095"}
+      - {name: broker-3, node_id: 13, broker: "SSL://broker-3:9096", controller: "SSL://broker-3:9095"}
     targets: [broker-2]
     stall_timeout: 300
-  delegate_to: broker-1
+
+# The playbook kraftops.kafka.validate sets kafka_model.
+- name: Take the nodes from the inventory, once for several tasks
+  module_defaults:
+    group/kraftops.kafka.nodes:
+      nodes: "{{ kafka_model | kraftops.kafka.cluster_nodes('orders') }}"
+  block:
+    - name: Wait until broker-2 is back
+      kraftops.kafka.kafka_restart_gate:
+        gate: after
+        targets: [broker-2]
+        stall_timeout: 300
+
+    - name: Read the cluster
+      kraftops.kafka.kafka_cluster_info:
 """
 
 RETURN = r"""
@@ -88,18 +105,15 @@ leader_id: {description: The active controller; -1 if unknown., returned: always
 """
 
 import time
-from dataclasses import asdict
-from typing import Any, NamedTuple, Optional
+from typing import Any
 
 from ..module_utils._admin.module import NODES, KafkaModule
 from ..module_utils._base.errors import InputError
 from ..module_utils._base.problems import list_hosts
-from ..module_utils._rolling import summary as _summary
-from ..module_utils._rolling.collect import AFTER, BEFORE, NoViewError, Peers, Probe, Sample
-from ..module_utils._rolling.gates import Finding, Question, Target, Verdict
+from ..module_utils._rolling.collect import AFTER, BEFORE, Peers, Probe
+from ..module_utils._rolling.gates import Question, Target
+from ..module_utils._rolling.waiting import describe_look, wait_for_gate
 
-# Pause between two samples. A throttled replica, or one that fetches large batches, does not progress every second.
-PAUSE_SECONDS = {BEFORE: 2.0, AFTER: 1.0}
 CLOSED = {
     BEFORE: "Not restarting {targets} now (left unchanged): {reasons}",
     AFTER: "{targets} did not come back after the restart: {reasons}",
@@ -120,63 +134,6 @@ def build_question(params: dict[str, Any]) -> Question:
     )
     unavailable = frozenset(node["node_id"] for node in params["nodes"] if not node["available"])
     return Question(targets, unavailable, params["strict"], params["unsafe_topics"] == "refuse")
-
-
-class Look(NamedTuple):
-    """One sample of the cluster with its verdict; `records_behind` is how many records the most current broker lacks."""
-
-    sample: Optional[Sample]
-    verdict: Verdict
-    records_behind: Optional[int] = None
-
-
-def take_look(probe: Probe, gate: str, earlier: Optional[Sample]) -> Look:
-    """Take a sample and judge it; take a second one if two must be compared."""
-    try:
-        now = probe.sample()
-        if earlier is None and probe.needs_another(gate, now):
-            time.sleep(PAUSE_SECONDS[gate])
-            earlier, now = now, probe.sample()
-        return Look(now, probe.judge(gate, now, earlier))
-    except NoViewError as problem:
-        return Look(None, Verdict((Finding("no_view", str(problem)),)), problem.records)
-
-
-def count_missing(look: Look) -> dict[str, int]:
-    """Return what is still missing, as numbers that decrease with progress."""
-    numbers = {
-        f"reasons {code}": count for code, count in _summary.summarize_verdict(look.verdict)["reason_counts"].items()
-    }
-    numbers.update({"view records": look.records_behind} if look.records_behind is not None else {})
-    for node_id, behind in look.sample.behind.items() if look.sample else []:
-        values = {"partitions": behind.partitions, "records": behind.records, "voter_records": behind.voter_records}
-        numbers.update({f"{node_id} {name}": value for name, value in values.items() if value is not None})
-    return numbers
-
-
-def wait_for_gate(probe: Probe, gate: str, stall_timeout: int) -> Look:
-    """Take samples until the gate is open or there is no more progress."""
-    look = take_look(probe, gate, None)
-    best, moved = count_missing(look), time.monotonic()
-    while not look.verdict.allowed and time.monotonic() - moved < stall_timeout:
-        time.sleep(PAUSE_SECONDS[gate])
-        look = take_look(probe, gate, look.sample)
-        for name, number in count_missing(look).items():
-            if number < best.get(name, number + 1):
-                best[name], moved = number, time.monotonic()
-    return look
-
-
-def describe_look(look: Look) -> dict[str, Any]:
-    """Return the module's result for the last sample."""
-    quorum = look.sample.snapshot.quorum if look.sample else None
-    return {
-        **_summary.summarize_verdict(look.verdict),
-        "behind": {str(node_id): asdict(replica) for node_id, replica in look.sample.behind.items()}
-        if look.sample
-        else {},
-        "leader_id": quorum.leader_id if quorum else -1,
-    }
 
 
 def pass_gate(module: KafkaModule) -> dict[str, Any]:

@@ -44,6 +44,7 @@ beyond:
   returned: always
   type: dict
 reason: {description: Why the broker did not answer; empty if it did., returned: always, type: str}
+why: {description: Deprecated name of RV(reason)., returned: with RV(reason), type: str}
 """
 
 import time
@@ -53,6 +54,7 @@ from ..module_utils._admin.module import ADDRESS, KafkaModule
 from ..module_utils._admin.node import AdminError
 from ..module_utils._admin.topics import BrokerNode, TopicSettings
 from ..module_utils._base.errors import InputError
+from ..module_utils._deprecated.results import with_old_names
 from ..module_utils._host import segments as _segments
 
 POLICY = "cleanup.policy"
@@ -118,7 +120,7 @@ def main() -> None:
         "removed": {"type": "list", "elements": "path", "default": []},
         "limits": {"type": "dict", "default": {}},
     }
-    KafkaModule(options).run_action(read_retention)
+    KafkaModule(options).run_action(lambda module: with_old_names(read_retention(module)))
 
 
 if __name__ == "__main__":

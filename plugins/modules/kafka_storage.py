@@ -42,6 +42,7 @@ options:
   config:
     description: The node's C(server.properties). Required for O(stage=formatted).
     type: path
+  user: {description: "The user that Kafka runs as, who owns the formatted directories.", type: str, default: kafka}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

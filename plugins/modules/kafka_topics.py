@@ -52,18 +52,30 @@ options:
     type: list
     elements: str
     default: []
+  timeout: {description: Seconds without progress after which to stop waiting for the leaders of new partitions., type: int, default: 30}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
 EXAMPLES = r"""
-- name: Topics | Manage the declared topics
+- name: Manage two topics
   kraftops.kafka.kafka_topics:
     bootstrap: ["SSL://broker-1:9096", "SSL://broker-2:9096"]
     topics:
       - {name: orders, partitions: 12, config: {retention.ms: 604800000}}
       - {name: customers, partitions: 6, config: {cleanup.policy: compact}}
-      - {name: old-orders, state: absent}
-    allow_delete: true
+
+- name: Set the connection once for several tasks
+  module_defaults:
+    group/kraftops.kafka.bootstrap:
+      bootstrap: ["SSL://broker-1:9096", "SSL://broker-2:9096"]
+  block:
+    - name: Delete a topic with all its messages
+      kraftops.kafka.kafka_topics:
+        topics: [{name: old-orders, state: absent}]
+        confirm_delete: [old-orders]
+
+    - name: Report the balance of the remaining partitions
+      kraftops.kafka.kafka_partition_balance:
 """
 
 RETURN = r"""
@@ -90,8 +102,6 @@ from ..module_utils._topics.declared import parse_topics
 from ..module_utils._topics.plan import Permissions, TopicPlan, plan_topics, show_value
 
 NAMED = 10
-# How long to wait for leaders of new partitions without progress.
-LEADER_SECONDS = 30
 
 
 def result_of(plan: TopicPlan) -> dict[str, Any]:
@@ -184,7 +194,7 @@ def keep_topics(module: KafkaModule) -> dict[str, Any]:
         if plan.problems:
             message = f"nothing was changed, {len(plan.problems)} problem(s): " + "; ".join(plan.problems)
             module.fail_json(msg=message, problems=plan.problems)
-        failures = apply_plan(node, plan, LEADER_SECONDS) if plan.changed and not module.check_mode else []
+        failures = apply_plan(node, plan, params["timeout"]) if plan.changed and not module.check_mode else []
     if failures:
         module.fail_json(msg="; ".join(failures), **result_of(plan))
     return result_of(plan)
@@ -206,6 +216,7 @@ def main() -> None:
         "allow_delete": {"type": "bool", "default": False},
         "confirm_delete": {"type": "list", "elements": "str", "default": []},
         "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
+        "timeout": {"type": "int", "default": 30},
     }
     KafkaModule(options).run_action(keep_topics)
 

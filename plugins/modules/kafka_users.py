@@ -51,13 +51,13 @@ author: The kraftops.kafka maintainers (@kraftops)
 """
 
 EXAMPLES = r"""
-- name: Users | Manage the declared users
+- name: Manage two users
   kraftops.kafka.kafka_users:
     bootstrap: ["SSL://broker-1:9096"]
     clients: ["broker-1:9094"]
     users:
       shop:
-        password: "{{ vault_shop_password }}"
+        password: take-this-from-a-vault
         produce: [orders]
         consume: {topics: [payments-*], groups: [shop]}
         quota: {producer_byte_rate: 10485760}

@@ -32,6 +32,10 @@ options:
     type: list
     elements: path
     required: true
+  timeout:
+    description: Seconds that the program may take to answer and to load its files; at its start, it replays its write-ahead log.
+    type: int
+    default: 60
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

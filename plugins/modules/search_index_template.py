@@ -29,6 +29,7 @@ options:
   name: {description: Name of the template., type: str, required: true}
   template: {description: "The template in the format of the API.", type: dict, required: true}
   require: {description: Fail if no server answers., type: bool, default: false}
+  timeout: {description: Seconds that each server may take to answer., type: int, default: 10}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

@@ -15,7 +15,7 @@ from typing import Optional
 
 from .._admin.node import QuorumView
 from .._admin.topics import Partition
-from .snapshot import Snapshot, behind_ms, format_ids, is_caught_up
+from .snapshot import CAUGHT_UP_MS, Snapshot, behind_ms, format_ids, is_caught_up
 
 
 @dataclass(frozen=True)
@@ -100,6 +100,7 @@ class Question:
     refuse_unsafe: bool = False
     now: dict[int, Behind] = field(default_factory=dict)
     earlier: dict[int, Behind] = field(default_factory=dict)
+    caught_up_ms: int = CAUGHT_UP_MS
 
     @property
     def ids(self) -> frozenset[int]:
@@ -217,7 +218,7 @@ def quorum_gate(snapshot: Snapshot, question: Question) -> Verdict:
         return Verdict()
     if quorum.leader_id not in quorum.voters:
         return Verdict((Finding("no_leader", "the quorum has no leader"),))
-    good = {voter.node_id for voter in quorum.voters.values() if is_caught_up(quorum, voter)}
+    good = {voter.node_id for voter in quorum.voters.values() if is_caught_up(quorum, voter, question.caught_up_ms)}
     taken, left, total = good & targets, good - targets - question.unavailable, len(quorum.voters)
     late = tuple(behind_voters(quorum, set(quorum.voters) - targets - left, question))
     if not taken:

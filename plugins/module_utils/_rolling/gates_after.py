@@ -18,7 +18,7 @@ def measure_delay(snapshot: Snapshot, target: Target, question: Question, record
     quorum = snapshot.quorum
     if quorum is None or target.node_id not in quorum.voters or quorum.leader_id not in quorum.voters:
         return Behind(partitions, records)
-    late = not is_caught_up(quorum, quorum.voters[target.node_id])
+    late = not is_caught_up(quorum, quorum.voters[target.node_id], question.caught_up_ms)
     return Behind(partitions, records, quorum.lag(target.node_id) if late else None, quorum.leader_epoch)
 
 
@@ -55,7 +55,7 @@ def controller_back(
     replica = quorum.voters.get(node_id) or quorum.observers.get(node_id)
     if replica is None:
         yield Finding("not_fetching", f"controller {node_id} does not fetch from leader {quorum.leader_id}")
-    elif not is_caught_up(quorum, replica):
+    elif not is_caught_up(quorum, replica, question.caught_up_ms):
         late = behind_ms(quorum, replica)
         words = "has not been seen by" if late is None else f"is {late} ms behind"
         yield Finding("voter_behind", f"controller {node_id} {words} leader {quorum.leader_id}")

@@ -14,19 +14,18 @@ from .._files.atomic import replace_file
 from .._files.directories import make_directory
 from .._monitoring import jmx_rules as _jmx_rules
 
-ARGUMENTS = {
+ARGUMENTS: dict[str, dict[str, Any]] = {
     "path": {"type": "path", "required": True},
     "content": {"type": "str", "required": True},
     "rules": {"type": "dict", "required": True},
     "agent_url": {"type": "str", "required": True},
+    "timeout": {"type": "int", "default": 30},
+    "mode": {"type": "str", "default": "0644"},
+    "owner": {"type": "str", "default": "root"},
+    "group": {"type": "str", "default": "root"},
 }
 SUCCESS = "jmx_config_reload_success_total"
 FAILURE = "jmx_config_reload_failure_total"
-OWNER = "root"
-GROUP = "root"
-MODE = "0644"
-# How long the agent may take to load rules after a scrape.
-RELOAD_SECONDS = 30
 
 
 def read_counters(url: str) -> Optional[tuple[float, float]]:
@@ -38,9 +37,9 @@ def read_counters(url: str) -> Optional[tuple[float, float]]:
     return None if success is None or failure is None else (success, failure)
 
 
-def reload_error(url: str, before: tuple[float, float]) -> str:
+def reload_error(url: str, before: tuple[float, float], timeout: int) -> str:
     """Scrape until the agent reports a reload; return the error, if any."""
-    deadline = time.monotonic() + RELOAD_SECONDS
+    deadline = time.monotonic() + timeout
     while time.monotonic() < deadline:
         now = read_counters(url)
         if now is not None and now[1] > before[1]:
@@ -48,7 +47,7 @@ def reload_error(url: str, before: tuple[float, float]) -> str:
         if now is not None and now[0] > before[0]:
             return ""
         time.sleep(0.2)
-    return f"the agent did not report a reload within {RELOAD_SECONDS} s"
+    return f"the agent did not report a reload within {timeout} s"
 
 
 def write_text(module: AnsibleModule, content: Optional[str]) -> None:
@@ -58,7 +57,11 @@ def write_text(module: AnsibleModule, content: Optional[str]) -> None:
         os.remove(path)
         return
     make_directory(os.path.dirname(path))
-    replace_file(path, content, int(MODE, 8), OWNER, GROUP)
+    mode = module.params["mode"]
+    # A symbolic mode is set afterwards.
+    replace_file(
+        path, content, int(mode, 8) if mode.isdecimal() else 0o644, module.params["owner"], module.params["group"]
+    )
 
 
 def apply_rules(module: AnsibleModule, old: Optional[str]) -> str:
@@ -68,7 +71,7 @@ def apply_rules(module: AnsibleModule, old: Optional[str]) -> str:
     write_text(module, module.params["content"])
     if before is None:
         return "no agent answers; Kafka loads the rules at its next start"
-    reason = reload_error(url, before)
+    reason = reload_error(url, before, module.params["timeout"])
     if not reason:
         return "the agent reloaded the rules"
     write_text(module, old)
@@ -95,7 +98,9 @@ def write_rules(module: AnsibleModule) -> dict[str, Any]:
     changed, proof = old != content, "unchanged"
     if changed and not module.check_mode:
         proof = apply_rules(module, old)
-    attributes = module.load_file_common_arguments({"path": path, "mode": MODE, "owner": OWNER, "group": GROUP})
+    attributes = module.load_file_common_arguments(
+        {key: module.params[key] for key in ("path", "mode", "owner", "group")}
+    )
     if os.path.exists(path):
         changed = module.set_fs_attributes_if_different(attributes, changed)
     diff = {"before_header": path, "after_header": path, "before": old or "", "after": content}

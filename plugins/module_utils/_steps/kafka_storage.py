@@ -22,15 +22,16 @@ from .._host.storage import MANIFEST, manifest_text, meta_properties, read_manif
 from .._rolling.ask_guard import ask_guard
 from .._run.tools import LOCALE, SERVER_CACHE, TOOL_OPTIONS, UMASK
 
+# Kafka runs as this user, which owns the formatted directories.
+USER = "kafka"
 ARGUMENTS = {
     "stage": {"type": "str", "required": True, "choices": ["recorded", "formatted", "started", "removed", "erased"]},
     "decision": {"type": "dict", "required": True},
     "java": {"type": "path"},
     "class_path": {"type": "str"},
     "config": {"type": "path"},
+    "user": {"type": "str", "default": USER},
 }
-# Kafka runs as this user, which owns the formatted directories.
-USER = "kafka"
 MODE_FLAGS = {"observer": ["--no-initial-controllers"], "broker": []}
 
 
@@ -52,8 +53,8 @@ def format_command(module: AnsibleModule, decision: dict[str, Any]) -> list[str]
         flags = ["--initial-controllers", decision["manifest"]["initial_controllers"]]
     return [
         module.get_bin_path("setpriv", required=True),
-        f"--reuid={USER}",
-        f"--regid={USER}",
+        f"--reuid={module.params['user']}",
+        f"--regid={module.params['user']}",
         "--init-groups",
         module.params["java"],
         *TOOL_OPTIONS,
@@ -71,13 +72,13 @@ def format_command(module: AnsibleModule, decision: dict[str, Any]) -> list[str]
     ]
 
 
-def make_directories(module: AnsibleModule, paths: list[str]) -> None:
+def make_directories(module: AnsibleModule, paths: list[str], user: str) -> None:
     """Create missing directories, and make Kafka's user the owner of all, because a new disk belongs to root."""
     for path in paths:
         make_directory(path, 0o750)
         module.set_mode_if_different(path, "0750", False)
-        module.set_owner_if_different(path, USER, False)
-        module.set_group_if_different(path, USER, False)
+        module.set_owner_if_different(path, user, False)
+        module.set_group_if_different(path, user, False)
 
 
 def format_directories(module: AnsibleModule, decision: dict[str, Any]) -> list[str]:
@@ -88,7 +89,7 @@ def format_directories(module: AnsibleModule, decision: dict[str, Any]) -> list[
     refusals = ask_guard(decision["guard"]) if decision.get("guard") else []
     if refusals:
         module.fail_json(msg=f"{'. '.join(refusals)}. Nothing was formatted.")
-    make_directories(module, blank)
+    make_directories(module, blank, module.params["user"])
     for path in blank:
         # `rm *` leaves it behind, and with it the controller would keep the empty broker among the eligible leader replicas.
         with contextlib.suppress(FileNotFoundError):

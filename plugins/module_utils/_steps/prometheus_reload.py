@@ -22,12 +22,11 @@ ARGUMENTS = {
     "program": {"type": "str", "choices": list(PROGRAMS), "default": "prometheus"},
     "unit": {"type": "str", "default": ""},
     "paths": {"type": "list", "elements": "path", "required": True},
+    "timeout": {"type": "int", "default": 60},
 }
 SUCCESSFUL = "_config_last_reload_successful"
 TIMESTAMP = "_config_last_reload_success_timestamp_seconds"
 RECORDS = "/var/lib/kraftops/reloaded"
-# How long the program may take to answer and to load its files; it replays its write-ahead log at start.
-RELOAD_SECONDS = 60
 # The last log line of a failed reload in Prometheus (main.go) or Alertmanager (config/coordinator.go).
 REFUSED = re.compile(r"Error reloading config|Loading configuration file failed|failed to apply new config")
 ERROR = re.compile(r"\blevel=error\b|" + REFUSED.pattern, re.IGNORECASE)
@@ -88,7 +87,7 @@ def write_record(unit: str, record: dict[str, Any]) -> None:
 
 def wait_for_answer(params: dict[str, Any]) -> Optional[Reload]:
     """Wait until the program answers; return None if it does not."""
-    deadline = time.monotonic() + RELOAD_SECONDS
+    deadline = time.monotonic() + params["timeout"]
     while True:
         state = last_reload(params["url"], params["program"])
         if state is not None or time.monotonic() >= deadline:
@@ -123,7 +122,7 @@ def refuse_files(module: AnsibleModule, unit: str, reasons: list[str]) -> None:
 
 def reload_by_http(module: AnsibleModule, unit: str) -> bool:
     """Reload over HTTP, which returns when it is done; return whether that is enabled."""
-    answer = _local_http.send_post(f"{module.params['url']}/-/reload", timeout=RELOAD_SECONDS)
+    answer = _local_http.send_post(f"{module.params['url']}/-/reload", timeout=module.params["timeout"])
     if answer is not None and answer.status == 500:
         refuse_files(module, unit, [answer.text.strip()])
     return answer is not None and answer.status == 200
@@ -135,7 +134,7 @@ def reload_by_systemd(module: AnsibleModule, unit: str, before: Reload) -> None:
     code, _out, err = module.run_command(["systemctl", "reload", unit])
     if code != 0:
         module.fail_json(msg=f"{unit} could not be reloaded: {err.strip()}")
-    deadline = time.monotonic() + RELOAD_SECONDS
+    deadline = time.monotonic() + module.params["timeout"]
     while time.monotonic() < deadline:
         now = last_reload(module.params["url"], module.params["program"])
         if now is not None and now.good and now.time != before.time:

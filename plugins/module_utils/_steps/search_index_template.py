@@ -10,8 +10,6 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._log_shipping.search import Search, SearchRefusedError, UnreachableError, same_words
 
-# How long each server may take to answer.
-ANSWER_SECONDS = 10
 ARGUMENTS: dict[str, Any] = {
     "urls": {"type": "list", "elements": "str", "required": True},
     "user": {"type": "str", "default": ""},
@@ -20,6 +18,7 @@ ARGUMENTS: dict[str, Any] = {
     "name": {"type": "str", "required": True},
     "template": {"type": "dict", "required": True},
     "require": {"type": "bool", "default": False},
+    "timeout": {"type": "int", "default": 10},
 }
 
 
@@ -42,7 +41,7 @@ def compare_template(module: AnsibleModule, search: Search) -> dict[str, Any]:
 def put_template(module: AnsibleModule) -> dict[str, Any]:
     """Update the template if a server answers, and return the module's result."""
     given = module.params
-    search = Search(given["urls"], given["user"], given["password"], given["ca_file"], ANSWER_SECONDS)
+    search = Search(given["urls"], given["user"], given["password"], given["ca_file"], given["timeout"])
     try:
         return {"reachable": True, **compare_template(module, search), "url": search.url}
     except SearchRefusedError as refused:

@@ -20,7 +20,7 @@ FLOORS = (
     ("_planning",),
     ("_access", "_topics"),
     ("_inventory",),
-    ("_adoption",),
+    ("_adoption", "_deprecated"),
 )
 FLOOR = {package: number for number, packages in enumerate(FLOORS) for package in packages}
 FILES = sorted(UTILS.rglob("*.py"))

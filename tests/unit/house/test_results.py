@@ -66,4 +66,5 @@ def test_hostvars_are_read_in_one_place() -> None:
     assert {place for place in places if not place.startswith("module_utils/_inventory/")} == {
         "module_utils/_model/results.py",
         "plugin_utils/_confirmations.py",  # reads the inventory, to tell it from the command line
+        "plugin_utils/_deprecated_calls.py",  # adds to them what an old call passes beside them
     }

@@ -12,7 +12,10 @@ SURFACE = yaml.safe_load((ROOT / "meta/surface.yml").read_text(encoding="utf-8")
 RUNTIME = yaml.safe_load((ROOT / "meta/runtime.yml").read_text(encoding="utf-8"))
 FOLDERS = {"module": "modules", "filter": "filter", "lookup": "lookup", "callback": "callback"}
 PLUGINS = [
-    (kind, name, audience) for audience in SURFACE for kind in FOLDERS for name in SURFACE[audience].get(kind, [])
+    (kind, name, audience)
+    for audience in ("public", "internal")
+    for kind in FOLDERS
+    for name in SURFACE[audience].get(kind, [])
 ]
 
 
@@ -37,3 +40,24 @@ def test_every_name_is_listed_once(kind):
 def test_the_page_of_a_plugin_says_whom_it_is_for(kind, name, audience):
     named = [fragment for fragment in read_fragments(kind, name) if ".audience." in fragment]
     assert named == [f"kraftops.kafka.audience.{audience}"]
+
+
+@pytest.mark.parametrize(("kind", "name"), [(kind, name) for kind, name, audience in PLUGINS if audience == "public"])
+def test_a_public_page_needs_no_private_name(kind, name):
+    text = (ROOT / "plugins" / FOLDERS[kind] / f"{name}.py").read_text(encoding="utf-8")
+    assert "__kafka" not in text
+
+
+@pytest.mark.parametrize("group", RUNTIME["action_groups"])
+def test_an_action_group_has_the_modules_that_take_its_option(group):
+    modules = [name for kind, name, _audience in PLUGINS if kind == "module"]
+    takers = [name for name in modules if f"kraftops.kafka.connection.{group}" in read_fragments("module", name)]
+    assert RUNTIME["action_groups"][group] == sorted(takers)
+
+
+def test_an_old_name_reaches_the_action_plugin_of_its_successor():
+    """Without it, the module would run alone: the lock without its owner, the moves of partitions without their supervision."""
+    routes = RUNTIME["plugin_routing"]
+    actions = {f"kraftops.kafka.{path.stem}" for path in (ROOT / "plugins/action").glob("*.py")}
+    needed = {name: route["redirect"] for name, route in routes["modules"].items() if route.get("redirect") in actions}
+    assert {name: route["redirect"] for name, route in routes["action"].items()} == needed

@@ -13,12 +13,22 @@ import yaml
 
 ROOT = Path(__file__).resolve().parents[3]
 PREFIX = "kraftops.kafka."
-MODULES = sorted(path.stem for path in (ROOT / "plugins/modules").glob("*.py"))
-FILTERS = sorted(path.stem for kind in ("filter", "lookup") for path in (ROOT / "plugins" / kind).glob("*.py"))
+LISTED = yaml.safe_load((ROOT / "meta/surface.yml").read_text(encoding="utf-8"))
+SURFACE = [LISTED["public"], LISTED["internal"]]
+MODULES = sorted(name for names in SURFACE for name in names["module"])
+FILTERS = sorted(name for names in SURFACE for kind in ("filter", "lookup") for name in names.get(kind, []))
 # Options that nothing passes, each for its reason.
 LEFT = {
     # The steps of an execution, which the action plugin hands over by name from what it has looked at.
     "kafka_partition_balance": {"step", "wait", "work"},
+    # Released, so they stay; the playbooks use the defaults.
+    "alertmanager_silence": {"author"},
+    "jmx_rules": {"group", "mode", "owner", "timeout"},
+    "kafka_configs": {"timeout"},
+    "kafka_storage": {"user"},
+    "kafka_topics": {"timeout"},
+    "prometheus_reload": {"timeout"},
+    "search_index_template": {"timeout"},
 }
 # For people's own playbooks, as README.md says; the run uses the same code.
 FOR_PEOPLE = {"placement", "quorum"}

@@ -384,6 +384,7 @@ def test_two_hundred_hosts(validate: Any, tmp_path: Path) -> None:
         "\n".join([*lines, "kafka_properties={'metrics.context.host': '{{ inventory_hostname }}'}"]) + "\n"
     )
     plays = yaml.safe_load((ROOT / "playbooks/stages/check_inventory.yml").read_text())
+    plays += yaml.safe_load((ROOT / "playbooks/validate.yml").read_text())[1:]
     nothing = {"ansible.builtin.debug": {"msg": "nothing"}, "run_once": True}
     keywords = {"hosts": "all", "gather_facts": False}
     bare.write_text(yaml.safe_dump([{**keywords, "tasks": [nothing] * len(play["tasks"])} for play in plays]))

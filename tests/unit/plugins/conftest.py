@@ -261,6 +261,12 @@ class Fleet:
 
     def preflight(self) -> dict[str, Any]:
         """Return what the filter says of the fleet as it is now."""
+        hostvars, others = self.answers()
+        hostvars[next(iter(self.model["nodes"]))]["__kafka_other_reports"] = {"results": others}
+        return preflight(self.whole_model(), hostvars, self.accepted, **self.options)
+
+    def answers(self) -> tuple[dict[str, Any], list[dict[str, Any]]]:
+        """Return the variables of the hosts with their reports, and the reports of the nodes outside the limit."""
         every = [*self.model["nodes"], *self.model["monitoring"]]
         hostvars: dict[str, Any] = {name: {} for name in every}
         others = []
@@ -277,8 +283,7 @@ class Fleet:
                 others.append({"item": name, **copy.deepcopy(result)})
         for name, result in self.monitors.items():
             hostvars[name]["__kafka_monitoring_report"] = copy.deepcopy(result)
-        hostvars[next(iter(self.model["nodes"]))]["__kafka_other_reports"] = {"results": others}
-        return preflight(self.whole_model(), hostvars, self.accepted, **self.options)
+        return hostvars, others
 
     def whole_model(self) -> dict[str, Any]:
         """Return the model with what runs on each host, as the inventory's variables have it."""

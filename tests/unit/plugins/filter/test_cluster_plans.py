@@ -132,7 +132,7 @@ def site(inventory: Any) -> Site:
 
 
 def test_it_is_found_by_its_name() -> None:
-    assert FilterModule().filters() == {"cluster_plans": cluster_plans}
+    assert FilterModule().filters()["cluster_plans"].__wrapped__ is cluster_plans
 
 
 def test_nothing_differs(site: Site) -> None:

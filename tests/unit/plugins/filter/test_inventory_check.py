@@ -52,4 +52,4 @@ def test_several_clusters_are_checked_apart(inventory: Any) -> None:
 
 
 def test_plugin() -> None:
-    assert FilterModule().filters() == {"inventory_check": inventory_check}
+    assert FilterModule().filters()["inventory_check"].__wrapped__ is inventory_check

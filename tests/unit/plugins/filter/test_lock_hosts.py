@@ -30,4 +30,4 @@ def test_the_declared_controllers_whether_they_answer_or_not(hosts: list[str], e
 
 
 def test_it_is_found_by_its_name() -> None:
-    assert FilterModule().filters() == {"lock_hosts": lock_hosts}
+    assert FilterModule().filters()["lock_hosts"].__wrapped__ is lock_hosts

@@ -257,4 +257,4 @@ def test_remaining_time(seconds: int, text: str) -> None:
 
 
 def test_plugin() -> None:
-    assert FilterModule().filters() == {"log_levels_report": log_levels_report}
+    assert FilterModule().filters()["log_levels_report"].__wrapped__ is log_levels_report

@@ -19,7 +19,7 @@ from ansible_collections.kraftops.kafka.plugins.plugin_utils._artifact_component
 
 
 def test_it_is_found_by_its_name() -> None:
-    assert FilterModule().filters() == {"preflight": preflight}
+    assert FilterModule().filters()["preflight"].__wrapped__ is preflight
 
 
 def test_shape_of_the_result(fleet: Any) -> None:

@@ -447,7 +447,7 @@ def test_unknown_host(inventory: Any) -> None:
 
 
 def test_plugin() -> None:
-    assert FilterModule().filters() == {"server_properties": server_properties}
+    assert FilterModule().filters()["server_properties"].__wrapped__ is server_properties
 
 
 def test_secrets_are_named(inventory: Any) -> None:

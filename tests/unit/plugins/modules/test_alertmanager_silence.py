@@ -90,10 +90,8 @@ def test_only_its_own_silence_is_known(run_module: Any, url: str, other: dict[st
     assert len(silences(url)) == 2
 
 
-def test_a_silence_of_somebody_else_is_left_alone(run_module: Any, url: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    with monkeypatch.context() as others:
-        others.setattr(alertmanager_silence, "AUTHOR", "somebody")
-        run_module(alertmanager_silence.main, arguments(url))
+def test_a_silence_of_somebody_else_is_left_alone(run_module: Any, url: str) -> None:
+    run_module(alertmanager_silence.main, arguments(url, author="somebody"))
     assert run_module(alertmanager_silence.main, arguments(url, state="absent"))["changed"] is False
     assert run_module(alertmanager_silence.main, arguments(url))["changed"] is True
     assert {one["createdBy"] for one in silences(url)} == {"somebody", "kraftops.kafka"}

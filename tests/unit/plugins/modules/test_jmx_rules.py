@@ -9,18 +9,10 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._steps import jmx_rules as _steps
 from ansible_collections.kraftops.kafka.plugins.modules import jmx_rules
 
 NOBODY = "http://127.0.0.1:1/metrics"
 OLD, NEW = "rules: []\n", "lowercaseOutputName: true\nrules: []\n"
-
-
-@pytest.fixture(autouse=True)
-def own_files(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(_steps, "OWNER", str(os.getuid()))
-    monkeypatch.setattr(_steps, "GROUP", str(os.getgid()))
-    monkeypatch.setattr(_steps, "RELOAD_SECONDS", 1)
 
 
 def arguments(path: Path, url: str, content: str = NEW) -> dict[str, Any]:
@@ -29,6 +21,9 @@ def arguments(path: Path, url: str, content: str = NEW) -> dict[str, Any]:
         "content": content,
         "rules": yaml.safe_load(content),
         "agent_url": url,
+        "owner": str(os.getuid()),
+        "group": str(os.getgid()),
+        "timeout": 1,
     }
 
 
@@ -109,3 +104,10 @@ def test_wrong_rules_are_refused_before_anything_is_written(run_module: Any, tmp
     result = run_module(jmx_rules.main, arguments(path, NOBODY, "rulez: []\n"))
     assert result["msg"] == f"{path}: invalid rules, nothing was written: rulez: unknown key"
     assert not path.exists()
+
+
+@pytest.mark.parametrize("mode", ["0640", "u=rw,g=r,o="])
+def test_another_mode(run_module, tmp_path, mode):
+    given = {**arguments(tmp_path / "rules.yml", NOBODY), "mode": mode}
+    assert [run_module(jmx_rules.main, given)["changed"] for _run in range(2)] == [True, False]
+    assert (tmp_path / "rules.yml").stat().st_mode & 0o777 == 0o640

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable
 from typing import Any, Optional
 
 import pytest
+from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin import configs as _admin_configs
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.configs import CLUSTER, RefusedError
@@ -160,7 +161,6 @@ def cluster(monkeypatch: pytest.MonkeyPatch) -> Cluster:
     monkeypatch.setattr(apply_operations, "ConfigsNode", made)
     monkeypatch.setattr(_admin_configs, "ConfigsNode", made)
     monkeypatch.setattr(apply_operations, "POLL_SECONDS", 0.01)
-    monkeypatch.setattr(kafka_configs, "WAIT_SECONDS", 0)
     return made
 
 
@@ -174,7 +174,7 @@ def broker(address: str, node_id: int = 11) -> dict[str, Any]:
 @pytest.fixture
 def configs(cluster: Cluster, run_module: Run) -> Run:
     def run(*operations: dict[str, Any], check: bool = False, **arguments: Any) -> dict[str, Any]:
-        given = {"nodes": [broker("b-11:9092")], "operations": list(operations), **arguments}
+        given = {"nodes": [broker("b-11:9092")], "operations": list(operations), "timeout": 0, **arguments}
         return run_module(kafka_configs.main, given, check)
 
     return run
@@ -454,3 +454,53 @@ def test_what_was_stored_before_a_no_is_reported(configs: Run, cluster: Cluster)
 def test_many_nodes_are_not_all_named() -> None:
     names = [f"broker {number}" for number in range(11, 19)]
     assert shorten_names(names) == "broker 11, broker 12, broker 13, broker 14, broker 15, broker 16 and 2 more"
+
+
+@pytest.fixture
+def declare(cluster, run_module):
+    """The deprecated form, which declares values."""
+    return lambda check=False, **given: run_module(kafka_configs.main, {"bootstrap": ["b-11:9092"], **given}, check)
+
+
+def test_declared_values_are_stored_once_and_only_where_needed(cluster, declare, monkeypatch):
+    warned = []
+    monkeypatch.setattr(AnsibleModule, "deprecate", lambda _module, text, **_more: warned.append(text))
+    given = {
+        "cluster": {RETENTION: 864000000, FETCHERS: 1},
+        "brokers": {11: {THREADS: 16}, 12: {THREADS: 8}, 13: {THREADS: 9}},
+        "controllers": {1: {"address": "c-1:9093", "values": {THREADS: 12}}, 2: {"address": "c-2:9093"}},
+    }
+    assert (declare(check=True, **given)["changed"], cluster.log) == (True, [])
+    result = declare(**given)
+    assert [(item["resource"], item["key"], item["to"]) for item in result["changes"]] == [
+        ("cluster", RETENTION, "864000000"),
+        ("controller 1", THREADS, "12"),
+        ("broker 11", THREADS, "16"),
+    ]
+    assert cluster.stored == {CLUSTER: {RETENTION: "864000000"}, "1": {THREADS: "12"}, "11": {THREADS: "16"}}
+    assert list(result["silent"]) == ["13"]
+    assert "Use nodes and operations" in warned[0]
+    assert declare(**given)["changed"] is False
+    assert declare(resend=[RETENTION], **given)["changed"] is True
+
+
+def test_managed_and_foreign_values(cluster, declare):
+    throttle = {"leader.replication.throttled.rate": "1"}
+    cluster.stored.update({CLUSTER: {RETENTION: "999999999"}, "11": {THREADS: "16", **throttle}})
+    result = declare(managed=[THREADS])
+    assert result["foreign"] == [{"resource": "cluster", "key": RETENTION, "value": "999999999"}]
+    assert cluster.stored == {CLUSTER: {RETENTION: "999999999"}, "11": throttle}
+    declare(foreign_overrides="remove")
+    assert cluster.stored == {CLUSTER: {}, "11": throttle}
+
+
+def test_declared_secrets_are_set_once_and_never_shown(cluster, declare):
+    result = declare(secrets={11: {PASSWORD: "correct horse"}})
+    assert cluster.stored["11"] == {PASSWORD: "correct horse"}
+    assert "correct horse" not in str(result)
+    assert declare(secrets={11: {PASSWORD: "correct horse"}})["changed"] is False
+
+
+def test_the_two_forms_do_not_mix(cluster, configs):
+    assert "mutually exclusive" in configs(to("cluster", THREADS, 9), cluster={THREADS: 10})["msg"]
+    assert cluster.log == []

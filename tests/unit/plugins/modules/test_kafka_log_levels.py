@@ -96,7 +96,7 @@ def run(run_module: Run, tmp_path: Path) -> Run:
 
 
 def test_nothing_differs(node: Node, run: Run, host: Path) -> None:
-    assert run(content="a\n") == RESULT
+    assert run(content="a\n") == {**RESULT, "why": "", "unlisted": {}}
     assert node.asked == [((Endpoint("b-11", 9092), 11), Request(str(host / "log4j2.yaml"), DECLARED))]
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import os
 import time
 from collections.abc import Callable
@@ -12,8 +13,9 @@ import pytest
 from ansible.module_utils import basic
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets import digest_secret
+from ansible_collections.kraftops.kafka.plugins.module_utils._host import process_report
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import process_state as _loaded_state
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_process_info
+from ansible_collections.kraftops.kafka.plugins.modules import kafka_process_info, loaded_state
 
 Run = Callable[..., dict[str, Any]]
 
@@ -84,8 +86,8 @@ def test_a_process_of_another_installation_has_loaded_its_own_file(
     state: Callable[[], dict[str, Any]], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     process = {"properties": {"num.io.threads": "4"}, "jvm_options": ["-Xmx1g"], "version": "3.9.2"}
-    monkeypatch.setattr(kafka_process_info, "find_processes", lambda: {os.getpid(): ["java", "kafka.Kafka"]})
-    monkeypatch.setattr(kafka_process_info, "describe_process", lambda _pid, _words: process)
+    monkeypatch.setattr(process_report, "find_processes", lambda: {os.getpid(): ["java", "kafka.Kafka"]})
+    monkeypatch.setattr(process_report, "describe_process", lambda _pid, _words: process)
     found = state()
     assert (found["running"], found["known"], found["jvm_options"]) == (True, True, ["-Xmx1g"])
     assert found["properties"] == {"num.io.threads": "4"}
@@ -105,7 +107,7 @@ def test_copies_that_do_not_count(
     shown[key] = value
     found = state()
     assert (found["running"], found["known"], found["why"]) == (running, False, why)
-    assert [found[one] for one in (*kafka_process_info.LOADED, "changed_files")] == [None] * 7
+    assert [found[one] for one in (*process_report.LOADED, "changed_files")] == [None] * 7
     assert found["unit"]["process_read_older"] is None
 
 
@@ -123,3 +125,18 @@ def test_without_systemd(state: Callable[[], dict[str, Any]], shown: dict[str, s
 def test_systemd_does_not_answer(state: Callable[[], dict[str, Any]], shown: dict[str, str]) -> None:
     shown["code"] = "1"
     assert state()["msg"] == "systemctl show kafka.service: no bus"
+
+
+def test_the_old_module_also_has_the_loggers_and_can_reveal_secrets(state, run_module, tmp_path):
+    folder = tmp_path / "loaded"
+    (folder / "server.properties").write_text("ssl.key.password=correct horse\n")
+    text = 'Configuration:\n  Loggers:\n    Root:\n      level: INFO\n    Logger:\n      - name: "kafka.log"\n        level: DEBUG\n'
+    (folder / "log4j2.yaml").write_text(text)
+    given = {"folder": str(folder), "config_folder": str(folder)}
+    found = run_module(loaded_state.main, given)["state"]
+    assert found["log_config"]["loggers"] == {"root": "INFO", "kafka.log": "DEBUG"}
+    assert found["log_config"]["sha256"] == hashlib.sha256(text.encode()).hexdigest()
+    assert "correct horse" not in str(found)
+    assert run_module(loaded_state.main, {**given, "reveal": True})["state"]["disk"]["properties"] == {
+        "ssl.key.password": "correct horse"
+    }

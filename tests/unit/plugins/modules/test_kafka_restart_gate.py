@@ -9,6 +9,7 @@ import pytest
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
+from ansible_collections.kraftops.kafka.plugins.module_utils._rolling import waiting
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.collect import NoViewError, Peers, Sample
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.gates import (
     Behind,
@@ -76,6 +77,7 @@ def stage(monkeypatch: pytest.MonkeyPatch) -> Stage:
     made = Stage()
     monkeypatch.setattr(kafka_restart_gate, "Probe", made)
     monkeypatch.setattr(kafka_restart_gate, "time", made)
+    monkeypatch.setattr(waiting, "time", made)
     return made
 
 

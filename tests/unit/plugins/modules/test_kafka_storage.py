@@ -72,7 +72,7 @@ class Node:
             "manifest": copy.deepcopy(self.manifest),
             "started": False,
         }
-        how = {"java": str(self.folder / "java"), "class_path": "/opt/kafka/libs/*", "config": "/etc/x"}
+        how = {"java": str(self.folder / "java"), "class_path": "/opt/kafka/libs/*", "config": "/etc/x", "user": USER}
         return self._run(kafka_storage.main, {"stage": stage, "decision": decision, **how}, check=check)
 
     def written(self) -> dict[str, Any]:
@@ -97,7 +97,6 @@ class Node:
 def node(tmp_path: Path, run_module: Run, monkeypatch: pytest.MonkeyPatch) -> Node:
     made = Node(tmp_path, run_module)
     monkeypatch.setattr(_steps, "MANIFEST", str(made.manifest_file))
-    monkeypatch.setattr(_steps, "USER", USER)
     monkeypatch.setattr(_storage.read_manifest, "__defaults__", (str(made.manifest_file),))
     return made
 

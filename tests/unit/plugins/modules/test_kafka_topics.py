@@ -114,7 +114,6 @@ def cluster(monkeypatch: pytest.MonkeyPatch) -> Cluster:
     monkeypatch.setattr(kafka_topics, "ResourcesNode", made)
     monkeypatch.setattr(_topic_changes, "MovesNode", made)
     monkeypatch.setattr(_topic_changes, "POLL_SECONDS", 0.01)
-    monkeypatch.setattr(kafka_topics, "LEADER_SECONDS", 0)
     values = {"default.replication.factor": "3", "num.partitions": "1", "min.insync.replicas": "2"}
     monkeypatch.setattr(
         _topic_changes, "live_configs", lambda *_some: {key: {"value": value} for key, value in values.items()}
@@ -125,7 +124,9 @@ def cluster(monkeypatch: pytest.MonkeyPatch) -> Cluster:
 @pytest.fixture
 def topics(cluster: Cluster, run_module: Run) -> Run:
     def run(*given: dict[str, Any], check: bool = False, **arguments: Any) -> dict[str, Any]:
-        return run_module(kafka_topics.main, {"bootstrap": ["b-11:9092"], "topics": list(given), **arguments}, check)
+        return run_module(
+            kafka_topics.main, {"bootstrap": ["b-11:9092"], "topics": list(given), "timeout": 0, **arguments}, check
+        )
 
     return run
 

@@ -85,14 +85,13 @@ def program(web: Any, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Progra
     web.answer = running = Program()
     monkeypatch.setattr(basic.AnsibleModule, "run_command", lambda _module, command, **_: running.run_command(command))
     monkeypatch.setattr(_steps, "RECORDS", str(tmp_path / "reloaded"))
-    monkeypatch.setattr(_steps, "RELOAD_SECONDS", 2)
     return running
 
 
 @pytest.fixture
 def reload(run_module: Any, web: Any, files: list[str], program: Program) -> Reload:
     def call(check: bool = False, **arguments: Any) -> dict[str, Any]:
-        words = {"url": web.url + "/", "paths": files, "program": program.name, **arguments}
+        words = {"url": web.url + "/", "paths": files, "program": program.name, "timeout": 2, **arguments}
         result: dict[str, Any] = run_module(prometheus_reload.main, words, check=check)
         return result
 
@@ -167,8 +166,7 @@ def test_a_refusal_is_told_at_once_with_its_reason(
     program.good, program.takes = good, "bad"
     program.journal = "level=ERROR of yesterday Error reloading config\n"
     started = time.monotonic()
-    monkeypatch.setattr(_steps, "RELOAD_SECONDS", 60)
-    result = reload()
+    result = reload(timeout=60)
     assert time.monotonic() - started < 5
     said = "Its error: " + " ".join(line for line in LOG.splitlines() if "level=ERROR" in line)
     assert result["msg"] == NOT_TAKEN.format(program="Prometheus", url=web.url, said=said)
@@ -179,8 +177,7 @@ def test_a_refusal_without_a_journal_is_told_by_the_metrics(
 ) -> None:
     program.takes, program.has_journal = "bad", False
     started = time.monotonic()
-    monkeypatch.setattr(_steps, "RELOAD_SECONDS", 60)
-    result = reload()
+    result = reload(timeout=60)
     assert time.monotonic() - started < 5
     said = "See `journalctl -u prometheus.service` for the reason."
     assert result["msg"] == NOT_TAKEN.format(program="Prometheus", url=web.url, said=said)
@@ -218,8 +215,7 @@ def test_the_metrics_of_another_program(reload: Reload, program: Program, web: A
     assert reload(program="prometheus")["msg"] == f"Prometheus does not answer at {web.url}."
 
 
-def test_nobody_answers(run_module: Any, files: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(_steps, "RELOAD_SECONDS", 0)
-    arguments = {"url": "http://127.0.0.1:1", "paths": files}
+def test_nobody_answers(run_module: Any, files: list[str]) -> None:
+    arguments = {"url": "http://127.0.0.1:1", "paths": files, "timeout": 0}
     assert run_module(prometheus_reload.main, arguments)["msg"] == "Prometheus does not answer at http://127.0.0.1:1."
     assert run_module(prometheus_reload.main, arguments, check=True)["changed"] is True
