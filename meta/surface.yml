@@ -44,6 +44,7 @@ internal:
     - kafka_backup
     - kafka_balance
     - kafka_common
+    - kafka_external
     - kafka_features
     - kafka_lock
     - kafka_log_levels
@@ -103,6 +104,7 @@ internal:
     - kafka_unclean_election
     - kafka_voter_endpoints
     - prometheus_reload
+    - role_check
     - search_index_template
     - show_text
     - system_packages
@@ -115,6 +117,7 @@ internal:
     - cluster_plans
     - cluster_status
     - component_lines
+    - component_verdict
     - controller_listeners
     - current_model
     - data_questions

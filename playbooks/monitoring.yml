@@ -2,6 +2,8 @@
 # Set up only the monitoring hosts: the same as site.yml --tags monitoring, plus the exporters on them.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
+  vars:
+    __kafka_takes_external: true
 
 - name: Read the monitoring hosts
   ansible.builtin.import_playbook: stages/preflight_monitoring.yml

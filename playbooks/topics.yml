@@ -18,6 +18,7 @@
     - name: Topics
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_topics
+        tasks_from: manage.yml
 
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml

@@ -17,6 +17,7 @@
     - name: Users
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_users
+        tasks_from: manage.yml
 
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml

@@ -17,6 +17,22 @@ ROLES = ROOT / "roles"
 REFERENCE = ROOT / "docs/reference.md"
 # Ansible's markup in descriptions: C(code), V(value), O(option), P(plugin#kind), M(module).
 MARKUP = re.compile(r"\b([CVOPM])\(([^)]*)\)")
+PLAY = """\
+```yaml
+# {role}.yml
+- name: Check the inventory
+  ansible.builtin.import_playbook: kraftops.kafka.validate
+
+- name: Run {role}
+  hosts: {hosts}
+  become: true
+  gather_facts: false
+  roles:
+    - kraftops.kafka.{role}
+```
+
+Set variables in the inventory. See [Roles in your own plays](../../docs/own_plays.md).
+"""
 
 
 def write_text(text: str) -> str:
@@ -57,11 +73,21 @@ def read_spec(role: str) -> dict[str, Any]:
     return dict(spec)
 
 
+def write_play(role: str) -> list[str]:
+    """Return the playbook that runs a role for users, from the groups that its first task accepts; nothing for an internal role."""
+    tasks = yaml.safe_load(read_page(ROLES / role / "tasks/main.yml")) or [{}]
+    groups = tasks[0].get("kraftops.kafka.role_check", {}).get("groups")
+    if not groups:
+        return []
+    return [PLAY.format(role=role, hosts=":".join(groups))]
+
+
 def write_readme(role: str) -> str:
     """Return the page of a role."""
     spec = read_spec(role)
     lines = [f"# {role}", "", f"{spec['short_description']}.", ""]
     lines += [line for text in read_description(spec) for line in (write_text(text), "")]
+    lines += write_play(role)
     lines += [*write_options(spec["options"]), ""] if spec["options"] else ["It has no variables.", ""]
     return "\n".join([*lines, "Made from `meta/argument_specs.yml` by `python -m tools.role_docs`.", ""])
 

@@ -11,17 +11,21 @@
   tasks:
     - name: Validate | Find hosts in group kafka
       ansible.builtin.assert:
-        that: groups['kafka'] | default([]) | length > 0
+        that: (groups['kafka'] | default([]) + (__kafka_external if __kafka_takes_external | default(false) else [])) | length > 0
         fail_msg: >-
-          No host in group kafka. Add hosts to kafka_controllers and kafka_brokers, both children of kafka.
+          No host in group kafka.
+          {{ 'The hosts of kafka_external are only monitored: run kraftops.kafka.monitoring.' if __kafka_external
+             else 'Add hosts to kafka_controllers and kafka_brokers, both children of kafka.' }}
           {{ '' if groups['all'] else 'The inventory has no hosts at all: check -i and the warnings above.' }}
         quiet: true
+      vars:
+        __kafka_external: "{{ groups['kafka_external'] | default([]) }}"
       run_once: true
 
 - name: Check the inventory without contacting a host
   # A filter in a play keyword is loaded once by the main process. Otherwise every worker of every task would load all filters of the
   # collection again, which takes 0.2 s of CPU time.
-  hosts: "{{ ['kafka', 'monitoring'] | kraftops.kafka.running_first({}) }}"
+  hosts: "{{ (['kafka', 'monitoring'] + groups['kafka_external'] | default([])) | kraftops.kafka.running_first({}) }}"
   gather_facts: false
   become: false
   any_errors_fatal: true

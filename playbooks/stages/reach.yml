@@ -6,26 +6,7 @@
   become: true
   tags: [always]
   tasks:
-    - name: Reach | Read this host
-      kraftops.kafka.host_info:
-      register: __kafka_report
-      ignore_unreachable: true
-
-    - name: Reach | Add it to the group
-      ansible.builtin.group_by:
-        key: kafka_reached
-      changed_when: false
-      when: "'report' in __kafka_report"
-
-    - name: Reach | Use the listeners that the nodes have
-      ansible.builtin.set_fact:
-        __kafka_model: "{{ __kafka_model | kraftops.kafka.current_model(hostvars) }}"
-      run_once: true
-      no_log: true
-
-    - name: Reach | Fail if no broker of a cluster can be reached
-      ansible.builtin.fail:
-        msg: "No broker of cluster {{ __kafka_cluster_name }} can be reached. Nothing was changed."
-      vars:
-        __kafka_cluster_name: "{{ __kafka_model.nodes[inventory_hostname].cluster }}"
-      when: __kafka_model.clusters[__kafka_cluster_name].brokers | intersect(groups['kafka_reached'] | default([])) | length == 0
+    - name: Reach
+      ansible.builtin.import_role:
+        name: kraftops.kafka.kafka_preflight
+        tasks_from: reach.yml

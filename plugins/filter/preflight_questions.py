@@ -16,9 +16,10 @@ options:
   _input: {description: The cluster model., type: dict, required: true}
   host: {description: The host's inventory name., type: str, required: true}
   part:
-    description: Whether to read data for Kafka or for monitoring; a host may have both.
+    description: Whether to read data for Kafka or for monitoring; a host may have both. V(components) asks for C(ports), C(users), C(units)
+      and C(names) of all its services.
     type: str
-    choices: [kafka, monitoring]
+    choices: [kafka, monitoring, components]
     default: kafka
 """
 
@@ -51,6 +52,14 @@ from ..module_utils._preflight.services import find_installed, port_owners
 def preflight_questions(model: Any, host: str, part: str = "kafka") -> dict[str, Any]:
     """Return the options for one host; see DOCUMENTATION."""
     typed = from_plain(model)
+    if part == "components":
+        services = [service for service in typed.services[str(host)] if service.installed]
+        return {
+            "ports": list(port_owners(services)),
+            "users": list(dict.fromkeys(service.user for service in services)),
+            "units": [f"{service.unit}.service" for service in services],
+            "names": [monitor.address for monitor in typed.monitoring_nodes.values() if monitor.name == host],
+        }
     services = find_installed(typed, str(host), monitoring=part == "monitoring")
     questions = {
         "ports": list(port_owners(services)),

@@ -2,8 +2,8 @@
 """Rule files of Prometheus from the sources in templates/rules.
 
 A source is a rule file with a few keys more: `thresholds` at its top; in an alert `profile`, `severity`, `since`, `dashboard`,
-`summary` and `description` instead of labels and annotations; `each: cluster | node` in a rule that stands for one of each in the
-inventory, so that what should be there is known also when nothing reports. A file without them is taken as it is.
+`summary` and `description` instead of labels and annotations; `each: cluster | external | node` in a rule that stands for one of each in
+the inventory, so that what should be there is known also when nothing reports. A file without them is taken as it is.
 """
 
 from __future__ import annotations
@@ -15,6 +15,7 @@ from typing import Any
 import yaml
 
 from ..module_utils._base.problems import Findings
+from ..module_utils._model.external import ExternalNode
 from ..module_utils._model.model import Model, Node
 from ..module_utils._monitoring import rule_text as text
 from ..module_utils._monitoring.rule_settings import Settings
@@ -90,16 +91,17 @@ def _each(kind: str, model: Model) -> Iterator[tuple[dict[str, str], dict[str, A
     """Yield labels and values of every cluster or node; of nothing, once, for an ordinary rule."""
     if not kind:
         yield {}, {}
-    for name, cluster in model.clusters.items():
-        if kind == "cluster":
+    nodes = model.monitored_nodes
+    for name, cluster in model.monitored_clusters.items():
+        if kind == "cluster" or (kind == "external" and name in model.external_clusters):
             counts = {"controllers": len(cluster.controllers), "brokers": len(cluster.brokers)}
             yield {"cluster": name}, counts
         if kind == "node":
-            for node in model.nodes_of(name):
-                yield _node_labels(node), {}
+            for host in cluster.nodes:
+                yield _node_labels(nodes[host]), {}
 
 
-def _node_labels(node: Node) -> dict[str, str]:
+def _node_labels(node: Node | ExternalNode) -> dict[str, str]:
     """Return the labels that the node's targets carry."""
     labels = {"cluster": node.cluster, "instance": node.name, "role": node.role, "node_id": str(node.node_id)}
     return {**labels, "rack": node.rack} if node.rack else labels

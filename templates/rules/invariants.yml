@@ -68,6 +68,7 @@ groups:
         expr: >-
           time() - max by (cluster) (kafka_probe_last_success_timestamp_seconds{probe="cluster"}) > [[ probe_age_seconds ]]
           or (kafka:cluster:expected unless on (cluster) kafka_probe_last_success_timestamp_seconds{probe="cluster"}) * [[ probe_age_seconds ]]
+          unless on (cluster) kafka:cluster:external
         for: 5m
         summary: "The probe of {{ $labels.cluster }} has stopped"
         description: >-

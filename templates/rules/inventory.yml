@@ -7,6 +7,10 @@ groups:
       - record: kafka:cluster:expected
         each: cluster
         expr: vector(1)
+      # Only monitored: the collection's own checks do not run on its hosts.
+      - record: kafka:cluster:external
+        each: external
+        expr: vector(1)
       - record: kafka:controllers:expected
         each: cluster
         expr: vector([[ controllers ]])

@@ -43,6 +43,7 @@ groups:
           or max by (cluster, instance) (kafka:node:expected * [[ log_check_age_seconds ]])
           and on (cluster, instance) up{job="node"} == 1
           unless on (cluster, instance) node_textfile_mtime_seconds{file=~".*/kafka_logs\\.prom"}
+          unless on (cluster) kafka:cluster:external
         for: 15m
         summary: "Logs and log levels of {{ $labels.instance }} are not checked"
         description: >-

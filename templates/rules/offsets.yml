@@ -29,7 +29,7 @@ groups:
           and kafka_partition_earliest_offset > min_over_time(kafka_partition_earliest_offset[5m])))) >= 0
 
       # The number of partitions in the metadata, from the exporter, or from the probe for topics that the exporter saw within the last hour.
-      # Without either, the maximum number seen within 15 minutes.
+      # Without either, the maximum number seen within 15 minutes, unless all brokers answer and none has the topic: it was deleted.
       - record: kafka:topic:partitions_seen
         expr: count by (cluster, topic) (kafka:topic_partition:head)
       - record: kafka:topic:partitions
@@ -38,6 +38,8 @@ groups:
           or kafka_topic_metadata_partitions and on (cluster, topic) max_over_time(kafka:topic:partitions_seen[1h:5m])
           or max_over_time(kafka:topic:partitions_seen[15m])
           unless on (cluster) (kafka_topic_partitions or kafka_topic_metadata_partitions)
+          unless on (cluster, topic) (max_over_time(kafka:topic:partitions_seen[15m]) and on (cluster) kafka:topic:log_bytes
+          unless on (cluster, topic) kafka:topic:log_bytes)
           or kafka:topic:partitions_seen)
       - record: kafka:topic:partitions_unseen
         expr: clamp_min(kafka:topic:partitions - (kafka:topic:partitions_seen or kafka:topic:partitions * 0), 0)

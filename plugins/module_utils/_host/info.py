@@ -242,8 +242,16 @@ def unit_of(process_id: int) -> str:
     return match.group(1) if match else ""
 
 
+def read_link(path: str) -> str:
+    """Return the target of a link in /proc, or an empty string without the permission to read it."""
+    try:
+        return os.readlink(path)
+    except OSError:
+        return ""
+
+
 def find_listeners(ports: list[int], units: Sequence[str] = ()) -> list[dict[str, Any]]:
-    """Return what listens on the ports, and where the units listen: port, user, process id (0 if not visible), command, unit."""
+    """Return what listens on the ports, and where the units listen: port, user, process id (0 if not visible), command, unit, program."""
     sockets = listening_sockets(None if units else ports)
     owners = socket_owners(sockets)
     result = []
@@ -259,6 +267,7 @@ def find_listeners(ports: list[int], units: Sequence[str] = ()) -> list[dict[str
                 "pid": process,
                 "command": read_text(f"/proc/{process}/comm").strip() if process else "",
                 "unit": unit,
+                "program": read_link(f"/proc/{process}/exe") if process else "",
             }
         )
     return result

@@ -15,7 +15,7 @@ from typing import Any, Optional
 from .._base.secrets import SECRET_NAME, digest_secret
 from .._config.property_types import split_list
 from .._files.java_properties import parse_properties
-from .info import read_text, unit_of, user_name
+from .info import read_link, read_text, unit_of, user_name
 from .metadata_log import read_metadata_log
 from .process import JAR, kafka_version, uptime_seconds
 from .process_state import NETWORK, option_without_secret, parse_options, without_secrets
@@ -39,14 +39,6 @@ LOGIN_FILE = "-Djava.security.auth.login.config"
 FOR_TAKEOVER = ("pid", "user", "unit", "is_packaged", "host_name", "version", "metadata_log_dir", "log_dirs")
 # What a takeover must not change.
 KEPT = (*NETWORK, "advertised.listeners", "authorizer.class.name")
-
-
-def read_link(path: str) -> str:
-    """Return the target of a link in /proc, or an empty string without the permission to read it."""
-    try:
-        return os.readlink(path)
-    except OSError:
-        return ""
 
 
 def find_processes() -> dict[int, list[str]]:

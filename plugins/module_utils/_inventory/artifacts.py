@@ -21,6 +21,7 @@ from .._artifact.wheel import INSTALL_PIP, NO_PIP, is_obtainable
 from .._base import values
 from .._base.problems import Findings, Problem
 from .._base.untag import untag_value
+from .components import EXTERNAL, MONITORING
 from .reader import HostReader, Readable
 
 SOURCE = "kafka_artifacts"
@@ -70,6 +71,10 @@ class Reader(HostReader):
         """Return the programs for a Kafka node."""
         library = Wanted(SOURCE, self.get(SOURCE), "kafka_python", KAFKA_PYTHON)
         return [*self._versions("kafka", "jmx_exporter"), library, *self._unless_kept("node_exporter")]
+
+    def external(self) -> list[Wanted]:
+        """Return the programs for a node that is only monitored."""
+        return [*self._versions("jmx_exporter"), *self._unless_kept("node_exporter")]
 
     def monitoring(self) -> list[Wanted]:
         """Return the programs for a monitoring host, except Grafana: it is skipped where unavailable."""
@@ -174,7 +179,8 @@ def check_artifacts(
     by_architecture = {name: Refusals(components, (name,)) for name in ARCHITECTURES}
     missing: Missing = {}
     nodes = [*(groups.get("kafka_controllers") or []), *(groups.get("kafka_brokers") or [])]
-    for names, list_programs in ((nodes, Reader.node), (groups.get("monitoring") or [], Reader.monitoring)):
+    external, monitors = (groups.get(name) or [] for name in (EXTERNAL, MONITORING))
+    for names, list_programs in ((nodes, Reader.node), (external, Reader.external), (monitors, Reader.monitoring)):
         for host in dict.fromkeys(str(name) for name in names if name in hostvars):
             if (host, SOURCE) in refused or (host, VARIABLE) in refused:
                 continue
@@ -183,8 +189,10 @@ def check_artifacts(
             reader.check(programs, refusals)
             if list_programs is Reader.monitoring:
                 reader.warn_about_grafana(refusals)
-            elif reader.get(SOURCE) == "official" and not is_obtainable(
-                f"kafka_python-{KAFKA_PYTHON}-py3-none-any.whl"
+            elif (
+                list_programs is Reader.node
+                and reader.get(SOURCE) == "official"
+                and not is_obtainable(f"kafka_python-{KAFKA_PYTHON}-py3-none-any.whl")
             ):
                 findings.warning((host, SOURCE), "official", NO_PIP, INSTALL_PIP)
                 missing.setdefault(host, {})[BLANK] = [asdict(Problem(host, SOURCE, "official", NO_PIP, INSTALL_PIP))]

@@ -26,12 +26,13 @@ from . import unread_variables as _unread_variables
 from . import users as _users_input
 from . import variable_types as _variable_types
 from .authority_folders import check_folders
+from .components import EXTERNAL
 from .fault_tolerance import describe_tolerance
 from .quorum import check_quorum
 from .reader import READERS, HostReader
 from .secret_references import with_references
 
-SECRETS = ("grafana_admin_password", "grafana_logs_password", "log_shipper_password")
+SECRETS = ("grafana_admin_password", "grafana_logs_password", "kafka_external_password", "log_shipper_password")
 
 
 def inventory_check(
@@ -55,7 +56,7 @@ def inventory_check(
     model, topology, readers = _topology.build_model(groups, hostvars, defaults)
     run, other = Findings(), Findings()
     options = _variable_types.options_of(specs)
-    known = {*READERS, *_log_levels_input.READERS, *(str(name) for name in defaults), *options}
+    known = {*READERS, *_log_levels_input.READERS, *(str(name) for name in defaults), *options, "kafka_model"}
     _unread_variables.refuse_play_variables(known.intersection(play_variables), run)
     _unread_variables.refuse_cluster_choice({host: node.cluster for host, node in model.nodes.items()}, readers, run)
     _check_variables(groups, readers, options, known, other)
@@ -108,7 +109,8 @@ def _check_variables(
     """Check every variable of every role on every host, and warn about unused ones."""
     readable = _variable_types.readers_of(options, _variable_types.finer_readers(READERS))
     readable = {name: how for name, how in readable.items() if name not in _log_levels_input.READERS}
-    kafka, monitoring = (frozenset(groups.get(name) or []) for name in ("kafka", "monitoring"))
+    kafka, external, monitoring = (frozenset(groups.get(name) or []) for name in ("kafka", EXTERNAL, "monitoring"))
+    kafka |= external
     for host, reader in readers.items():
         reader.check_types(
             readable,

@@ -12,10 +12,13 @@ from dataclasses import dataclass
 from typing import Any
 
 from .._base import values
+from .._model.external import ExternalCluster
 from .._model.model import Cluster
 from .._model.service import Service
 
 KAFKA, CONTROLLERS, BROKERS, MONITORING = "kafka", "kafka_controllers", "kafka_brokers", "monitoring"
+# Hosts whose Kafka is only monitored. Not a child of kafka, so that no play that changes a node has them.
+EXTERNAL = "kafka_external"
 JMX_PROXY = "monitoring_tls_jmx"
 Settings = Callable[[str, str], Any]
 """The value of a variable on a host."""
@@ -69,17 +72,19 @@ class Component:
 COMPONENTS = (
     Component(
         "node_exporter",
-        (KAFKA, MONITORING),
+        (KAFKA, EXTERNAL, MONITORING),
         ports=("node_exporter_port",),
         job="node",
         switch="node_exporter_install",
         scrape_existing=True,
         tls=True,
     ),
-    Component("jmx_exporter", (KAFKA,), ports=("jmx_exporter_port",), job="kafka", unit="kafka", proxy=JMX_PROXY),
+    Component(
+        "jmx_exporter", (KAFKA, EXTERNAL), ports=("jmx_exporter_port",), job="kafka", unit="kafka", proxy=JMX_PROXY
+    ),
     Component(
         "monitoring",
-        (KAFKA,),
+        (KAFKA, EXTERNAL),
         ports=("monitoring_tls_jmx_port",),
         job="kafka",
         switch=JMX_PROXY,
@@ -89,7 +94,13 @@ COMPONENTS = (
     ),
     # Debian's package creates the user; the collection provides the unit.
     Component(
-        "mtail", (KAFKA,), ports=("mtail_port",), job="mtail", switch="mtail_enabled", unit="kafka_mtail", user="mtail"
+        "mtail",
+        (KAFKA, EXTERNAL),
+        ports=("mtail_port",),
+        job="mtail",
+        switch="mtail_enabled",
+        unit="kafka_mtail",
+        user="mtail",
     ),
     Component("kafka", (CONTROLLERS,), ports=("kafka_controller_port",), secured=False),
     Component("kafka", (BROKERS,), ports=("kafka_port",), secured=False),
@@ -134,7 +145,7 @@ COMPONENTS = (
 
 def find_services(
     groups: Mapping[str, list[str]],
-    clusters: Mapping[str, Cluster],
+    clusters: Mapping[str, Cluster | ExternalCluster],
     addresses: Mapping[str, str],
     settings: Settings,
 ) -> dict[str, list[Service]]:
@@ -187,7 +198,9 @@ def _named_ports(component: Component, host: str, settings: Settings) -> dict[st
     return {f"{variable}[{name.lower()}]": item["port"] for name, item in found.items()}
 
 
-def _cluster_services(component: Component, address: str, clusters: Mapping[str, Cluster]) -> Iterator[Service]:
+def _cluster_services(
+    component: Component, address: str, clusters: Mapping[str, Cluster | ExternalCluster]
+) -> Iterator[Service]:
     """Yield an instance for each cluster; its port belongs to the cluster, and its unit is named after it."""
     [variable] = component.ports
     for cluster in clusters.values():

@@ -3,9 +3,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from .._base.addresses import is_loopback, normalize_host
 from .._base.problems import Findings
 from .._config.listeners import find_advertised, target_step
+from .._model.external import ExternalNode
 from .._model.model import UNKNOWN_ID, Model, Node
 from .._model.service import Service
 
@@ -28,6 +31,8 @@ def find_conflicts(model: Model, findings: Findings) -> None:
         _ids(model.nodes_of(cluster), findings)
         _loopback(model.nodes_of(cluster), findings)
         _listeners(model.brokers_of(cluster), findings)
+    for external in model.external_clusters.values():
+        _ids([model.external_nodes[host] for host in external.nodes], findings)
     _advertised(model, findings)
     claims = {host: _claims(services) for host, services in model.services.items()}
     for host, wanted in claims.items():
@@ -37,7 +42,7 @@ def find_conflicts(model: Model, findings: Findings) -> None:
         _directories(node, findings)
 
 
-def _ids(nodes: list[Node], findings: Findings) -> None:
+def _ids(nodes: Sequence[Node | ExternalNode], findings: Findings) -> None:
     owner: dict[int, str] = {}
     for node in nodes:
         if node.node_id != UNKNOWN_ID and node.node_id in owner:

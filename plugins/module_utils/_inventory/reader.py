@@ -14,6 +14,7 @@ from .._base.problems import HIDDEN, Findings
 from .._base.secrets import SECRET_NAME
 from .._base.untag import words_behind
 from .._config.property_check import BadElementsError
+from . import external_variables
 from . import reserved_properties as rules
 from .components import COMPONENTS
 from .limits import check_size
@@ -44,6 +45,7 @@ ADDRESSES: Readable = {
 }
 READERS: Readable = {
     **ADDRESSES,
+    **external_variables.READERS,
     **{name: how for component in COMPONENTS for name, how in component.read_settings().items()},
     "alertmanager_urls": (values.parse_urls, []),
     "ansible_host": (values.parse_address, ""),
@@ -95,6 +97,8 @@ READERS: Readable = {
 # Variables without a default: REQUIRED must be set, OPTIONAL may be omitted.
 REQUIRED = {
     "kafka_cluster_name": "Name the cluster, with the same name on all its hosts",
+    "kafka_external_data_dirs": "List the node's log.dirs and metadata.log.dir",
+    "kafka_external_roles": "Copy the node's process.roles, such as broker,controller",
     "kafka_node_id": "Give each node its own id, and never change it",
 }
 OPTIONAL = (

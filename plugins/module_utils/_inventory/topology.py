@@ -6,8 +6,9 @@ from __future__ import annotations
 import json
 import re
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import fields
+from functools import partial
 from typing import Any
 
 from .._base.endpoint import ANY_IPV4, ANY_IPV6, Endpoint
@@ -19,9 +20,10 @@ from .._base.versions import AVOID
 from .._config.endpoints import set_client_protocols, set_steps
 from .._config.listeners import PORTS, find_client_protocol, target_step
 from .._config.synonyms import head_of
+from .._model.external import ExternalNode
 from .._model.model import UNKNOWN_ID, Cluster, Model, MonitoringNode, Node
-from . import conflicts
-from .components import BROKERS, COMPONENTS, CONTROLLERS, KAFKA, Settings, find_services
+from . import conflicts, external
+from .components import BROKERS, COMPONENTS, CONTROLLERS, EXTERNAL, KAFKA, Settings, find_services
 from .monitoring_tls import check_jmx_proxy, read_monitoring_tls
 from .reader import READERS, HostReader
 from .shared_values import SharedValues
@@ -65,10 +67,13 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
     _numeric_racks(readers, nodes, findings)
     _padded_ids(readers, nodes, findings)
     clusters = _clusters(nodes, readers, members, findings)
+    outside = {host: external.read_node(readers[host]) for host in members[EXTERNAL] if host not in nodes}
+    agree = partial(_agreed, readers=readers, findings=findings)
+    watched = external.read_clusters(outside, readers, list(monitoring), agree)
     addresses = _addresses(clusters, nodes, members, readers)
-    services = find_services(members, clusters, addresses, _settings(readers))
+    services = find_services(members, {**watched, **clusters}, addresses, _settings(readers, outside))
     tls = read_monitoring_tls(readers, findings)
-    for host in nodes:
+    for host in (*nodes, *outside):
         check_jmx_proxy(readers[host], findings)
     existing = _existing_alertmanagers(readers)
     model = _connect(
@@ -82,8 +87,11 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
             monitoring_tls=tls,
             alertmanager_tls=bool(tls) and not existing,
             lag_exporter_local=bool(tls) and _is_lag_exporter_local(monitoring, readers),
+            external_clusters=watched,
+            external_nodes=outside,
         )
     )
+    external.check_clusters(model, readers, findings)
     conflicts.find_conflicts(model, findings)
     return model, findings, readers
 
@@ -105,17 +113,25 @@ def _addresses(
     return {host: nodes[host].address if host in nodes else readers[host].address() for host in (*inside, *others)}
 
 
-def _settings(readers: Readers) -> Settings:
-    return lambda host, variable: readers[host].get(variable)
+def _settings(readers: Readers, outside: dict[str, ExternalNode]) -> Settings:
+    def read(host: str, variable: str) -> Any:
+        if variable == "mtail_enabled" and host in outside:
+            return bool(outside[host].log_files)
+        return readers[host].get(variable)
+
+    return read
 
 
 def _check_groups(members: dict[str, list[str]], findings: Findings) -> None:
     here, below = set(members["kafka"]), {*members["kafka_controllers"], *members["kafka_brokers"]}
-    if not here and not below:
+    if not here and not below and not members[EXTERNAL]:
         fix = "Add hosts to kafka_controllers and kafka_brokers, both children of kafka"
         findings.problem(("", "groups"), None, "no hosts in group kafka", fix)
+    for host in (host for host in members[EXTERNAL] if host in here | below):
+        why = f"in {EXTERNAL}, whose Kafka is only monitored, and in kafka, whose Kafka the collection installs and restarts"
+        findings.problem((host, "groups"), None, why, f"Keep it in one of them; {EXTERNAL} is not a child of kafka")
     for host in members["kafka"]:
-        if host not in below:
+        if host not in below and host not in members[EXTERNAL]:
             why = "in group kafka, but neither in kafka_controllers nor in kafka_brokers"
             findings.problem((host, "groups"), None, why, "Add it to one of them, or to both for a combined node")
     for host in dict.fromkeys([*members["kafka_controllers"], *members["kafka_brokers"]]):
@@ -347,7 +363,7 @@ def _find_folder(cluster: str, reader: HostReader) -> str:
     return f"{reader.given('inventory_dir') or '.'}/.kafka_tls/{cluster}"
 
 
-def _agreed(variable: str, inside: list[Node], readers: Readers, findings: Findings) -> Any:
+def _agreed(variable: str, inside: Sequence[Node | ExternalNode], readers: Readers, findings: Findings) -> Any:
     """Return the value that most nodes have; report if they differ."""
     hosts_by_value: dict[str, list[str]] = {}
     for node in inside:

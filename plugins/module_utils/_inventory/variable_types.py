@@ -13,6 +13,7 @@ from typing import Any
 
 from .._base import values
 from .._base.untag import untag_value
+from . import external_variables as _external
 from . import java_variables as _java
 from . import monitoring_variables as _monitoring
 from . import value_parsers as _parsers
@@ -103,6 +104,7 @@ FINER: Mapping[str, Parse] = {
     "kafka_exporter_poll_interval": _monitoring.parse_go_duration,
     "kafka_exporter_topic_exclude": _monitoring.parse_pattern,
     "kafka_exporter_topic_filter": _monitoring.parse_pattern,
+    "kafka_external_password": _external.parse_line,
     "kafka_gc_options": _java.parse_options,
     "kafka_java_home": _java.parse_home,
     "kafka_java_options": _java.parse_options_without_collector,

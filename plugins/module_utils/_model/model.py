@@ -10,6 +10,7 @@ from dataclasses import asdict, dataclass, field
 from functools import lru_cache
 from typing import Any
 
+from .external import ExternalCluster, ExternalNode
 from .service import Service
 
 UNKNOWN_ID = -1
@@ -165,6 +166,18 @@ class Model:
     """Whether the Alertmanagers use it: those that the collection installs."""
     lag_exporter_local: bool = False
     """Whether only Prometheus, on the same host, can reach the lag exporters, which have no TLS."""
+    external_clusters: dict[str, ExternalCluster] = field(default_factory=dict)
+    external_nodes: dict[str, ExternalNode] = field(default_factory=dict)
+
+    @property
+    def monitored_clusters(self) -> dict[str, Cluster | ExternalCluster]:
+        """The clusters that the collection runs, and those that it only monitors."""
+        return {**self.clusters, **self.external_clusters}
+
+    @property
+    def monitored_nodes(self) -> dict[str, Node | ExternalNode]:
+        """The nodes of all those."""
+        return {**self.nodes, **self.external_nodes}
 
     def nodes_of(self, cluster: str) -> list[Node]:
         """Return a cluster's nodes, controllers first."""
@@ -220,6 +233,8 @@ def read_tree(tree: Mapping[str, Any]) -> Model:
         "nodes": {name: Node(**found) for name, found in tree["nodes"].items()},
         "monitoring_nodes": {name: MonitoringNode(**found) for name, found in tree["monitoring_nodes"].items()},
         "services": {host: [Service(**found) for found in listed] for host, listed in tree["services"].items()},
+        "external_clusters": {name: ExternalCluster(**found) for name, found in tree["external_clusters"].items()},
+        "external_nodes": {name: ExternalNode(**found) for name, found in tree["external_nodes"].items()},
         "monitoring_tls": MonitoringTls(**tls) if tls else None,
     }
     return Model(**{**tree, **typed})

@@ -47,6 +47,7 @@ class HostResults:
     report = Registered()
     other_reports = Registered()
     monitoring_report = Registered()
+    components_report = Registered()
     requested = Registered()
     loaded = Registered()
     live = Registered()

@@ -51,8 +51,8 @@ def _labels(model: Model, host: str, service: Service) -> dict[str, str]:
     """Return a target's labels besides `instance`, the inventory name, which joins all series of a host."""
     if service.cluster:
         return {"cluster": service.cluster}
-    if service.group != "kafka":
+    if service.group not in ("kafka", "kafka_external"):
         return {"role": service.group}
-    node = model.nodes[host]
+    node = model.monitored_nodes[host]
     labels = {"cluster": node.cluster, "role": node.role, "node_id": str(node.node_id)}
     return {**labels, "rack": node.rack} if node.rack else labels

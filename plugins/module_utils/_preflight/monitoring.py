@@ -25,7 +25,7 @@ LEAST_SPACE = GIB
 
 def monitor_names(model: Model) -> list[str]:
     """Return the addresses that a monitoring host must resolve: all scrape targets."""
-    nodes = {node.address for node in model.nodes.values()}
+    nodes = {node.address for node in model.monitored_nodes.values()}
     return sorted(nodes | {monitor.address for monitor in model.monitoring_nodes.values()})
 
 

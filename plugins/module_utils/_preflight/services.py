@@ -13,6 +13,8 @@ from . import takeover
 
 Report = dict[str, Any]
 MONITORING = "monitoring"
+# Other installations give their units the same names.
+COMMON = ("alertmanager", "node_exporter", "prometheus")
 
 
 def find_installed(model: Model, host: str, monitoring: bool = False) -> list[Service]:
@@ -42,6 +44,19 @@ def check_ports(name: str, services: Iterable[Service], report: Report) -> list[
         why = f"is in use by {process}" + (f" of {listener['unit']}" if listener["unit"] else "")
         fix = "Stop that process, or choose another port"
         problems.append(Problem(name, "port", str(listener["port"]), why, fix))
+    return problems + check_units(name, owners.values(), report)
+
+
+def check_units(name: str, services: Iterable[Service], report: Report) -> list[Problem]:
+    """Check that no unit with the name of ours runs another installation, whose unit and configuration would be overwritten."""
+    components = {f"{service.unit}.service": service.component for service in services if service.component in COMMON}
+    programs = {listener["unit"]: listener.get("program") for listener in report["listeners"]}
+    problems = []
+    for unit, component in components.items():
+        if (program := programs.get(unit)) and f"/{component}/{component}-" not in program:
+            why = f"{unit} already runs {program}, which this collection has not installed"
+            fix = "Set it to false to use that one, or stop that unit to have it replaced"
+            problems.append(Problem(name, f"{component}_install", "true", why, fix))
     return problems
 
 

@@ -4,6 +4,7 @@ argument_specs:
     short_description: Describes a running cluster of another installation as an inventory
     description:
       - Reads how Kafka runs on each host, and writes an inventory of this collection on the control node. Changes nothing on the hosts.
+      - Internal. Run the playbook C(kraftops.kafka.adopt).
     options:
       kafka_adopt_hosts:
         description: Hosts with the nodes of one running cluster, as a pattern of Ansible. For use on the command line (-e).

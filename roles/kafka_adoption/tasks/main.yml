@@ -1,4 +1,9 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: adopt
+    unless: kafka_adopt_inventory
+
 - name: Read the hosts
   ansible.builtin.import_tasks: read.yml
 

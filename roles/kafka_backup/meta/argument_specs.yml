@@ -4,6 +4,7 @@ argument_specs:
     short_description: Saves what Kafka nodes consist of, except their messages
     description:
       - Writes to F(/var/lib/kraftops/backup/<time>-<reason>) on each host, which only root can read, and keeps the newest 5.
+      - Internal. Run the playbook C(kraftops.kafka.backup).
     options:
       kafka_backup_reason:
         description: Why the backup is made; part of its name.

@@ -1,4 +1,8 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: backup
+
 - name: Backup | Describe the cluster
   kraftops.kafka.kafka_description_info:
     name: "{{ __kafka_cluster.name }}"

@@ -4,6 +4,7 @@ argument_specs:
     short_description: Reports and restores the balance of partitions over the brokers of a cluster
     description:
       - Reports and plans; moves only with O(kafka_balance_execute). See P(kraftops.kafka.kafka_partition_balance#module).
+      - Internal. Run the playbook C(kraftops.kafka.balance).
     options:
       kafka_balance_execute:
         description: Execute the plan; true, or the name of the cluster. By default, it is only shown.

@@ -1,4 +1,9 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: balance
+    unless: __kafka_model
+
 # Report and restore the balance of partitions through one broker of each cluster. remove.yml sets __kafka_drain: it only empties
 # brokers, through one that stays, and changes no replication factor.
 - name: Balance | Report, and move partitions if requested

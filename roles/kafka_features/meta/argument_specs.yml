@@ -4,6 +4,7 @@ argument_specs:
     short_description: Finalizes the features of a cluster after an upgrade
     description:
       - Shows each feature that the running version supports at a higher level, what it means, and whether there is a way back.
+      - Internal. Run the playbook C(kraftops.kafka.finalize).
     options:
       kafka_finalize:
         description: Finalize the features of this release, such as 4.4, or kraft.version; only shows them if empty. With several clusters, as

@@ -1,4 +1,8 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: finalize
+
 # Show which features of a cluster can be finalized, ask Kafka whether it accepts them, and finalize them if the release was typed.
 - name: Features | Read the features of the cluster
   kraftops.kafka.kafka_feature_info:

@@ -4,6 +4,7 @@ argument_specs:
     short_description: Lets only one run at a time change a cluster
     description:
       - The lock is a lease on a majority of the declared controllers. It is renewed during the run, and released however the run ends.
+      - Internal. Run the playbook C(kraftops.kafka.site).
     options:
       kafka_break_lock:
         description: Take the lock of a cluster even if another run holds it, and continue without a majority of its controllers. Use it

@@ -1,3 +1,7 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: site
+
 - name: Take the lock
   ansible.builtin.import_tasks: hold.yml

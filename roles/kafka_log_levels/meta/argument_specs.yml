@@ -6,6 +6,7 @@ argument_specs:
       - Options for one run of playbooks/log_levels.yml, usually set on the command line. Declare permanent levels in C(kafka_log_levels) and
         the related variables.
       - The options are checked together with the inventory.
+      - Internal. Run the playbook C(kraftops.kafka.log_levels).
     options:
       kafka_log_level_override:
         description:

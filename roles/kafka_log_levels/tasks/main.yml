@@ -1,4 +1,8 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: log_levels
+
 # The step of one node; playbooks/log_levels.yml checks all nodes before changing the first one.
 - name: Set the levels
   ansible.builtin.import_tasks: set.yml

@@ -4,6 +4,7 @@ argument_specs:
     short_description: Collects Kafka's own logs of all nodes
     description:
       - Fetches the events of a time range into one file on the control node, sorted by time, and shows the errors in groups.
+      - Internal. Run the playbook C(kraftops.kafka.logs).
     options:
       kafka_logs_minutes:
         description: Length of the time range in minutes, counted back from kafka_logs_until, or from now.

@@ -1,4 +1,9 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: logs
+    unless: __kafka_model
+
 # Collect the events of a time range from Kafka's own logs of all hosts in one file on this machine. Changes nothing on any host.
 - name: Logs | Compute the time range
   ansible.builtin.set_fact:

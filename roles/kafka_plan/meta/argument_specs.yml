@@ -4,6 +4,7 @@ argument_specs:
     short_description: Plans changes of running nodes, and applies live ones
     description:
       - Compares the inventory with files, processes and live configs, plans the changes, and applies those that Kafka can change live.
+      - Internal. Run the playbook C(kraftops.kafka.plan).
     options:
       kafka_foreign_overrides:
         description: 'What to do about unmanaged dynamic properties, which were set outside the inventory: report or remove.'

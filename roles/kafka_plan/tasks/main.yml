@@ -1,4 +1,8 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: plan
+
 - name: Read what the nodes have
   ansible.builtin.import_tasks: read_nodes.yml
 

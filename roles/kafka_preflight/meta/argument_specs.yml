@@ -4,6 +4,7 @@ argument_specs:
     short_description: Reads every host and decides whether it may be changed
     description:
       - Changes nothing on any host.
+      - Internal. Run the playbook C(kraftops.kafka.plan).
     options:
       kafka_accept_new_disk:
         description: Directories to confirm as new or replaced, each as host:/directory. For use on the command line (-e).

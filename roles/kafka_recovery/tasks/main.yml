@@ -1,4 +1,8 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: recover_quorum
+
 - name: Read the hosts
   ansible.builtin.import_tasks: read.yml
 

@@ -1,4 +1,8 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: remove
+
 - name: Remove | Read the state of the cluster from one of its nodes
   kraftops.kafka.kafka_cluster_info:
     nodes: "{{ __kafka_cluster_nodes }}"

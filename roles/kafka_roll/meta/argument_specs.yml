@@ -4,6 +4,7 @@ argument_specs:
     short_description: Gates and silences around the restart of one node
     description:
       - A node restarts only if the cluster can spare it, and the next one only after it is back in every in-sync replica set.
+      - Internal. Run the playbook C(kraftops.kafka.rolling_restart).
     options:
       kafka_roll_stall_timeout:
         description: Seconds without progress after which a rolling restart stops waiting.

@@ -1,4 +1,8 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: rolling_restart
+
 # The steps before a node's restart; playbooks/stages/tasks/take_turn.yml has the whole turn.
 - name: Pass the gate
   ansible.builtin.import_tasks: gate.yml

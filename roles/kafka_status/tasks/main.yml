@@ -1,4 +1,8 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: status
+
 - name: Status | Read this node
   kraftops.kafka.kafka_node_info:
     directories: "{{ __kafka_data_directories }}"

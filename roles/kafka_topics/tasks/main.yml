@@ -1,18 +1,25 @@
 ---
-# Manage the declared topics through one broker of each cluster.
-- name: Topics | Manage the declared topics
-  kraftops.kafka.kafka_topics:
-    bootstrap: "{{ __kafka_cluster.bootstrap }}"
-    topics: "{{ kafka_topics }}"
-    allow_delete: "{{ 'true' in __kafka_deletable }}"
-    confirm_delete: "{{ __kafka_deletable }}"
-    confirm_data_loss: "{{ lookup('kraftops.kafka.confirmed', 'kafka_confirm_data_loss', cluster=__kafka_cluster.name) }}"
-  vars:
-    __kafka_deletable: "{{ lookup('kraftops.kafka.confirmed', 'kafka_topics_allow_delete', cluster=__kafka_cluster.name) }}"
-  register: __kafka_topics_done
-  when: inventory_hostname == __kafka_observer
+# For a play of the user's own. The playbooks find the brokers and take the locks in their stages, and call manage.yml.
+- name: Check the play
+  kraftops.kafka.role_check:
+    groups: [kafka]
 
-- name: Topics | Show warnings and notes
-  kraftops.kafka.show_text:
-    lines: "{{ __kafka_topics_done.lines }}"
-  when: __kafka_topics_done.lines | default([]) | length > 0
+- name: Find the brokers that answer
+  ansible.builtin.import_role:
+    name: kraftops.kafka.kafka_preflight
+    tasks_from: reach.yml
+
+- name: Take the locks
+  ansible.builtin.include_role:
+    name: kraftops.kafka.kafka_lock
+    tasks_from: hold.yml
+    apply: {any_errors_fatal: true}
+  run_once: true
+
+- name: Manage the topics
+  ansible.builtin.import_tasks: manage.yml
+
+- name: Release the locks
+  ansible.builtin.import_role:
+    name: kraftops.kafka.kafka_lock
+    tasks_from: release.yml

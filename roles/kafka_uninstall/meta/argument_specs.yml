@@ -4,6 +4,7 @@ argument_specs:
     short_description: Removes Kafka and its exporters from the hosts of a cluster
     description:
       - Keeps the data, the manifest, packages and accounts. With them, site.yml starts the same cluster again.
+      - Internal. Run the playbook C(kraftops.kafka.uninstall).
     options:
       kafka_uninstall:
         description: Name of the cluster to uninstall. For use on the command line (-e).

@@ -1,4 +1,8 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: uninstall
+
 - name: Uninstall | Stop and remove the units
   kraftops.kafka.systemd_units:
     units: []

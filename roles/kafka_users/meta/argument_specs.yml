@@ -4,6 +4,7 @@ argument_specs:
     short_description: Manages the users of a cluster
     description:
       - Manages users, ACLs and quotas through one broker of the cluster; see P(kraftops.kafka.kafka_users#module).
+      - For users. It takes the lock of the cluster, as the playbook C(kraftops.kafka.users) does.
     options:
       kafka_users:
         description: 'Users by name, for clusters with TLS. Each has a password, and what it may do: produce (topics),

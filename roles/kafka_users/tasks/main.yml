@@ -1,16 +1,31 @@
 ---
-# Runs on one host of each cluster.
-- name: Users | Manage the declared users
-  kraftops.kafka.kafka_users:
-    bootstrap: "{{ __kafka_cluster.bootstrap }}"
-    clients: "{{ __kafka_cluster.login_servers }}"
-    users: "{{ kafka_users }}"
-    acls: "{{ __kafka_users_acls + kafka_acls }}"
-    quotas: "{{ kafka_quotas }}"
-    remove_acls: "{{ lookup('kraftops.kafka.confirmed', 'kafka_acls_remove', cluster=__kafka_cluster.name) }}"
-  register: __kafka_users_done
+# For a play of the user's own. The playbooks find the brokers and take the locks in their stages, and call manage.yml.
+- name: Check the play
+  kraftops.kafka.role_check:
+    groups: [kafka]
 
-- name: Users | Show the changes
+- name: Find the brokers that answer
+  ansible.builtin.import_role:
+    name: kraftops.kafka.kafka_preflight
+    tasks_from: reach.yml
+
+- name: Take the locks
+  ansible.builtin.include_role:
+    name: kraftops.kafka.kafka_lock
+    tasks_from: hold.yml
+    apply: {any_errors_fatal: true}
+  run_once: true
+
+- name: Manage the users
+  ansible.builtin.import_tasks: manage.yml
+  when: __kafka_cluster.secured and inventory_hostname == __kafka_observer
+
+- name: Users | Name the clusters without users
   kraftops.kafka.show_text:
-    lines: "{{ __kafka_users_done.lines }}"
-  when: __kafka_users_done.lines | length > 0
+    lines: "{{ __kafka_cluster.name }}: has no TLS, and so no users; nothing was changed."
+  when: not __kafka_cluster.secured and inventory_hostname == __kafka_observer
+
+- name: Release the locks
+  ansible.builtin.import_role:
+    name: kraftops.kafka.kafka_lock
+    tasks_from: release.yml

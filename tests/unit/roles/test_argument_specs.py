@@ -18,6 +18,7 @@ LIMITS = {"kafka": 40}
 WITHOUT_DEFAULT = {
     "grafana": {"grafana_admin_password"},
     "kafka": {"kafka_address", "kafka_cluster_name", "kafka_node_id", "kafka_rack"},
+    "kafka_external": {"kafka_external_data_dirs", "kafka_external_password", "kafka_external_roles"},
     # Not said is not the same as empty: an empty dict ends the temporary levels.
     "kafka_log_levels": {"kafka_log_level_override", "kafka_log_report_file"},
 }

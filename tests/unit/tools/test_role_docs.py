@@ -21,7 +21,8 @@ def test_the_reference_is_up_to_date_and_has_every_variable_and_port():
     names = [name for role in ROLES for name in role_docs.read_spec(role)["options"]]
     assert [name for name in names if f"\n| `{name}` |" not in page] == []
     ports = page.partition("## Ports")[2].partition("\n## ")[0]
-    assert [name for name in names if name.endswith("_port") and f"| `{name}` |" not in ports] == []
+    unlisted = [name for name in names if name.endswith("_port") and f"| `{name}` |" not in ports]
+    assert unlisted == ["kafka_external_port"]  # the collection does not open it
 
 
 def test_text() -> None:

@@ -38,6 +38,8 @@ def test_groups(inventory: Any) -> None:
 def test_empty_inventory(defaults: Any) -> None:
     found = topology({"all": []}, {}, defaults)
     assert read_plain(found["model"]) == {
+        "external_clusters": {},
+        "external_nodes": {},
         "clusters": {},
         "nodes": {},
         "monitoring": [],

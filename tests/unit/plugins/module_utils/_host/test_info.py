@@ -156,7 +156,14 @@ def test_a_socket_that_listens_is_found_with_its_process(family: int, host: str)
         user = pwd.getpwuid(os.getuid()).pw_name
         found = _node_report.find_listeners([port, 1])
         assert [{**item, "unit": ""} for item in found] == [
-            {"port": port, "user": user, "pid": os.getpid(), "command": command, "unit": ""}
+            {
+                "port": port,
+                "user": user,
+                "pid": os.getpid(),
+                "command": command,
+                "unit": "",
+                "program": os.readlink("/proc/self/exe"),
+            }
         ]
 
 
@@ -177,7 +184,7 @@ def test_a_process_that_may_not_be_seen(files: dict[str, str], monkeypatch: pyte
     files["/proc/net/tcp"] = TCP
     monkeypatch.setattr(glob, "glob", lambda _pattern: [])
     monkeypatch.setattr(_node_report, "user_name", lambda number: f"user {number}")
-    expected = {"port": 9092, "user": "user 106", "pid": 0, "command": "", "unit": ""}
+    expected = {"port": 9092, "user": "user 106", "pid": 0, "command": "", "unit": "", "program": ""}
     assert _node_report.find_listeners([9092]) == [expected]
 
 

@@ -1,0 +1,42 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Check a host for single components, where the preflight of a whole cluster does not run."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from .._base.problems import Problem
+from .._host.operating_systems import ARCHITECTURES
+from .._model.model import Model
+from .._model.results import HostResults
+from .access import cause_of
+from .external import check_agent_port, check_process
+from .nodes import check_system, check_unread
+from .services import check_ports
+from .users import check_other_users
+
+AGENT = "jmx_exporter"
+
+
+def check_components(
+    model: Model, host: str, roles: Collection[str], results: HostResults
+) -> tuple[list[Problem], list[Problem]]:
+    """Return problems and warnings of one host that was asked."""
+    if "report" not in results.components_report:
+        return check_unread(host, cause_of(results.components_report))
+    report = results.components_report["report"]
+    services = [service for service in model.services[host] if service.installed and service.component in roles]
+    problems = check_system({"name": host}, report)
+    missing = model.missing_programs.get(host, {}).get(ARCHITECTURES.get(report["machine"], ""), [])
+    problems += [Problem(**problem) for problem in missing if problem["variable"].startswith(tuple(roles))]
+    found, warnings = check_other_users(host, [service.user for service in services], report)
+    problems += found
+    if node := model.external_nodes.get(host):
+        processes = results.installations.get("processes", [])
+        found, warned = check_process(node, processes)
+        problems, warnings = problems + found, warnings + warned
+        for port in (port for service in services if service.component == AGENT for port in service.open_ports):
+            problems += check_agent_port(node, port, report, processes)
+        services = [service for service in services if service.component != AGENT]
+    return problems + check_ports(host, services, report), warnings

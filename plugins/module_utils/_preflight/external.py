@@ -1,0 +1,67 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Compare a host of the group kafka_external with the inventory: wrong values would make alerts fire, or keep them silent."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Any, Optional
+
+from .._base.problems import Problem
+from .._config.property_types import split_list
+from .._model.external import ExternalNode
+
+Report = Process = dict[str, Any]
+# Not in /etc/kafka, which belongs to their installation.
+RULES = "/etc/jmx_exporter/kafka.yml"
+
+
+def find_node_id(process: Process) -> Optional[int]:
+    """Return the id with which the directories of a process are formatted."""
+    return next((int(meta["node_id"]) for meta in process["directories"].values() if meta), None)
+
+
+def check_process(node: ExternalNode, processes: Sequence[Process]) -> tuple[list[Problem], list[Problem]]:
+    """Return problems and warnings; of several Kafka processes on a host, the one with the node's id counts."""
+    if not processes:
+        why = "no Kafka process runs outside a container, so the inventory cannot be compared with it"
+        return [], [Problem(node.name, "", "", why, "Run again when it runs")]
+    process = next((item for item in processes if find_node_id(item) == node.node_id), processes[0])
+    return list(_compare(node, process)), []
+
+
+def _compare(node: ExternalNode, process: Process) -> Iterator[Problem]:
+    if process["own"]:
+        why = "this collection has set up the Kafka of this host, which already has its exporters"
+        yield Problem(node.name, "groups", "kafka_external", why, "Keep the host in the group kafka")
+        return
+    roles = sorted(split_list(process["properties"].get("process.roles") or ""))
+    directories = sorted(process["directories"])
+    for variable, declared, real in (
+        ("kafka_node_id", str(node.node_id), str(find_node_id(process))),
+        ("kafka_external_roles", ",".join(node.roles), ",".join(roles)),
+        ("kafka_external_data_dirs", f"[{', '.join(sorted(node.data_dirs))}]", f"[{', '.join(directories)}]"),
+    ):
+        # A pure controller does not use the log.dirs that it may have.
+        is_enough = (
+            variable.endswith("_dirs") and roles == ["controller"] and node.data_dirs == [process["metadata_log_dir"]]
+        )
+        if real not in (declared, "", "None") and not is_enough:
+            why = f"the running Kafka has {real} ({process['path']})"
+            yield Problem(node.name, variable, declared, why, "Correct the inventory")
+
+
+def check_agent_port(node: ExternalNode, port: int, report: Report, processes: Sequence[Process]) -> list[Problem]:
+    """Check that the port of the JMX exporter is free, or that Kafka serves it with the collection's rules."""
+    by_pid = {process["pid"]: process for process in processes}
+    problems = []
+    for listener in (listener for listener in report["listeners"] if listener["port"] == port):
+        options = by_pid.get(listener["pid"], {}).get("jvm_options", [])
+        if not any(option.endswith(f":{port}:{RULES}") for option in options):
+            holder = (
+                "Kafka, with other rules than ours" if listener["pid"] in by_pid else listener["command"] or "a process"
+            )
+            problems.append(
+                Problem(node.name, "jmx_exporter_port", str(port), f"is in use by {holder}", "Choose another port")
+            )
+    return problems

@@ -1,0 +1,11 @@
+---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: monitoring
+
+- name: Check this host
+  ansible.builtin.import_role:
+    name: kraftops.kafka.kafka_preflight
+    tasks_from: components.yml
+  vars:
+    __kafka_roles: [jmx_exporter, monitoring, node_exporter, mtail]
