@@ -10,7 +10,7 @@ from typing import Any
 
 import yaml
 
-from tools.reference import write_confirmations, write_ports, write_versions
+from tools.reference import write_confirmations, write_ports, write_surface, write_versions
 
 ROOT = Path(__file__).resolve().parent.parent
 ROLES = ROOT / "roles"
@@ -99,7 +99,8 @@ def write_reference() -> str:
     )
     specs = {role: spec for role in roles if (spec := read_spec(role))["options"]}
     options = {name: option for spec in specs.values() for name, option in spec["options"].items()}
-    lines = ["# Reference", "", "[Ports](#ports) · [Confirmations](#confirmations) · [Variables](#variables)", ""]
+    contents = ("Ports", "Confirmations", "Roles and plugins", "Variables")
+    lines = ["# Reference", "", " · ".join(f"[{name}](#{name.lower().replace(' ', '-')})" for name in contents), ""]
     lines += ["## Kafka versions", "", *write_versions(), ""]
     lines += [
         "## Ports",
@@ -112,7 +113,8 @@ def write_reference() -> str:
         "Each permits one risky step, and counts only on the command line ([data_safety.md](data_safety.md)).",
         "",
     ]
-    lines += [*write_confirmations(), "", "## Variables", "", "Set them in the inventory, or with `-e`.", ""]
+    lines += [*write_confirmations(), "", "## Roles and plugins", "", *write_surface()]
+    lines += ["", "## Variables", "", "Set them in the inventory, or with `-e`.", ""]
     for role, spec in specs.items():
         lines += [f"### {role}", "", f"{spec['short_description']}.", "", *write_options(spec["options"]), ""]
     return "\n".join([*lines, "Made by `python -m tools.role_docs`.", ""])
