@@ -53,15 +53,18 @@ def _compare(node: ExternalNode, process: Process) -> Iterator[Problem]:
 
 def check_agent_port(node: ExternalNode, port: int, report: Report, processes: Sequence[Process]) -> list[Problem]:
     """Check that the port of the JMX exporter is free, or that Kafka serves it with the collection's rules."""
-    by_pid = {process["pid"]: process for process in processes}
-    problems = []
-    for listener in (listener for listener in report["listeners"] if listener["port"] == port):
-        options = by_pid.get(listener["pid"], {}).get("jvm_options", [])
-        if not any(option.endswith(f":{port}:{RULES}") for option in options):
-            holder = (
-                "Kafka, with other rules than ours" if listener["pid"] in by_pid else listener["command"] or "a process"
-            )
-            problems.append(
-                Problem(node.name, "jmx_exporter_port", str(port), f"is in use by {holder}", "Choose another port")
-            )
-    return problems
+    if any(option.endswith(f":{port}:{RULES}") for process in processes for option in process["jvm_options"]):
+        return []
+    holders = [
+        "Kafka, with other rules than ours"
+        if item["pid"] in {process["pid"] for process in processes}
+        else item["command"]
+        for item in report["listeners"]
+        if item["port"] == port
+    ]
+    return [
+        Problem(
+            node.name, "jmx_exporter_port", str(port), f"is in use by {holder or 'a process'}", "Choose another port"
+        )
+        for holder in holders
+    ]

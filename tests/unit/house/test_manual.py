@@ -42,7 +42,7 @@ def other_names():
 @pages
 def test_playbooks_exist_and_are_named_as_installed(name):
     text = read(name)
-    assert set(re.findall(r"kraftops\.kafka\.(\w+)", text)) - PLAYBOOKS - PLUGINS - ROLES == set()
+    assert set(re.findall(r"(?<!group/)kraftops\.kafka\.(\w+)", text)) - PLAYBOOKS - PLUGINS - ROLES == set()
     commands = [line for line in re.findall(r"ansible-playbook +[^\n`]+", text) if not line.endswith("@…")]
     assert [line for line in commands if not re.search(r"-i \S+ .*kraftops\.kafka\.", line)] == []
     assert set(re.findall(r"kraftops\.kafka\.(\w+)", "\n".join(commands))) - PLAYBOOKS == set()
