@@ -16,8 +16,8 @@ options:
   _input: {description: The cluster model., type: dict, required: true}
   host: {description: The host's inventory name., type: str, required: true}
   part:
-    description: Whether to read data for Kafka or for monitoring; a host may have both. V(components) asks for C(ports), C(users), C(units)
-      and C(names) of all its services.
+    description: Whether to read data for Kafka or for monitoring; a host may have both. V(components) asks for C(ports), C(users), C(units),
+      C(names) and C(certificates) of all its services.
     type: str
     choices: [kafka, monitoring, components]
     default: kafka
@@ -59,6 +59,9 @@ def preflight_questions(model: Any, host: str, part: str = "kafka") -> dict[str,
             "users": list(dict.fromkeys(service.user for service in services)),
             "units": [f"{service.unit}.service" for service in services],
             "names": [monitor.address for monitor in typed.monitoring_nodes.values() if monitor.name == host],
+            "certificates": [
+                asdict(owner) for owner in find_owners(typed) if (owner.host, owner.file) == (host, EXPORTER)
+            ],
         }
     services = find_installed(typed, str(host), monitoring=part == "monitoring")
     questions = {

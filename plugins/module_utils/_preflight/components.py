@@ -4,9 +4,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any
 
 from .._base.problems import Problem
+from .._config.certificate_owners import EXPORTER
 from .._host.operating_systems import ARCHITECTURES
 from .._model.model import Model
 from .._model.results import HostResults
@@ -17,6 +19,17 @@ from .services import check_ports
 from .users import check_other_users
 
 AGENT = "jmx_exporter"
+
+
+def check_trust(host: str, certificates: Iterable[Mapping[str, Any]]) -> list[Problem]:
+    """Check that the control node has the authorities of the lag exporter: a new one would lock it out of its cluster."""
+    why = "does not have the certificate authority that signed the lag exporter's certificate"
+    fix = "Copy the folder from the control node that set up this cluster, or restore it from a backup"
+    return [
+        Problem(host, "kafka_tls_dir", item["folder"], why, fix)
+        for item in certificates
+        if item["trusted"] and not set(item["trusted"]) & {authority["id"] for authority in item["authorities"]}
+    ]
 
 
 def check_components(
@@ -32,6 +45,8 @@ def check_components(
     problems += [Problem(**problem) for problem in missing if problem["variable"].startswith(tuple(roles))]
     found, warnings = check_other_users(host, [service.user for service in services], report)
     problems += found
+    if EXPORTER in roles:
+        problems += check_trust(host, report["certificates"])
     if node := model.external_nodes.get(host):
         processes = results.installations.get("processes", [])
         found, warned = check_process(node, processes)

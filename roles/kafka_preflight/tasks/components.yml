@@ -6,6 +6,7 @@
     units: "{{ __preflight.units }}"
     names: "{{ __preflight.names }}"
     users: "{{ __preflight.users }}"
+    certificates: "{{ __preflight.certificates }}"
   vars:
     __preflight: "{{ __kafka_model | kraftops.kafka.preflight_questions(inventory_hostname, 'components') }}"
   register: __kafka_components_report
