@@ -156,6 +156,7 @@ internal:
     - tagged_components
     - tools
     - unsigned_requests
+    - with_exporter_ports
     - with_secrets
     - written_as
   lookup:

@@ -33,6 +33,7 @@ clusters:
   K13: {hosts: "seven bare hosts, Debian 13"}
   K14: {hosts: "`molecule/alerting/inventory`, Debian 13, hardened, with `monitoring_tls`"}
   K15: {hosts: "`molecule/accidents/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K16: {hosts: "`molecule/release/inventory`, Debian 13, with TLS, logins and ACLs"}
 
 claims:
   cluster:
@@ -262,3 +263,15 @@ claims:
       after a power failure with a dead disk, the empty broker is refused and the best copy is elected; the first broker is drained before it
       stops; a requested restart continues; comments restart nothing; random operations and accidents; an uninstall keeps the data; no
       acknowledged message is lost
+  release:
+    cluster: K16
+    minutes: 9
+    limit: 35
+    fresh: true
+    affected_by:
+      [meta/*.yml, tools/releases.py, plugins/module_utils/_deprecated/*, plugins/module_utils/_steps/*, plugins/doc_fragments/*,
+       playbooks/stages/exporter_ports.yml, roles/kafka/*]
+    shows: >-
+      today's `site.yml` on a cluster that the last release has set up, while messages flow: none is lost, and only what the plan names
+      restarts (skipped in a clone without that commit); the examples of the public plugins run word for word; old modules and entry points
+      work and name their successors; a second cluster does not move the lag exporter's port

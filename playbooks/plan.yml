@@ -6,6 +6,9 @@
   vars:
     __kafka_show_tolerance: true
 
+- name: Find the ports of the lag exporters
+  ansible.builtin.import_playbook: stages/exporter_ports.yml
+
 - name: Check the hosts
   ansible.builtin.import_playbook: stages/preflight.yml
   vars:

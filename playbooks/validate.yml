@@ -4,6 +4,7 @@
   ansible.builtin.import_playbook: stages/check_inventory.yml
   vars:
     __kafka_show_tolerance: true
+    __kafka_takes_external: true
 
 - name: Say that the inventory is valid
   hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_external'] | default([]) }}"

@@ -1,4 +1,4 @@
-"""The releases of the collection, and the names that each offered: `python -m tools.releases <commit>` records them."""
+"""The releases of the collection, and the names that each offered. `python -m tools.releases site` runs a playbook of the last one."""
 
 from __future__ import annotations
 
@@ -96,15 +96,28 @@ def read_names(collections: Path) -> Names:
     return {name: {key: words for key, words in found[name].items() if words} for name in sorted(found)}
 
 
-def main() -> None:
-    """Record the names of a release, one in each line."""
-    [commit] = sys.argv[1:]
+def start_playbook(collections: Path, *arguments: str) -> subprocess.Popen[bytes]:
+    """Start ansible-playbook with the collection in a folder, and with the settings that came with it."""
+    settings = {
+        "ANSIBLE_COLLECTIONS_PATH": str(collections),
+        "ANSIBLE_CONFIG": str(collections / IN_COLLECTIONS / "ansible.cfg"),
+    }
+    command = [str(Path(sys.executable).parent / "ansible-playbook"), *arguments]
+    return subprocess.Popen(command, cwd=collections, env={**os.environ, **settings}, stdin=subprocess.DEVNULL)
+
+
+def main() -> int:
+    """Run a playbook of the last release; today's if this clone lacks it."""
+    playbook, *arguments = sys.argv[1:]
     with tempfile.TemporaryDirectory() as folder:
-        unpack_release(commit, Path(folder))
-        lines = [f"{json.dumps(name)}: {json.dumps(parts)}" for name, parts in read_names(Path(folder)).items()]
-    (FIXTURES / commit).mkdir(parents=True, exist_ok=True)
-    (FIXTURES / commit / "names.json").write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")
+        collections = Path(folder)
+        if has_release(RELEASES[-1]):
+            unpack_release(RELEASES[-1], collections)
+        else:
+            print(f"This clone lacks the release {RELEASES[-1]}, so today's playbook runs.")
+            collections = ROOT / ".collections"
+        return start_playbook(collections, PREFIX + playbook, *arguments).wait()
 
 
 if __name__ == "__main__":
-    main()
+    sys.exit(main())

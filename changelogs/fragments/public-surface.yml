@@ -7,3 +7,4 @@ bugfixes:
   - The modules, filters, options, return values and entry points of commit 66ae3f4 work again. ``docs/upgrading.md`` names their
     successors, and the defaults that have changed.
   - The examples of the modules for users work with a default cluster, which has TLS.
+  - Several clusters without ``kafka_exporter_port`` are accepted again. Each keeps the port that it has on the monitoring host.

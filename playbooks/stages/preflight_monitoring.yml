@@ -1,6 +1,9 @@
 ---
 # Part of site.yml and monitoring.yml. Read the monitoring hosts for the preflight, but only if the limit and the tags of the run include
 # them.
+- name: Find the ports of the lag exporters
+  ansible.builtin.import_playbook: exporter_ports.yml
+
 - name: Read the monitoring hosts
   hosts: monitoring
   gather_facts: false

@@ -24,6 +24,8 @@ from .._model.external import ExternalNode
 from .._model.model import UNKNOWN_ID, Cluster, Model, MonitoringNode, Node
 from . import conflicts, external
 from .components import BROKERS, COMPONENTS, CONTROLLERS, EXTERNAL, KAFKA, Settings, find_services
+from .exporter_ports import VARIABLE as EXPORTER_PORT
+from .exporter_ports import number_clusters
 from .monitoring_tls import check_jmx_proxy, read_monitoring_tls
 from .reader import READERS, HostReader
 from .shared_values import SharedValues
@@ -48,7 +50,6 @@ GROUPS = tuple(
     dict.fromkeys([KAFKA, CONTROLLERS, BROKERS, *(group for component in COMPONENTS for group in component.groups)])
 )
 JAVA_OPTIONS, ONLY_IPV4 = "kafka_java_options", "-Djava.net.preferIPv4Stack=true"
-EXPORTER_PORT = "kafka_exporter_port"
 Readers = dict[str, HostReader]
 
 
@@ -66,7 +67,7 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
     monitoring = {host: _monitoring_node(readers[host]) for host in sorted(members["monitoring"])}
     _numeric_racks(readers, nodes, findings)
     _padded_ids(readers, nodes, findings)
-    clusters = _clusters(nodes, readers, members, findings)
+    clusters, numbered = _clusters(nodes, readers, members, findings)
     outside = {host: external.read_node(readers[host]) for host in members[EXTERNAL] if host not in nodes}
     agree = partial(_agreed, readers=readers, findings=findings)
     watched = external.read_clusters(outside, readers, list(monitoring), agree)
@@ -89,6 +90,7 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
             lag_exporter_local=bool(tls) and _is_lag_exporter_local(monitoring, readers),
             external_clusters=watched,
             external_nodes=outside,
+            numbered_exporters=numbered,
         )
     )
     external.check_clusters(model, readers, findings)
@@ -285,22 +287,19 @@ def _is_lag_exporter_local(monitoring: dict[str, MonitoringNode], readers: Reade
 
 def _clusters(
     nodes: dict[str, Node], readers: Readers, members: dict[str, list[str]], findings: Findings
-) -> dict[str, Cluster]:
+) -> tuple[dict[str, Cluster], list[str]]:
     inside = {
         name: sorted((node for node in nodes.values() if node.cluster == name), key=_by_id)
         for name in sorted({node.cluster for node in nodes.values()})
     }
-    ports = _exporter_ports(inside, readers, sorted(members["monitoring"]), findings)
-    return {name: _cluster(cluster_nodes, readers, ports[name], findings) for name, cluster_nodes in inside.items()}
+    ports, numbered = _exporter_ports(inside, readers, sorted(members["monitoring"]), findings)
+    return {name: _cluster(own, readers, ports[name], findings) for name, own in inside.items()}, numbered
 
 
 def _exporter_ports(
     clusters: dict[str, list[Node]], readers: Readers, monitors: list[str], findings: Findings
-) -> dict[str, int]:
-    """Return the port of each cluster's exporter, as its hosts set it; one cluster may use the monitoring host's.
-
-    This way, adding a cluster never moves the port of another one.
-    """
+) -> tuple[dict[str, int], list[str]]:
+    """Return the port of each cluster's exporter, as its hosts set it or else from the monitoring host's on; and the numbered clusters."""
     asked = readers[monitors[0]] if monitors else next(iter(readers.values()), None)
     base = asked.get(EXPORTER_PORT) if asked else 0
     declared = {
@@ -310,18 +309,17 @@ def _exporter_ports(
         for name, inside in clusters.items()
         if any(readers[node.name].has(EXPORTER_PORT) for node in inside)
     }
-    silent = [name for name, inside in clusters.items() if name not in declared]
-    watched = [name for name in silent if any(node.is_broker for node in clusters[name])]
-    if len(watched) > 1 and monitors:
-        today = ", ".join(f"{base + list(clusters).index(name)} for {name}" for name in watched)
-        why = f"not set for clusters {list_hosts(watched)}: adding a cluster would move their ports"
-        fix = f"Set it for the hosts of every cluster except one, which uses {base} (until now: {today})"
-        findings.problem(("", EXPORTER_PORT), None, why, fix)
-    # If the inventory is rejected, or the ports are unused, they only have to differ.
-    return {
-        **{name: base + index for index, name in enumerate(sorted(silent, key=lambda cluster: cluster not in watched))},
-        **declared,
-    }
+    inherited = [name for name, port in declared.items() if port == base and asked and asked.has(EXPORTER_PORT)]
+    if len(inherited) > 1:  # set for the group all, which names the first port
+        declared = {name: port for name, port in declared.items() if name not in inherited}
+    silent = [name for name in clusters if name not in declared]
+    if len(silent) < 2 or not monitors:
+        return {**number_clusters(silent, base, ()), **declared}, []
+    ports = number_clusters(silent, base, set(declared.values()))
+    why = f"not set for clusters {list_hosts(silent)}: each keeps the port that it has on {monitors[0]}"
+    fix = f"A new one gets the first free port from {base}. To choose the port, set it for the hosts of the cluster"
+    findings.warning(("", EXPORTER_PORT), None, why, fix)
+    return {**ports, **declared}, silent
 
 
 def _by_id(node: Node) -> tuple[bool, int, str]:

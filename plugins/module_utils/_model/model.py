@@ -168,6 +168,8 @@ class Model:
     """Whether only Prometheus, on the same host, can reach the lag exporters, which have no TLS."""
     external_clusters: dict[str, ExternalCluster] = field(default_factory=dict)
     external_nodes: dict[str, ExternalNode] = field(default_factory=dict)
+    numbered_exporters: list[str] = field(default_factory=list)
+    """If several clusters set no port for their lag exporter, their names. A port on the monitoring host counts before the model's."""
 
     @property
     def monitored_clusters(self) -> dict[str, Cluster | ExternalCluster]:

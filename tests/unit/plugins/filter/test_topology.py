@@ -39,6 +39,7 @@ def test_empty_inventory(defaults: Any) -> None:
     found = topology({"all": []}, {}, defaults)
     assert read_plain(found["model"]) == {
         "external_clusters": {},
+        "numbered_exporters": [],
         "external_nodes": {},
         "clusters": {},
         "nodes": {},
@@ -244,10 +245,11 @@ def test_two_clusters(make: Any) -> None:
         shared = {"kafka_cluster_name": "audit", "kafka_rack": "abc"[number - 1]}
         inventory.add(f"audit-c{number}", "kafka_controllers", **{**shared, "kafka_node_id": number})
         inventory.add(f"audit-b{number}", "kafka_brokers", **{**shared, "kafka_node_id": 10 + number})
-    assert inventory.problems() == [
-        "kafka_exporter_port: not set for clusters audit, orders: adding a cluster would move their ports. "
-        "Set it for the hosts of every cluster except one, which uses 9308 (until now: 9308 for audit, 9309 for orders)."
-    ]
+    assert inventory.problems() == []
+    assert (
+        "kafka_exporter_port: not set for clusters audit, orders: each keeps the port that it has on monitor-1. "
+        "A new one gets the first free port from 9308. To choose the port, set it for the hosts of the cluster."
+    ) in inventory.warnings()
     for host in [name for name in inventory.hostvars if name.startswith("audit")]:
         inventory.set(host, kafka_exporter_port=9400)
     assert inventory.problems() == []
