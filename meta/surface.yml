@@ -62,6 +62,7 @@ internal:
     - monitoring
   module:
     - artifact_install
+    - component
     - component_info
     - config_files
     - confirmation_check
@@ -121,6 +122,7 @@ internal:
     - controller_listeners
     - current_model
     - data_questions
+    - differing_components
     - differing_hosts
     - election_plan
     - failure_text
@@ -160,6 +162,7 @@ internal:
     - with_secrets
     - written_as
   lookup:
+    - component_steps
     - confirmed
     - digest_key
     - host_library

@@ -22,19 +22,12 @@
   hosts: kafka_seen
   become: true
   gather_facts: false
-  vars:
-    __kafka_components:
-      kafka: {tags: [kafka], steps: "{{ __kafka_steps }}"}
   tasks:
-    - name: Load the variables of kafka
-      ansible.builtin.import_role:
-        name: kraftops.kafka.kafka
-        tasks_from: variables.yml
-
-    - name: Compare the files
-      ansible.builtin.import_role:
-        name: kraftops.kafka.kafka_common
-        tasks_from: compare.yml
+    - name: Status | Compare Kafka's files
+      kraftops.kafka.component_info:
+        digest_key: "{{ lookup('kraftops.kafka.digest_key') }}"
+        roles: [kafka]
+      register: __kafka_compared
 
     - name: Read what the nodes have
       ansible.builtin.import_role:

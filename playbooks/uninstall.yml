@@ -98,17 +98,16 @@
   any_errors_fatal: true
   tags: [kafka]
   tasks:
-    - name: Load the variables of the roles
-      ansible.builtin.import_tasks: stages/tasks/load_node_roles.yml
-
     - name: Uninstall
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_uninstall
       vars:
-        __kafka_storage_steps: [] # the manifest and the data stay
+        __kafka_with_storage: false # the manifest and the data stay
         # A host that also monitors needs these.
         __kafka_kept: "{{ ['monitoring', 'node_exporter'] if inventory_hostname in groups['monitoring'] | default([]) else [] }}"
-        __kafka_installed: "{{ __kafka_node_components | kraftops.kafka.installed_items(__kafka_kept) }}"
+        __kafka_installed: >-
+          {{ lookup('kraftops.kafka.component_steps', *('kafka' | kraftops.kafka.tagged_components(['all'])))
+             | kraftops.kafka.installed_items(__kafka_kept) }}
 
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml

@@ -6,13 +6,7 @@
   gather_facts: false
   tags: [always] # the tags of the run choose the components
   tasks:
-    - name: Load the variables of the roles
-      ansible.builtin.include_tasks: tasks/load_node_roles.yml
-
     - name: Compare
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_common
         tasks_from: compare_again.yml
-      vars:
-        __kafka_components: "{{ __kafka_node_components }}"
-        __kafka_storage_steps: []  # decided before the directories were formatted

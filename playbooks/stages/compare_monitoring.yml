@@ -9,9 +9,6 @@
   gather_facts: false
   tags: [exporters, monitoring]
   tasks:
-    - name: Load the variables of the roles
-      ansible.builtin.import_tasks: tasks/load_monitoring_roles.yml
-
     # Included, because a skipped task would replace the result of the idle Kafka node.
     - name: Compare
       ansible.builtin.include_role:
@@ -19,7 +16,7 @@
         tasks_from: compare.yml
         apply: {tags: [exporters, monitoring]}
       vars:
-        __kafka_components: "{{ __kafka_monitoring_components }}"
+        __kafka_group: monitoring
       when: inventory_hostname in groups['monitoring']
 
     - name: Compare | Show what differs

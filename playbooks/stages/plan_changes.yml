@@ -8,15 +8,10 @@
   any_errors_fatal: true
   tags: [always] # the tags of the run choose the components; with them here, skipping one would skip all
   tasks:
-    - name: Load the variables of the roles
-      ansible.builtin.import_tasks: tasks/load_node_roles.yml
-
     - name: Compare
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_common
         tasks_from: compare.yml
-      vars:
-        __kafka_components: "{{ __kafka_node_components }}"
 
 - name: Plan the changes
   hosts: kafka_checked

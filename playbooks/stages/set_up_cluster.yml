@@ -9,8 +9,11 @@
   gather_facts: false
   any_errors_fatal: true
   tags: [host]
-  roles:
-    - role: kraftops.kafka.host
+  tasks:
+    - name: Host
+      ansible.builtin.import_role:
+        name: kraftops.kafka.host
+        tasks_from: set_up.yml
 
 # The agent is part of Kafka's process, which does not start without it. If a running agent rejects new rules, the role has restored the
 # previous ones, and Kafka continues with them.
@@ -25,9 +28,9 @@
     - name: Install the JMX exporter of this host
       any_errors_fatal: false
       block:
-        - name: JMX exporter
-          ansible.builtin.import_role:
-            name: kraftops.kafka.jmx_exporter
+        - name: JMX exporter | Set it up
+          kraftops.kafka.component:
+            role: jmx_exporter
       rescue:
         - name: JMX exporter | Record the failure, and whether the rules were restored
           ansible.builtin.set_fact:
@@ -43,24 +46,20 @@
 - name: Install the other exporters
   hosts: >-
     {{ groups['kafka_checked'] | default([])
-       | kraftops.kafka.differing_hosts(hostvars | default({}), 'monitoring', 'node_exporter', 'mtail') }}
+       | kraftops.kafka.differing_hosts(hostvars | default({}), *__kafka_exporters) }}
   become: true
   gather_facts: false
   tags: [exporters]
   vars:
-    __kafka_differs: "{{ __kafka_compared.components[__kafka_role].changed }}"
+    __kafka_exporters: "{{ 'kafka' | kraftops.kafka.tagged_components(['exporters'], ['kafka']) }}"
     # Until switch_exporters.yml restarts it, if this run has that stage.
     __node_exporter_waits: "{{ __kafka_exporters_wait | default(false) and __kafka_compared.components.monitoring.changed }}"
   tasks:
     - name: Install the exporters of this host
       block:
-        - name: Exporter
-          ansible.builtin.include_role:
-            name: "kraftops.kafka.{{ __kafka_role }}"
-            apply: {tags: [exporters]}
-          loop: [monitoring, node_exporter, mtail]
-          loop_control: {loop_var: __kafka_role}
-          when: __kafka_differs
+        - name: Exporters | Set them up
+          kraftops.kafka.component:
+            role: "{{ __kafka_exporters | kraftops.kafka.differing_components(__kafka_compared) }}"
       rescue:
         - name: Exporters | Record the failure
           ansible.builtin.set_fact:
@@ -72,8 +71,10 @@
   gather_facts: false
   any_errors_fatal: true
   tags: [kafka]
-  roles:
-    - role: kraftops.kafka.kafka_tls
+  tasks:
+    - name: Certificates | Set them up
+      kraftops.kafka.component:
+        role: kafka_tls
 
 - name: Install and configure Kafka, and record its identity
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.differing_hosts(hostvars | default({}), 'kafka') }}"

@@ -8,45 +8,43 @@
   become: true
   gather_facts: false
   vars:
-    # Also true if the host could not be compared.
-    __kafka_differs: "{{ (__kafka_compared.components | default({}))[__kafka_role].changed | default(true) }}"
+    __kafka_differing: >-
+      {{ 'monitoring' | kraftops.kafka.tagged_components(['all']) | kraftops.kafka.differing_components(__kafka_compared | default({})) }}
+    __kafka_exporters: "{{ 'monitoring' | kraftops.kafka.tagged_components(['exporters']) }}"
   tasks:
     - name: Set up this host
       when: inventory_hostname in groups['monitoring'] | default([])
       # The block has no tags, because its tasks would inherit both.
       block:
-        - name: Set up the exporters
-          ansible.builtin.include_role:
-            name: "kraftops.kafka.{{ __kafka_role }}"
-            apply: {tags: [exporters, monitoring]}
-          loop: [monitoring, node_exporter]
-          loop_control: {loop_var: __kafka_role}
-          when: __kafka_differs
+        - name: Monitoring | Set up the host's exporters
+          kraftops.kafka.component:
+            role: "{{ __kafka_differing | select('in', __kafka_exporters) | reject('eq', 'kafka_exporter') | list }}"
           tags: [exporters, monitoring]
 
         # It fails while it cannot reach Kafka, which is when the alerts are needed most.
         - name: Set up the lag exporter, or go on without it
+          when: "'kafka_exporter' in __kafka_differing"
           tags: [exporters, monitoring]
           block:
-            - name: Set up the lag exporter
-              ansible.builtin.include_role:
-                name: kraftops.kafka.kafka_exporter
-                apply: {tags: [exporters, monitoring]}
-              vars: {__kafka_role: kafka_exporter}
-              when: __kafka_differs
+            - name: Lag exporter | Set it up
+              kraftops.kafka.component:
+                role: kafka_exporter
           rescue:
             - name: Lag exporter | Record the failure
               ansible.builtin.set_fact:
                 __kafka_monitoring_undone: "{{ ansible_failed_task | kraftops.kafka.failure_text(ansible_failed_result) }}"
 
-        # Grafana keeps its password and data sources in its database, so its role asks it each time.
-        - name: Set up monitoring
+        - name: Monitoring | Set up the servers
+          kraftops.kafka.component:
+            role: "{{ __kafka_differing | reject('in', __kafka_exporters + ['grafana']) | list }}"
+          tags: [monitoring]
+
+        - name: Set up Grafana
           ansible.builtin.include_role:
-            name: "kraftops.kafka.{{ __kafka_role }}"
+            name: kraftops.kafka.grafana
+            tasks_from: set_up.yml
             apply: {tags: [monitoring]}
-          loop: [alertmanager, prometheus, grafana]
-          loop_control: {loop_var: __kafka_role}
-          when: __kafka_differs
+          when: "'grafana' in __kafka_differing"
           tags: [monitoring]
       rescue:
         - name: Monitoring | Record the failure

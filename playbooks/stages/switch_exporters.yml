@@ -9,29 +9,19 @@
   vars:
     __kafka_switching: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.differing_hosts(hostvars | default({}), 'monitoring') }}"
   tasks:
-    - name: Load the variables of node_exporter
-      ansible.builtin.import_role:
-        name: kraftops.kafka.node_exporter
-        tasks_from: variables.yml
-
     - name: Switch the exporter, or follow the exporters
       block:
         - name: Exporters | Restart node_exporter
-          kraftops.kafka.systemd_units:
-            units: "{{ __node_exporter_units }}"
+          kraftops.kafka.component:
+            role: node_exporter
+            stage: service
           register: __kafka_exporters_started
-          when:
-            - inventory_hostname in groups['kafka_checked']
-            - node_exporter_install | bool
+          when: inventory_hostname in groups['kafka_checked']
           tags: [exporters]
 
         - name: Exporters | Tell Prometheus
-          ansible.builtin.include_role:
-            name: kraftops.kafka.prometheus
-            tasks_from: "{{ __kafka_part }}"
-            apply: {tags: [monitoring]}
-          loop: [configure.yml, service.yml]
-          loop_control: {loop_var: __kafka_part}
+          kraftops.kafka.component:
+            role: prometheus
           when: inventory_hostname in groups['monitoring'] | default([])
           tags: [monitoring]
       rescue:

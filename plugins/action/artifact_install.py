@@ -52,7 +52,8 @@ class ActionModule(ActionBase):
     def _with_upload(self, arguments: dict[str, Any], arch: str, task_vars: dict[str, Any] | None) -> dict[str, Any]:
         step = arguments["plan"][arch]
         local = step.get("local") or get_wheel(step["package"], step["file"], step["digest"])
-        folder = self._make_tmp_path()
+        # The folder of the earlier calls, which would otherwise be left on the host.
+        folder = self._connection._shell.tmpdir or self._make_tmp_path()
         try:
             remote = self._connection._shell.join_path(folder, "artifact")
             self._transfer_file(local, remote)

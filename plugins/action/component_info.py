@@ -1,10 +1,11 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Run the module component_info with what only the control node knows: the source of each artifact, and parsed YAML."""
+"""Run the module component_info with what only the control node knows: the roles' steps, the source of each artifact, and parsed YAML."""
 
 from __future__ import annotations
 
 import json
+from collections.abc import Iterator
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -12,6 +13,7 @@ from ansible.plugins.action import ActionBase
 from ..module_utils._artifact.catalogue import ArtifactError
 from ..module_utils._steps.artifact_install import ARGUMENTS
 from ..plugin_utils._artifact_plan import plan_artifact
+from ..plugin_utils._role_steps import RoleSteps, Step
 from ..plugin_utils._supplied import Read, read_public
 from ..plugin_utils._vault import make_reader
 from ..plugin_utils._yaml import load_yaml
@@ -23,15 +25,58 @@ class ActionModule(ActionBase):
     """Complete the steps; the module does the rest."""
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Return the module's result."""
+        """Return the module's result. It is called once, and again after each step whose result the next ones need."""
         super().run(tmp, task_vars)
         # Plain copies, because templated values may be lazy or tagged.
         arguments: dict[str, Any] = json.loads(json.dumps(self._task.args, default=str))
-        for steps in arguments["components"].values():
-            for step in steps:
-                complete_step(step, make_reader(self, task_vars))
-        result: dict[str, Any] = self._execute_module(module_args=arguments, task_vars=task_vars)
+        roles = {
+            role: RoleSteps(role, self._loader, self._templar, task_vars or {}) for role in arguments.pop("roles", [])
+        }
+        unread = {role: steps.read() for role, steps in roles.items()}
+        batches = {role: take_batch(steps) for role, steps in unread.items()}
+        total = result = self._compare(arguments, batches, task_vars)
+        while "components" in result:
+            asked = {role: batch[-1] for role, batch in batches.items() if batch and batch[-1].register}
+            answered = {role: found for role in asked if (found := result["components"][role].get("registered"))}
+            for role, found in answered.items():
+                roles[role].register(asked[role], found)
+            batches = {role: take_batch(unread[role]) for role in answered}
+            if not any(batches.values()):
+                return total
+            result = self._compare({**arguments, "components": {}}, batches, task_vars)
+            for role in batches if "components" in result else ():
+                add_differences(total["components"][role], result["components"][role])
         return result
+
+    def _compare(
+        self, arguments: dict[str, Any], batches: dict[str, list[Step]], task_vars: dict[str, Any] | None
+    ) -> dict[str, Any]:
+        listed = {role: [step.as_question() for step in batch] for role, batch in batches.items()}
+        components, read = {**arguments.get("components", {}), **listed}, make_reader(self, task_vars)
+        for steps in components.values():
+            for step in steps:
+                complete_step(step, read)
+        result: dict[str, Any] = self._execute_module(
+            module_args={**arguments, "components": components}, task_vars=task_vars
+        )
+        return result
+
+
+def take_batch(steps: Iterator[Step]) -> list[Step]:
+    """Return the next steps, up to the first that registers its result."""
+    batch = []
+    for step in steps:
+        batch.append(step)
+        if step.register:
+            break
+    return batch
+
+
+def add_differences(total: dict[str, Any], more: dict[str, Any]) -> None:
+    """Add what a further call has found of a component."""
+    total["changed"] = total["changed"] or more["changed"]
+    total["lines"] = [*total["lines"], *more["lines"]]
+    total["steps"] = {**total["steps"], **more["steps"]}
 
 
 def complete_step(step: dict[str, dict[str, Any]], read: Read) -> None:

@@ -41,8 +41,14 @@ class ActionModule(ActionBase):
         deadline = time.monotonic() + options["timeout"]
         while True:
             answer = self._execute_module("ansible.legacy.apt", dict(arguments), task_vars=task_vars)
-            if not (answer.get("failed") and LOCKED.search(f"{answer.get('msg')} {answer.get('stderr')}")):
+            if not answer.get("failed"):
                 return {**result, **answer}
+            if not LOCKED.search(f"{answer.get('msg')} {answer.get('stderr')}"):
+                if not arguments["cache_valid_time"]:
+                    return {**result, **answer}
+                # Recent lists may be empty, as in an image, or name a version that is gone.
+                arguments["cache_valid_time"] = 0
+                continue
             if time.monotonic() >= deadline:
                 advice = (
                     f"Another package manager still runs after {options['timeout']} s. Run again when it has ended."

@@ -209,7 +209,9 @@ class CallbackModule(DefaultCallback):
     def v2_runner_on_ok(self, result: Any) -> None:
         """Note a change; print a debug message."""
         host, task, values = self._read(result)
-        self._output.end_host(self._now, host, changed=bool(values.get("changed")))
+        self._output.end_host(
+            self._now, host, changed=bool(values.get("changed")), steps=values.get("changed_steps", ())
+        )
         if not (task.loop and "results" in values):
             self._show_note(result, task, values)
 

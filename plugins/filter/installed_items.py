@@ -21,7 +21,7 @@ options:
 EXAMPLES = r"""
 - name: Show what would be removed
   kraftops.kafka.show_text:
-    lines: "{{ (__kafka_node_components | kraftops.kafka.installed_items).files }}"
+    lines: "{{ (lookup('kraftops.kafka.component_steps', 'mtail') | kraftops.kafka.installed_items).files }}"
 """
 
 RETURN = r"""

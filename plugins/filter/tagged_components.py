@@ -14,7 +14,10 @@ description:
   - A run that is limited by C(--tags) or C(--skip-tags) compares and shows only what it would also change.
 positional: run_tags, skip_tags
 options:
-  _input: {description: "By name, the C(tags) and the C(steps) of each component.", type: dict, required: true}
+  _input:
+    description: An inventory group, for the components on its hosts. Or by name, the C(tags) and the C(steps) of each component.
+    type: raw
+    required: true
   run_tags: {description: The tags to run; C(all) and C(tagged) stand for every component., type: list, elements: str, required: true}
   skip_tags: {description: The tags to skip., type: list, elements: str, default: []}
 """
@@ -22,27 +25,30 @@ options:
 EXAMPLES = r"""
 - name: Compare what this run sets up
   kraftops.kafka.component_info:
-    components: "{{ components | kraftops.kafka.tagged_components(ansible_run_tags, ansible_skip_tags) }}"
+    roles: "{{ 'kafka' | kraftops.kafka.tagged_components(ansible_run_tags, ansible_skip_tags) }}"
 """
 
 RETURN = r"""
-_value: {description: "The steps of the selected components, by name.", type: dict}
+_value: {description: "For a group, the roles in the order of a run. Otherwise the steps of the selected components, by name.", type: raw}
 """
 
 from typing import Any
 
+from ..module_utils._inventory.components import find_roles
+
 EVERY = {"all", "tagged"}
 
 
-def tagged_components(components: Any, run_tags: Any, skip_tags: Any = ()) -> dict[str, Any]:
+def tagged_components(components: Any, run_tags: Any, skip_tags: Any = ()) -> list[str] | dict[str, Any]:
     """Select the components; see DOCUMENTATION. The steps of the others are not even templated."""
     wanted, skipped = set(run_tags), set(skip_tags)
-    return {
-        name: components[name]["steps"]
-        for name in components
-        if (wanted & EVERY or wanted.intersection(components[name]["tags"]))
-        and not skipped.intersection([*components[name]["tags"], "tagged"])
-    }
+
+    def is_selected(tags: Any) -> bool:
+        return bool(wanted & EVERY or wanted.intersection(tags)) and not skipped.intersection([*tags, "tagged"])
+
+    if isinstance(components, str):
+        return [role for role, tags in find_roles(components).items() if is_selected(tags)]
+    return {name: components[name]["steps"] for name in components if is_selected(components[name]["tags"])}
 
 
 class FilterModule:

@@ -14,27 +14,28 @@ description:
   - Uses the same code as the modules that change them, in check mode. Changes nothing.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.digests]
 options:
+  roles:
+    description: Roles to compare by their C(steps.yml), without the name of the collection.
+    type: list
+    elements: str
+    default: []
   components:
     description:
-      - The steps that set up each component, in order; each is a dictionary of one module and its arguments.
+      - Further components, with the steps that set each up, in order; each is a dictionary of one module and its arguments.
       - Known are M(kraftops.kafka.artifact_install), M(kraftops.kafka.config_files), M(kraftops.kafka.host_metrics),
         M(kraftops.kafka.jmx_rules), M(kraftops.kafka.kafka_certificates), M(kraftops.kafka.kafka_storage),
         M(kraftops.kafka.search_index_template) and M(kraftops.kafka.systemd_units), without their collection.
-      - Besides them C(apt) with the list C(name), C(account) with the C(name) of a system user and its group, C(group) with the C(name) of
-        a group, and C(sysctl) with the live C(settings) of the kernel.
+      - Besides them C(packages) or C(apt) with the list C(name), C(account) with the C(name) of a system user and its group, C(group)
+        with the C(name) of a group, and C(sysctl) with the live C(settings) of the kernel.
     type: dict
-    required: true
+    default: {}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
 EXAMPLES = r"""
 - name: Compare node_exporter with its desired state
   kraftops.kafka.component_info:
-    components:
-      node_exporter:
-        - artifact_install: {component: node_exporter, version: 1.12.1}
-        - account: {name: node_exporter}
-        - systemd_units: {units: [{name: node_exporter.service}]}
+    roles: [node_exporter]
 """
 
 RETURN = r"""
@@ -61,7 +62,8 @@ def main() -> None:
     module = AnsibleModule(
         # The arguments contain whole files, some with secrets.
         argument_spec={
-            "components": {"type": "dict", "required": True, "no_log": True},
+            "components": {"type": "dict", "default": {}, "no_log": True},
+            "roles": {"type": "list", "elements": "str", "default": []},  # for the action plugin
             "digest_key": {"type": "str", "no_log": True},
         },
         supports_check_mode=True,

@@ -27,6 +27,8 @@ options:
   password: {description: The password., type: str, required: true}
   home: {description: Folder of the installed Grafana., type: path, required: true}
   config: {description: Its configuration file., type: path, required: true}
+  run_as: {description: The user that owns Grafana's database., type: str, default: grafana}
+  timeout: {description: "Seconds that Grafana may take to start, its database included.", type: int, default: 60}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -47,85 +49,15 @@ login:
   sample: accepted
 """
 
-import os
-import re
-import time
-from typing import Optional
-
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._base import local_http as _local_http
-
-# The user that the role runs Grafana as, which owns the database.
-OWNER = "grafana"
-# How long Grafana may take to start, its database included.
-START_SECONDS = 60
-COLOR = re.compile(r"\x1b\[[0-9;]*m")
-# The relevant line in the command's output: `Error: ✗ new password is too short`.
-ERROR = re.compile(r"^Error:\W*(.+)", re.MULTILINE)
-
-
-def login(module: AnsibleModule, timeout: float) -> Optional[int]:
-    """Log in, waiting for Grafana to answer; return the status, or None if it does not answer."""
-    credentials = _local_http.Login(module.params["user"], module.params["password"])
-    deadline = time.monotonic() + timeout
-    while True:
-        answer = _local_http.get_answer(f"{module.params['url'].rstrip('/')}/api/user", login=credentials)
-        if answer is not None and answer.status < 500:
-            return answer.status
-        if time.monotonic() > deadline:
-            return None if answer is None else answer.status
-        time.sleep(0.5)
-
-
-def find_error(output: str) -> str:
-    """Return why Grafana's command failed: the line that begins with `Error:`, or else the whole output."""
-    plain = COLOR.sub("", output).strip()
-    errors = ERROR.findall(plain)
-    return errors[-1] if errors else plain
-
-
-def reset(module: AnsibleModule) -> None:
-    """Set the password with Grafana's own command, as the owner of its database."""
-    home, config = module.params["home"], module.params["config"]
-    command = ["runuser", "-u", OWNER, "--", os.path.join(home, "bin", "grafana"), "cli"]
-    command += ["--homepath", home, "--config", config, "admin", "reset-admin-password", "--password-from-stdin"]
-    code, out, err = module.run_command(command, data=module.params["password"], binary_data=True, cwd=home)
-    if code != 0:
-        reason = find_error(f"{out}\n{err}").replace(module.params["password"], "********")
-        module.fail_json(msg=f"Grafana rejected the administrator's password: {reason}")
+from ..module_utils._steps.grafana_password import ARGUMENTS, set_password
+from ..module_utils._steps.step import finish_step
 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
-        argument_spec={
-            "url": {"type": "str", "required": True},
-            "user": {"type": "str", "default": "admin"},
-            "password": {"type": "str", "required": True, "no_log": True},
-            "home": {"type": "path", "required": True},
-            "config": {"type": "path", "required": True},
-        },
-        supports_check_mode=True,
-    )
-    url, user = module.params["url"], module.params["user"]
-    status = login(module, 0 if module.check_mode else START_SECONDS)
-    if status == 200:
-        module.exit_json(changed=False, login="accepted")
-    if module.check_mode:
-        module.exit_json(changed=True, login="nothing answers" if status is None else f"status {status}")
-    if status != 401:
-        module.fail_json(
-            msg=f"Cannot check the password of Grafana at {url}: {f'status {status}' if status else 'no answer'}."
-        )
-    reset(module)
-    after = login(module, 10)
-    if after != 200:
-        hint = "Grafana sets the administrator's name when it creates its database, and keeps it"
-        module.fail_json(
-            msg=f"Grafana at {url} still refuses the new password of the user {user} (status {after}). {hint}."
-        )
-    module.exit_json(changed=True, login="refused, then set")
+    finish_step(AnsibleModule(argument_spec=ARGUMENTS, supports_check_mode=True), set_password)
 
 
 if __name__ == "__main__":

@@ -43,52 +43,15 @@ available:
   type: bool
 """
 
-import os
-import secrets
-
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._files.atomic import replace_file
-from ..module_utils._files.directories import make_directory
-
-OWNER = "root"
-GROUP = "grafana"
-MODE = 0o640
-NO_KEY = (
-    "{database}: passwords in it are encrypted with Grafana's public default key, so anyone with a copy of the file can read them. "
-    "To change that, write a random string to {path} (root:grafana, mode 0640) and run again; "
-    "then re-enter the passwords of your own data sources and contact points in Grafana."
-)
-
-
-def correct_permissions(module: AnsibleModule) -> bool:
-    """Correct owner, group and mode of the file; return whether that was needed."""
-    params = {"path": module.params["path"], "owner": OWNER, "group": GROUP, "mode": f"{MODE:04o}"}
-    return bool(module.set_fs_attributes_if_different(module.load_file_common_arguments(params), False))
+from ..module_utils._steps.grafana_secret_key import ARGUMENTS, keep_key
+from ..module_utils._steps.step import finish_step
 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
-        argument_spec={
-            "path": {"type": "path", "required": True},
-            "database": {"type": "path", "required": True},
-        },
-        supports_check_mode=True,
-    )
-    path = module.params["path"]
-    if os.path.exists(path):
-        module.exit_json(changed=correct_permissions(module), available=True)
-    if os.path.exists(module.params["database"]):
-        module.warn(NO_KEY.format(**module.params))
-        module.exit_json(changed=False, available=False)
-    if not module.check_mode:
-        try:
-            make_directory(os.path.dirname(path))
-            replace_file(path, secrets.token_hex(32), MODE, OWNER, GROUP)
-        except OSError as error:
-            module.fail_json(msg=f"{error.filename}: {error.strerror}. Fix this and run again.")
-    module.exit_json(changed=True, available=True)
+    finish_step(AnsibleModule(argument_spec=ARGUMENTS, supports_check_mode=True), keep_key)
 
 
 if __name__ == "__main__":

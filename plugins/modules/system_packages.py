@@ -16,7 +16,10 @@ extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafk
 options:
   name: {description: The packages to install., type: list, elements: str}
   upgrade: {description: Upgrade all installed packages instead., type: bool, default: false}
-  cache_valid_time: {description: Seconds for which the package lists are not updated again., type: int, default: 0}
+  cache_valid_time:
+    description: Seconds for which the package lists are not updated again, unless the installation fails with them.
+    type: int
+    default: 0
   timeout: {description: Seconds to wait for another package manager., type: int, default: 900}
 author: The kraftops.kafka maintainers (@kraftops)
 """

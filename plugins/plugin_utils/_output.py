@@ -74,14 +74,16 @@ class Output:
             taken += [] if host in taken else [host]
             self._turn = f"{host} (node {taken.index(host) + 1} of {len(self._turns)})"
 
-    def end_host(self, now: float, host: str, *, ran: bool = True, changed: bool = False) -> None:
-        """Note that the task has ended on a host, or was skipped there."""
+    def end_host(
+        self, now: float, host: str, *, ran: bool = True, changed: bool = False, steps: Sequence[str] = ()
+    ) -> None:
+        """Note that the task has ended on a host, or was skipped there. The `steps` that it has changed are named instead of it."""
         if host in self._task.running:
             self._task.running.remove(host)
         if ran and not self._task.local:
             self._show_stage(now)
-        if changed:
-            self._changes.setdefault(self._task.action, []).append(host)
+        for name in (steps or [self._task.action]) if changed else ():
+            self._changes.setdefault(name, []).append(host)
 
     def end_task(self, now: float) -> None:
         """Name the hosts whose failure or note was the same as one that is printed."""

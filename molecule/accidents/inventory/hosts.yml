@@ -19,6 +19,8 @@ kafka:
     kafka_log_dirs: [/opt/kafka/data]
     node_exporter_install: false
     mtail_enabled: false
+    # After a lost disk, a run often waits for what cannot come.
+    kafka_roll_stall_timeout: 60
     kafka_users:
       demo:
         password: "{{ lookup('ansible.builtin.password', inventory_dir ~ '/.kafka_tls/demo.password', length=24) }}"

@@ -1,8 +1,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The collection's components, and the hosts that run them.
 
-A new role needs one row here: its ports are checked for conflicts and existing listeners, its user and directories are checked
-before anything changes, and Prometheus scrapes it.
+A new role needs one row here: it is compared and set up, its ports are checked for conflicts and existing listeners, its user and
+directories are checked before anything changes, and Prometheus scrapes it.
 """
 
 from __future__ import annotations
@@ -58,6 +58,13 @@ class Component:
     """Whether it applies only to clusters with TLS (true) or without (false)."""
     each_cluster: bool = False
     """Whether each Kafka cluster has its own instance, all on the first host of the group."""
+    tags: tuple[str, ...] = ()
+    """The tags with which a run sets the role up on these groups, in the order of the rows. Empty in a further row of a role."""
+
+    @property
+    def serves(self) -> bool:
+        """Whether it runs a service, and does not only write files."""
+        return bool(self.ports or self.switch)
 
     def read_settings(self) -> dict[str, tuple[Callable[[Any], Any], Any]]:
         """Return the parser of each variable, and the fallback for an invalid value without a default."""
@@ -70,6 +77,9 @@ class Component:
 
 
 COMPONENTS = (
+    Component("host", (KAFKA,), tags=("host",)),
+    # The certificate of the monitoring programs.
+    Component("monitoring", (KAFKA, EXTERNAL, MONITORING), tags=("exporters",)),
     Component(
         "node_exporter",
         (KAFKA, EXTERNAL, MONITORING),
@@ -77,10 +87,17 @@ COMPONENTS = (
         job="node",
         switch="node_exporter_install",
         scrape_existing=True,
+        tags=("exporters",),
         tls=True,
     ),
     Component(
-        "jmx_exporter", (KAFKA, EXTERNAL), ports=("jmx_exporter_port",), job="kafka", unit="kafka", proxy=JMX_PROXY
+        "jmx_exporter",
+        (KAFKA, EXTERNAL),
+        ports=("jmx_exporter_port",),
+        job="kafka",
+        unit="kafka",
+        proxy=JMX_PROXY,
+        tags=("exporters", "kafka"),
     ),
     Component(
         "monitoring",
@@ -101,7 +118,10 @@ COMPONENTS = (
         switch="mtail_enabled",
         unit="kafka_mtail",
         user="mtail",
+        tags=("exporters",),
     ),
+    Component("kafka_tls", (KAFKA,), tags=("kafka",)),
+    Component("kafka", (KAFKA,), tags=("kafka", "restart")),
     Component("kafka", (CONTROLLERS,), ports=("kafka_controller_port",), secured=False),
     Component("kafka", (BROKERS,), ports=("kafka_port",), secured=False),
     Component("kafka", (CONTROLLERS,), ports=("kafka_controller_tls_port",), secured=True),
@@ -112,7 +132,7 @@ COMPONENTS = (
         named_ports="kafka_listeners",
         secured=True,
     ),
-    Component("log_shipper", (KAFKA,), switch="log_shipper_enabled"),
+    Component("log_shipper", (KAFKA,), switch="log_shipper_enabled", tags=("log_shipper",)),
     Component(
         "prometheus",
         (MONITORING,),
@@ -120,6 +140,7 @@ COMPONENTS = (
         job="prometheus",
         directories=("prometheus_data_dir",),
         switch="prometheus_install",
+        tags=("monitoring",),
         tls=True,
     ),
     Component(
@@ -129,6 +150,7 @@ COMPONENTS = (
         job="alertmanager",
         directories=("alertmanager_data_dir",),
         switch="alertmanager_install",
+        tags=("monitoring",),
         peer_port="alertmanager_cluster_port",
         tls=True,
     ),
@@ -138,9 +160,23 @@ COMPONENTS = (
         ports=("grafana_port",),
         directories=("grafana_data_dir",),
         switch="grafana_install",
+        tags=("monitoring",),
     ),
-    Component("kafka_exporter", (MONITORING,), ports=("kafka_exporter_port",), job="kafka_exporter", each_cluster=True),
+    Component(
+        "kafka_exporter",
+        (MONITORING,),
+        ports=("kafka_exporter_port",),
+        job="kafka_exporter",
+        each_cluster=True,
+        tags=("exporters",),
+    ),
 )
+
+
+def find_roles(group: str) -> dict[str, tuple[str, ...]]:
+    """Return the roles that set up the hosts of a group, with their tags. The tag monitoring selects all on a monitoring host."""
+    everywhere = (MONITORING,) if group == MONITORING else ()
+    return {item.name: (*item.tags, *everywhere) for item in COMPONENTS if item.tags and group in item.groups}
 
 
 def find_services(
@@ -151,7 +187,7 @@ def find_services(
 ) -> dict[str, list[Service]]:
     """Return the services by host; a host without any has an empty list."""
     services: dict[str, list[Service]] = {host: [] for host in addresses}
-    for component in COMPONENTS:
+    for component in (item for item in COMPONENTS if item.serves):
         hosts = [
             host
             for host in addresses

@@ -17,6 +17,9 @@ from . import (
     artifact_install,
     certificates,
     config_files,
+    grafana_data_source,
+    grafana_password,
+    grafana_secret_key,
     host_metrics,
     jmx_rules,
     kafka_storage,
@@ -39,6 +42,12 @@ class Kind:
     options: Mapping[str, Any]
     compare: Callable[[AnsibleModule], Result]
     describe: Callable[[Mapping[str, Any], Result], list[str]]
+    has_module: bool = True
+    """Whether the collection has a module of this name. Otherwise Ansible's own modules make what is `missing`."""
+    answers: tuple[str, ...] = ()
+    """What `register` keeps of its result: only what is the same before and after the step."""
+    halts: Callable[[Result], bool] = lambda _result: False
+    """Whether the following steps must wait for a later run."""
 
 
 def describe_files(arguments: Mapping[str, Any], result: Result) -> list[str]:
@@ -73,31 +82,60 @@ def describe_storage(arguments: Mapping[str, Any], result: Result) -> list[str]:
     return [f"format {', '.join(formatted)}"] if formatted else [f"update the manifest (stage {arguments['stage']})"]
 
 
+def describe_account(_arguments: Mapping[str, Any], result: Result) -> list[str]:
+    """Return the user and group that would be created."""
+    return [f"create {', '.join(result['missing'])}"]
+
+
+def compare_data_source(step: AnsibleModule) -> Result:
+    """Return a data source that does not work as a difference, so that its role runs and reports it."""
+    result = grafana_data_source.check_data_source(step)
+    return {**result, "changed": not result["healthy"]}
+
+
+def refuse_step(step: AnsibleModule) -> Result:
+    """Fail with the message of the step."""
+    raise StepError(step.params["msg"])
+
+
+SYSTEM: dict[str, Any] = {"has_module": False, "answers": ("missing",)}
 KINDS = {
-    "account": Kind(
-        system.ACCOUNT,
-        system.compare_account,
-        lambda _arguments, result: [f"create {', '.join(result['missing'])}"],
-    ),
-    "apt": Kind(
-        system.PACKAGES,
-        system.compare_packages,
-        lambda _arguments, result: [f"install {shorten_names(result['missing'])}"],
-    ),
+    "account": Kind(system.ACCOUNT, system.compare_account, describe_account, **SYSTEM),
     "artifact_install": Kind(
         artifact_install.ARGUMENTS,
         lambda step: artifact_install.install_component(step.params, check_mode=True),
         describe_artifact,
+        answers=("available",),
     ),
     "config_files": Kind(
         config_files.ARGUMENTS,
         lambda step: {**config_files.write_files(step, step.params), "contents": step._diff},
         describe_files,
     ),
-    "group": Kind(
-        system.ACCOUNT,
-        system.compare_group,
-        lambda _arguments, result: [f"create {', '.join(result['missing'])}"],
+    "fail": Kind({"msg": {"type": "str", "required": True}}, refuse_step, lambda _arguments, _result: []),
+    "grafana_data_source_info": Kind(
+        grafana_data_source.ARGUMENTS, compare_data_source, lambda _arguments, result: [result["msg"]]
+    ),
+    # Grafana blocks a user after a few refused logins, so nothing else tries one.
+    "grafana_password": Kind(
+        grafana_password.ARGUMENTS,
+        grafana_password.set_password,
+        lambda arguments, result: [f"set the password of {arguments.get('user', 'admin')}: {result['login']}"],
+        halts=lambda result: result["login"] not in ("accepted", "refused, then set"),
+    ),
+    "grafana_secret_key": Kind(
+        grafana_secret_key.ARGUMENTS,
+        grafana_secret_key.keep_key,
+        lambda arguments, _result: [f"write {arguments['path']}"],
+        answers=("available",),
+    ),
+    "group": Kind(system.GROUP, system.compare_group, describe_account, **SYSTEM),
+    "group_info": Kind(
+        system.GROUP,
+        lambda step: {"changed": False, "exists": not system.compare_group(step)["missing"]},
+        lambda _arguments, _result: [],
+        has_module=False,
+        answers=("exists",),
     ),
     "host_metrics": Kind(
         host_metrics.ARGUMENTS, host_metrics.write_metrics, lambda arguments, _result: [f"write {arguments['path']}"]
@@ -115,6 +153,12 @@ KINDS = {
         ),
     ),
     "kafka_storage": Kind(kafka_storage.ARGUMENTS, kafka_storage.reach_stage, describe_storage),
+    "packages": Kind(
+        system.PACKAGES,
+        system.compare_packages,
+        lambda _arguments, result: [f"install {shorten_names(result['missing'])}"],
+        **SYSTEM,
+    ),
     "prometheus_reload": Kind(
         prometheus_reload.ARGUMENTS,
         prometheus_reload.reload_files,
@@ -124,29 +168,37 @@ KINDS = {
         search_index_template.ARGUMENTS,
         search_index_template.put_template,
         lambda arguments, result: [f"update the index template {arguments['name']} at {result['url']}"],
+        halts=lambda result: not result["reachable"],
     ),
-    "sysctl": Kind(system.SETTINGS, system.compare_settings, lambda _arguments, result: result["differing"]),
+    "sysctl": Kind(system.SETTINGS, system.compare_settings, lambda _arguments, result: result["missing"], **SYSTEM),
     "systemd_units": Kind(
         systemd_units.ARGUMENTS, systemd_units.settle_units, lambda _arguments, result: result["actions"]
     ),
 }
+KINDS["apt"] = KINDS["packages"]
 
 
 def compare_component(module: AnsibleModule, steps: Iterable[Mapping[str, Any]]) -> Result:
     """Return how a component differs: `changed`, `lines` for people, and by kind the `steps` that differ or hold files back."""
-    changed, lines, differing = False, [], {}
-    for name, arguments in (item for step in steps for item in step.items()):
+    found: Result = {"changed": False, "lines": [], "steps": {}}
+    for step, name in ((entry, key) for entry in steps for key in entry if key != "register"):
         try:
-            result = compare_step(module, name, arguments)
-            lines += KINDS[name].describe(arguments, result) if result["changed"] else []
+            result = compare_step(module, name, step[name])
         except StepError as problem:
             # The role meets the same problem, and reports it where it can say what it means for the run.
-            result = {"changed": True}
-            lines.append(str(problem))
-        changed = changed or result["changed"]
+            found["changed"], found["steps"][name] = True, {"changed": True}
+            found["lines"].append(str(problem))
+            continue
+        if result["changed"]:
+            found["changed"] = True
+            found["lines"] += KINDS[name].describe(step[name], result)
         if result["changed"] or result.get("held"):
-            differing[name] = {key: result[key] for key in ("changed", *DETAILS) if key in result}
-    return {"changed": changed, "lines": lines, "steps": differing}
+            found["steps"][name] = {key: result[key] for key in ("changed", *DETAILS) if key in result}
+        if "register" in step:
+            found["registered"] = {key: result[key] for key in KINDS[name].answers}
+        if KINDS[name].halts(result):
+            break
+    return found
 
 
 def compare_step(module: AnsibleModule, name: str, arguments: Mapping[str, Any]) -> Result:

@@ -14,9 +14,12 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._files.compare import read_text
 
-PACKAGES = {"name": {"type": "list", "elements": "str", "required": True}}
-ACCOUNT = {"name": {"type": "str", "required": True}}
-SETTINGS = {"settings": {"type": "dict", "required": True}}
+# `mask` has, by package, a unit that it must not start when it is newly installed.
+PACKAGES = {"name": {"type": "list", "elements": "str", "required": True}, "mask": {"type": "dict"}}
+GROUP = {"name": {"type": "str", "required": True}}
+# Only the name is compared; the others are for a new account.
+ACCOUNT = {**GROUP, "home": {"type": "str"}, "uid": {"type": "int"}, "gid": {"type": "int"}}
+SETTINGS = {"settings": {"type": "dict", "required": True}, "file": {"type": "path"}}
 # The second letter of dpkg-query(1) is the status. The first is only what was selected, such as h for a held package.
 INSTALLED = ("i", "W", "t")
 FORMAT = "${db:Status-Abbrev}\\t${Package}\\t${Version}\\n"
@@ -72,7 +75,7 @@ def compare_settings(module: AnsibleModule) -> dict[str, Any]:
         for name, wanted in module.params["settings"].items()
         if found[name] is not None and _words(found[name]) != _words(wanted)
     ]
-    return {"changed": bool(differing), "differing": differing}
+    return {"changed": bool(differing), "missing": differing}
 
 
 def _words(value: Any) -> str:

@@ -1,6 +1,4 @@
 ---
-__grafana_artifacts: "{{ kafka_artifacts | default('official') }}"
-__grafana_catalogue: "{{ kafka_artifacts_catalogue | default({}) }}"
 __grafana_home: "/opt/grafana/grafana-{{ grafana_version }}"
 # The effective grafana.ini, because users may also set the protocol, address or administrator there.
 __grafana_settings: "{{ __grafana_defaults | combine(grafana_settings, recursive=true) }}"
@@ -30,7 +28,7 @@ __grafana_own_alertmanager: >-
 __grafana_alertmanager_url: >-
   {{ __grafana_own_alertmanager if __grafana_own_alertmanager in __kafka_model.alertmanagers
      else __kafka_model.alertmanagers | first | default('') }}
-__grafana_content: "{{ grafana_content_dir or (role_path ~ '/../../templates/dashboards') }}"
+__grafana_content: "{{ grafana_content_dir or (role_path | dirname | dirname ~ '/templates/dashboards') }}"
 # If Grafana's artifact is not available, everything except Grafana itself is set up.
 __grafana_runs: "{{ grafana_install | bool and (__grafana_artifact.available | default(false)) }}"
 # Shared with the role log_shipper.
@@ -38,13 +36,6 @@ __grafana_logs_urls: "{{ log_shipper_urls | default([], true) }}"
 __grafana_logs_user: "{{ grafana_logs_user or log_shipper_user | default('', true) }}"
 __grafana_logs_password: "{{ grafana_logs_password if grafana_logs_user else log_shipper_password | default('', true) }}"
 __grafana_logs_ca: "{{ log_shipper_ca | default('', true) }}"
-# An existing Grafana may run in a container, so that this host does not have its group.
-__grafana_group: "{{ 'grafana' if __grafana_runs or __grafana_group_entry.ansible_facts.getent_group.grafana else 'root' }}"
-__grafana_logs_files:
-  - path: "{{ grafana_provisioning_dir }}/datasources/kafka-logs.yml"
-    content: "{{ lookup('kraftops.kafka.template_text', 'logs_datasource.yml.j2') }}"
-    group: "{{ __grafana_group }}"
-    mode: "0640"
 # Grafana's ${ } placeholders must not be URL-encoded.
 __grafana_logs_query: >-
   {{ {'kafka': {'datasource': 'kraftops-logs', 'range': {'from': 'FROM', 'to': 'TO'}, 'queries': [
@@ -54,22 +45,6 @@ __grafana_logs_explore: >-
   {{ '/explore?schemaVersion=1&orgId=1&panes=' ~ (__grafana_logs_query | to_json(sort_keys=true) | urlencode
      | replace('NODE', '${__field.labels.instance}') | replace('FROM', '${__from}') | replace('TO', '${__to}')) }}
 __grafana_logs_link: "{{ grafana_logs_url or (__grafana_logs_explore if __grafana_logs_urls | length > 0 else '') }}"
-__grafana_files: "{{ lookup('kraftops.kafka.template_text', 'files.yml.j2') | from_yaml }}"
-__grafana_server_files: "{{ lookup('kraftops.kafka.template_text', 'server_files.yml.j2') | from_yaml }}"
-__grafana_directories:
-  - {path: "{{ grafana_provisioning_dir | dirname }}"}
-  - {path: "{{ grafana_provisioning_dir }}"}
-  # Grafana logs an error for each missing one.
-  - {path: "{{ grafana_provisioning_dir }}/datasources"}
-  - {path: "{{ grafana_provisioning_dir }}/dashboards"}
-  - {path: "{{ grafana_provisioning_dir }}/plugins"}
-  - {path: "{{ grafana_provisioning_dir }}/alerting"}
-  - {path: "{{ grafana_provisioning_dir }}/access-control"}
-  - {path: "{{ grafana_dashboards_dir | dirname }}"}
-  - {path: "{{ grafana_dashboards_dir }}"}
-__grafana_server_directories:
-  - {path: /etc/grafana}
-  - {path: "{{ grafana_data_dir }}", owner: grafana, group: grafana, mode: "0750"}
 
 # Disables all outgoing connections: plugin downloads, version checks and usage reports.
 __grafana_defaults:

@@ -1,6 +1,3 @@
 ---
-- name: Install packages
-  ansible.builtin.import_tasks: install.yml
-
-- name: Configure the system
-  ansible.builtin.import_tasks: configure.yml
+- name: Set up the host
+  ansible.builtin.import_tasks: set_up.yml

@@ -1,6 +1,4 @@
 ---
-- name: Install the agent
-  ansible.builtin.import_tasks: install.yml
-
-- name: Configure its rules
-  ansible.builtin.import_tasks: configure.yml
+- name: Set up the JMX exporter
+  kraftops.kafka.component:
+    role: jmx_exporter

@@ -1,8 +1,8 @@
 ---
 - name: Service | Record the first start
-  kraftops.kafka.kafka_storage:
-    stage: started
-    decision: "{{ __kafka_decision }}"
+  kraftops.kafka.component:
+    role: kafka
+    stage: start
 
 # Without its disk, a node fails until it reaches the start limit of its unit, and systemd then refuses to start it for ten minutes.
 - name: Service | Let systemd forget failed starts
@@ -38,10 +38,9 @@
   any_errors_fatal: false
   block:
     - name: Service | Run the periodic probes
-      kraftops.kafka.systemd_units:
-        units: "{{ __kafka_probe_units.units }}"
-        gone: "{{ __kafka_probe_units.gone }}"
-        gone_mark: "{{ __kafka_probe_units.gone_mark }}"
+      kraftops.kafka.component:
+        role: kafka
+        stage: probes
   rescue:
     - name: Service | Record the failure
       ansible.builtin.set_fact:

@@ -28,21 +28,5 @@ __kafka_absent: "{{ __kafka_cluster.nodes | difference(__kafka_preflight.nodes.k
 # The nodes of the cluster for modules that ask about the whole cluster.
 __kafka_cluster_nodes: "{{ __kafka_model | kraftops.kafka.cluster_nodes(__kafka_cluster.name, unavailable=__kafka_absent) }}"
 
-# --- The comparison of a host: the steps of each component, from the roles that set it up, and the tags with which that happens. ---
-__kafka_node_components:
-  host: {tags: [host], steps: "{{ __host_steps }}"}
-  jmx_exporter: {tags: [exporters, kafka], steps: "{{ __jmx_exporter_steps }}"}
-  monitoring: {tags: [exporters], steps: "{{ __monitoring_steps }}"}
-  node_exporter: {tags: [exporters], steps: "{{ __node_exporter_steps }}"}
-  mtail: {tags: [exporters], steps: "{{ __mtail_steps }}"}
-  kafka_tls: {tags: [kafka], steps: "{{ __kafka_tls_steps }}"}
-  kafka: {tags: [kafka, restart], steps: "{{ __kafka_steps }}"}
-  log_shipper: {tags: [log_shipper], steps: "{{ __log_shipper_steps }}"}
-__kafka_monitoring_components:
-  monitoring: {tags: [exporters, monitoring], steps: "{{ __monitoring_steps }}"}
-  node_exporter: {tags: [exporters, monitoring], steps: "{{ __node_exporter_steps }}"}
-  kafka_exporter: {tags: [exporters, monitoring], steps: "{{ __kafka_exporter_steps }}"}
-  alertmanager: {tags: [monitoring], steps: "{{ __alertmanager_steps }}"}
-  prometheus: {tags: [monitoring], steps: "{{ __prometheus_steps }}"}
 # Some playbooks only restart Kafka with its new files, and set up nothing else.
 __kafka_run_tags: "{{ ansible_run_tags if __kafka_set_up | default(true) else ['restart'] }}"

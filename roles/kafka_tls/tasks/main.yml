@@ -1,8 +1,4 @@
 ---
-- name: Install openssl
-  ansible.builtin.import_tasks: install.yml
-  when: __kafka_node.step > 0
-
-- name: Issue the certificates
-  ansible.builtin.import_tasks: configure.yml
-  when: __kafka_node.step > 0
+- name: Set up the certificates
+  kraftops.kafka.component:
+    role: kafka_tls

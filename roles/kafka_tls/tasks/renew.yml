@@ -1,7 +1,10 @@
 ---
 # For a running node, without a restart.
-- name: Issue the certificates that are due
-  ansible.builtin.import_tasks: configure.yml
+- name: Renew | Issue the certificates that are due
+  kraftops.kafka.component:
+    role: kafka_tls
+    stage: certificates
+  register: __kafka_tls_issued
 
 - name: Renew | Serve the certificate that is in the file
   kraftops.kafka.kafka_certificate_reload:

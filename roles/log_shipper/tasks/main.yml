@@ -1,12 +1,13 @@
 ---
-# The first two are included, not imported, to avoid many skipped tasks on hosts without a shipper.
-- name: Install rsyslog
-  ansible.builtin.include_tasks: install.yml
-  when: log_shipper_enabled | bool
+- name: Remove the shipper
+  ansible.builtin.include_tasks: remove.yml
+  when: not log_shipper_enabled | bool
 
-- name: Configure a separate instance
-  ansible.builtin.include_tasks: configure.yml
-  when: log_shipper_enabled | bool
+- name: Set up the log shipper
+  kraftops.kafka.component:
+    role: log_shipper
 
-- name: Run or remove the shipper
-  ansible.builtin.import_tasks: service.yml
+- name: Let systemd forget the shipper
+  ansible.builtin.systemd_service:
+    daemon_reload: true
+  when: not log_shipper_enabled | bool

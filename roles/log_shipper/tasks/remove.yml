@@ -1,5 +1,4 @@
 ---
-# The unit file is removed last, so that the next run detects and finishes an interrupted removal.
 - name: Remove | Stop the service
   ansible.builtin.systemd_service:
     name: log_shipper.service
@@ -20,12 +19,3 @@
   ansible.builtin.user:
     name: log_shipper
     state: absent
-
-- name: Remove | Remove its unit
-  ansible.builtin.file:
-    path: /etc/systemd/system/log_shipper.service
-    state: absent
-
-- name: Remove | Reload systemd
-  ansible.builtin.systemd_service:
-    daemon_reload: true

@@ -1,10 +1,4 @@
 ---
-- name: Install mtail
-  ansible.builtin.import_tasks: install.yml
-  when: mtail_enabled | bool
-
-- name: Configure mtail
-  ansible.builtin.import_tasks: configure.yml
-
-- name: Run mtail
-  ansible.builtin.import_tasks: service.yml
+- name: Set up mtail
+  kraftops.kafka.component:
+    role: mtail

@@ -14,8 +14,7 @@ from tests.unit.playbooks.conftest import NODES, OLDEST, Case, Replayed
 
 SITE, STATUS = "site.yml", "playbooks/status.yml"
 READ = "Preflight | Read this host"
-# Its role runs each time, because its password and data sources are in its database.
-GRAFANA = "Configure | Write provisioning, dashboards and configuration"
+HOST, EXPORTERS, SERVERS = "Set up the host", "Exporters | Set them up", "Monitoring | Set up the servers"
 UNTOUCHED = "Nothing was changed."
 BEN = {"run": "b", "who": "ben", "host": "ops-2", "what": "site.yml", "pid": 12}
 LOCK = {**BEN, "since": 1.8e9, "until": 1.8e9 + 400, "age_seconds": 100, "left_seconds": 300}
@@ -51,21 +50,24 @@ CASES = {
         SITE,
         0,
         ["orders: no differences, nothing to do."],
-        {"Service | Start Kafka": [], "Service | Run Prometheus": [], GRAFANA: ["monitor-1"]},
+        {"Service | Start Kafka": [], SERVERS: [], "Set up Grafana": []},
     ),
     "everything differs": Case(
         SITE,
         0,
         [f"{', '.join(NODES)}: kafka: something"],
-        {"Service | Start Kafka": NODES, "Service | Run Prometheus": ["monitor-1"]},
+        {"Service | Start Kafka": NODES, SERVERS: ["monitor-1"]},
         changes=[differing("kafka", "prometheus", task=COMPARE)],
     ),
     "what was set up still differs": Case(
         SITE,
         2,
         ["broker-1: mtail still differs from the inventory: something"],
-        {"Service | Run mtail on Kafka's logs": ["broker-1"]},
-        changes=[differing("mtail", hosts="broker-1")],
+        {EXPORTERS: ["broker-1"]},
+        changes=[
+            differing("mtail", hosts="broker-1", task=task)
+            for task in (COMPARE, "Compare | Compare what was set up once more")
+        ],
     ),
     "a controller never answers": Case(
         SITE,
@@ -76,7 +78,7 @@ CASES = {
             "controller-3: did not answer; skipped",
             "1 action(s) were not completed (listed above).",
         ],
-        {"Configure | Write kernel settings": but("controller-3")},
+        {HOST: but("controller-3")},
         arguments=("--tags", "host"),
         changes=[differing("host", task=COMPARE)],
         dies={"controller-3": READ},
@@ -85,29 +87,29 @@ CASES = {
         SITE,
         4,
         ["the run has ended early for all nodes, because on one of them a task failed or the host became unreachable"],
-        {"Install | Install packages": NODES, "Configure | Write kernel settings": []},
+        {HOST: NODES, EXPORTERS: []},
         arguments=("--tags", "host"),
         changes=[differing("host", task=COMPARE)],
-        dies={"broker-2": "Install | Install packages"},
+        dies={"broker-2": HOST},
         ends_early=True,
     ),
     "a host dies at its exporters, and the others go on": Case(
         SITE,
         4,
         ["broker-2: dropped out of this run", "1 action(s) were not completed"],
-        {"Service | Run mtail on Kafka's logs": ["broker-1"]},
+        {EXPORTERS: ["broker-1"]},
         arguments=("--tags", "exporters", "--limit", "broker-1,broker-2"),
         changes=[differing("mtail", task=COMPARE)],
-        dies={"broker-2": "Configure | Write the program and the unit"},
+        dies={"broker-2": EXPORTERS},
     ),
     "a monitoring host dies": Case(
         SITE,
         4,
         ["monitor-1: dropped out of this run", "1 action(s) were not completed"],
-        {"Install | Install Prometheus": ["monitor-1"], "Service | Run Prometheus": []},
+        {SERVERS: ["monitor-1"]},
         arguments=("--tags", "monitoring"),
         changes=[differing("prometheus", task=COMPARE)],
-        dies={"monitor-1": "Install | Install Prometheus"},
+        dies={"monitor-1": SERVERS},
     ),
     "another run has the lock": Case(
         SITE,
@@ -254,13 +256,7 @@ DIFFERING = {
     "broker-3": "mtail",
     "monitor-1": "prometheus",
 }
-MONITORING = {"monitoring", "node_exporter", "kafka_exporter", "alertmanager", "prometheus"}
-
-
-def read_task_names(role: str) -> set[str]:
-    """Return the names of a role's tasks, in blocks too."""
-    texts = (path.read_text(encoding="utf-8") for path in (ROLES / role / "tasks").glob("*.yml"))
-    return {name for text in texts for name in re.findall(r"- name: (.+)", text)}
+MONITORING = {"monitoring", "node_exporter", "kafka_exporter", "alertmanager", "prometheus", "grafana"}
 
 
 def test_only_the_component_that_differs_is_set_up(replay: Callable[..., Replayed]) -> None:
@@ -268,15 +264,13 @@ def test_only_the_component_that_differs_is_set_up(replay: Callable[..., Replaye
         SITE, changes=[differing(component, hosts=host, task=COMPARE) for host, component in DIFFERING.items()]
     )
     # Every run compares and corrects live log levels in one step.
-    told = {
-        host: {call.task for call in run.orders() if call.host == host and call.module != "kafka_log_levels"}
-        for host in run.hosts
-    }
+    orders = [call for call in run.orders() if call.module != "kafka_log_levels"]
     assert run.code == 0, run.output
-    assert {host for host, tasks in told.items() if tasks} == set(DIFFERING)
+    assert {call.host for call in orders} == set(DIFFERING)
     for host, component in DIFFERING.items():
-        known = read_task_names(component) | (read_task_names("grafana") if host == "monitor-1" else set())
-        assert (told[host] - known, bool(told[host] & read_task_names(component))) == (set(), True), host
+        steps = set(re.findall(rf"\[{host}\] => \(step=(.+)\)", run.output))
+        known = re.findall(r"- name: (.+)", (ROLES / component / "steps.yml").read_text("utf-8"))
+        assert steps and steps <= set(known), host
 
 
 @pytest.mark.parametrize(
@@ -286,7 +280,7 @@ def test_only_the_component_that_differs_is_set_up(replay: Callable[..., Replaye
             SITE,
             "exporters",
             {"jmx_exporter", "monitoring", "node_exporter", "mtail"},
-            MONITORING - {"alertmanager", "prometheus"},
+            MONITORING - {"alertmanager", "prometheus", "grafana"},
         ),
         (SITE, "kafka", {"kafka", "kafka_tls", "jmx_exporter"}, set()),
         (

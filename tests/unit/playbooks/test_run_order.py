@@ -354,7 +354,10 @@ def told(output: str) -> str:
 @pytest.mark.parametrize(
     ("how", "why"),
     [
-        (BROKEN, "monitoring is not set up: Configure | Remove the metrics of the certificate: The module"),
+        (
+            BROKEN,
+            "monitoring is not set up: Monitoring | Set up the host's exporters: Remove the metrics of the certificate: The module",
+        ),
         (
             {"ansible_connection": "ssh"},
             "dropped out of this run, because a task failed or the host became unreachable",

@@ -1,7 +1,8 @@
-"""Who knows one role finds his way in all of them: the same files, tasks/main.yml as table of contents."""
+"""Who knows one role finds his way in all of them: the same files, and steps.yml for what a component sets up."""
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
@@ -11,12 +12,10 @@ import yaml
 ROLES = Path(__file__).resolve().parents[3] / "roles"
 NAMES = sorted(path.name for path in ROLES.iterdir() if path.is_dir())
 ALWAYS = {"README.md", "defaults/main.yml", "meta/argument_specs.yml", "meta/main.yml"}
-SET_UP = {"tasks/configure.yml", "tasks/install.yml", "tasks/main.yml", "vars/main.yml"}
+SET_UP = {"steps.yml", "tasks/main.yml", "vars/main.yml"}
 # What their variables derive from the model is said once, in a role that sets up nothing.
 COMMON = "kafka_common"
-# Makes a role's variables available to the comparison of a host.
-VARIABLES = "tasks/variables.yml"
-# The stages that a role may have, in the order in which they run.
+# The stages of Kafka, in the order in which they run.
 STAGES = ["install.yml", "configure.yml", "storage.yml", "service.yml"]
 
 
@@ -32,8 +31,13 @@ BESIDES = {
     "kafka": {
         "files/kafka-loaded",
         *COMMANDS,
+        *(f"tasks/{stage}" for stage in STAGES),
         *(f"tasks/{name}.yml" for name in ("join", "reboot", "restart", "rollback", "stage_properties")),
+        # Entry points of the first release.
+        *(f"{folder}/{name}.yml" for folder in ("defaults", "tasks") for name in ("balance", "logs", "topics")),
     },
+    "grafana": {"tasks/set_up.yml"},
+    "host": {"tasks/set_up.yml"},
     "kafka_tls": {"tasks/renew.yml"},
     "log_shipper": {"files/log-shipper", "tasks/remove.yml"},
     "prometheus": {"tasks/validate.yml"},
@@ -55,21 +59,18 @@ def test_files(role: str) -> None:
         assert "tasks/main.yml" in other
         assert {path for path in other if not path.startswith("tasks/")} <= {"vars/main.yml"}
     else:
-        assert other <= {
-            "handlers/main.yml",
-            VARIABLES,
-            *(f"tasks/{stage}" for stage in STAGES),
-            *BESIDES.get(role, set()),
-        }
+        assert other <= BESIDES.get(role, set())
 
 
-@pytest.mark.parametrize("role", sorted(set(NAMES) - RUNNING - {COMMON}))
-def test_table_of_contents(role: str) -> None:
-    tasks = load(role, "tasks/main.yml")
-    called = [task.get("ansible.builtin.import_tasks") or task.get("ansible.builtin.include_tasks") for task in tasks]
-    assert called == [stage for stage in STAGES if f"tasks/{stage}" in files(role)]
-    calls = {"ansible.builtin.import_tasks", "ansible.builtin.include_tasks"}
-    assert all(set(task) <= {"name", "when", "tags", *calls} for task in tasks)
+@pytest.mark.parametrize("role", sorted(set(NAMES) - RUNNING - {COMMON, "kafka"}))
+def test_only_the_steps_set_a_component_up(role: str) -> None:
+    """A task beside them would be skipped on hosts where no step differs."""
+    text = "".join(
+        path.read_text("utf-8") for path in ROLES.glob(f"{role}/tasks/*.yml") if path.stem in ("main", "set_up")
+    )
+    used = set(re.findall(r"^ +(?:kraftops.kafka|ansible.builtin)\.(\w+):", text, re.MULTILINE))
+    harmless = {"debug", "import_role", "import_tasks", "include_tasks", "role_check", "set_fact"}
+    assert used - harmless - ({"systemd_service"} if role == "log_shipper" else set()) == {"component"}
 
 
 @pytest.mark.parametrize("role", NAMES)

@@ -64,7 +64,10 @@ def port() -> Iterator[int]:
 
 def play(port: int) -> list[dict[str, Any]]:
     """Return a play that runs the role's last tasks, and then shows where Grafana would be asked with other settings."""
-    service = {"name": "kraftops.kafka.grafana", "tasks_from": "service.yml", "public": True}
+    load = {
+        "ansible.builtin.import_role": {"name": "kraftops.kafka.grafana", "tasks_from": "set_up.yml"},
+        "when": False,
+    }
     settings = {"server": {"http_addr": "127.0.0.1", "http_port": port}, "security": {"admin_user": "root"}}
     shown = [
         {
@@ -77,10 +80,16 @@ def play(port: int) -> list[dict[str, Any]]:
         "grafana_settings": settings,
         "__grafana_data_source_timeout": 0,
         "__kafka_model": {"monitoring_tls": None},
+        "__grafana_artifact": {"available": True},
     }
-    block = {"block": [{"ansible.builtin.include_role": service, "vars": given}], "rescue": shown}
+    block = {
+        "block": [{"kraftops.kafka.component": {"role": "grafana", "stage": "service"}, "vars": given}],
+        "rescue": shown,
+    }
     variables = {"grafana_admin_password": PASSWORD, "ansible_python_interpreter": sys.executable}
-    return [{"hosts": "localhost", "connection": "local", "gather_facts": False, "vars": variables, "tasks": [block]}]
+    return [
+        {"hosts": "localhost", "connection": "local", "gather_facts": False, "vars": variables, "tasks": [load, block]}
+    ]
 
 
 def test_prometheus_does_not_answer_grafana(tmp_path: Path, port: int) -> None:
@@ -100,7 +109,9 @@ def test_prometheus_does_not_answer_grafana(tmp_path: Path, port: int) -> None:
     command = [str(ANSIBLE_PLAYBOOK), "-vvv", "--inventory", "localhost,", str(tmp_path / "play.json")]
     done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False, timeout=120)
     output = done.stdout + done.stderr
-    reason = json.dumps(f"Kafka Prometheus at http://127.0.0.1:9090 does not answer Grafana: {REFUSED}")
+    reason = json.dumps(
+        f"Check that Grafana can query Prometheus: Kafka Prometheus at http://127.0.0.1:9090 does not answer Grafana: {REFUSED}"
+    )
     assert reason in output, output
     assert [line.split("asked: ")[1].strip('"') for line in output.splitlines() if '"msg": "asked: ' in line] == [
         url for _server, url in SETTINGS

@@ -102,8 +102,7 @@ def test_what_another_version_of_the_collection_put_there_goes_away(tmp_path: Pa
     for path in files:
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text("")
-    patterns = [one.replace("{{ __kafka_command_home }}", str(home)) for one in VARIABLES["__kafka_absent_globs"]]
+    [step] = [step for step in yaml.safe_load((ROLE / "steps.yml").read_text("utf-8")) if "config_files" in step]
+    patterns = [one.replace("{{ __kafka_command_home }}", str(home)) for one in step["config_files"]["absent_globs"]]
     found = {Path(path).name for pattern in patterns for path in glob.glob(pattern, recursive=True)}
     assert found == {path.name for path in files}
-    configure = yaml.safe_load((ROLE / "tasks/configure.yml").read_text(encoding="utf-8"))
-    assert configure[0]["kraftops.kafka.config_files"]["absent_globs"] == "{{ __kafka_absent_globs }}"

@@ -34,6 +34,13 @@ def test_it_does_not_wait_forever(monkeypatch: pytest.MonkeyPatch) -> None:
     assert run(monkeypatch, BUSY, timeout=0)[0]["msg"].startswith("Another package manager still runs after 0 s.")
 
 
+def test_recent_lists_that_lack_the_package_are_updated(monkeypatch):
+    unknown = {"failed": True, "msg": "No package matching 'mtail' is available"}
+    result, action = run(monkeypatch, [unknown, {"changed": True}], cache_valid_time=60)
+    assert result == {"changed": True}
+    assert [call.args[1]["cache_valid_time"] for call in action._execute_module.call_args_list] == [60, 0]
+
+
 def test_another_error_is_final(monkeypatch: pytest.MonkeyPatch) -> None:
     unknown = {"failed": True, "msg": "No package matching 'mtail' is available"}
     assert run(monkeypatch, [unknown])[0] == unknown

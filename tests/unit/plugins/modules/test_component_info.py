@@ -99,8 +99,8 @@ def test_live_kernel_settings(compare: Any) -> None:
 @pytest.mark.parametrize(
     ("step", "line"),
     [
-        ({"magic": {}}, "unknown step magic; the steps are account, apt, artifact_install"),
-        ({"apt": {"name": [], "nmae": []}}, "apt: nmae. Supported parameters include: name."),
+        ({"magic": {}}, "unknown step magic; the steps are account, artifact_install"),
+        ({"apt": {"name": [], "nmae": []}}, "apt: nmae. Supported parameters include: mask, name."),
         ({"config_files": {"files": [{"path": "/etc", "content": ""}]}}, "/etc: must be a file but is a directory."),
     ],
 )

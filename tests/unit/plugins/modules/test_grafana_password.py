@@ -37,7 +37,7 @@ class Grafana:
 
 @pytest.fixture
 def arguments(web: Any, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
-    monkeypatch.setattr(grafana_password, "START_SECONDS", 1)
+    monkeypatch.setitem(grafana_password.ARGUMENTS["timeout"], "default", 1)
     return {
         "url": web.url,
         "password": WANTED,

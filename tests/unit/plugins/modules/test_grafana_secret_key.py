@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 from ansible.module_utils import basic
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._steps import grafana_secret_key as step
 from ansible_collections.kraftops.kafka.plugins.modules import grafana_secret_key
 
 Run = Callable[..., dict[str, Any]]
@@ -24,8 +25,8 @@ def key(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def make(run_module: Any, key: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Run:
-    monkeypatch.setattr(grafana_secret_key, "OWNER", pwd.getpwuid(os.getuid()).pw_name)
-    monkeypatch.setattr(grafana_secret_key, "GROUP", grp.getgrgid(os.getgid()).gr_name)
+    monkeypatch.setattr(step, "OWNER", pwd.getpwuid(os.getuid()).pw_name)
+    monkeypatch.setattr(step, "GROUP", grp.getgrgid(os.getgid()).gr_name)
 
     def call(check: bool = False, **arguments: Any) -> dict[str, Any]:
         given = {"path": str(key), "database": str(tmp_path / "grafana.db"), **arguments}
@@ -81,7 +82,7 @@ def test_passwords_written_without_a_key_stay_readable(
 
 
 def test_no_such_group(make: Run, key: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(grafana_secret_key, "GROUP", "no-such-group")
+    monkeypatch.setattr(step, "GROUP", "no-such-group")
     result = make()
     message = f"{key}: cannot set the group: no group no-such-group. Fix this and run again."
     assert (result["msg"], key.exists()) == (message, False)

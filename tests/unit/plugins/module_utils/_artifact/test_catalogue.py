@@ -202,14 +202,6 @@ def test_readme_names_what_is_accepted() -> None:
     assert default.strip() == yaml.safe_load((ROOT / "roles/kafka/defaults/main.yml").read_text())["kafka_version"]
 
 
-def test_every_role_passes_the_catalogue_of_the_user_on() -> None:
-    """The refusals say how to add a version; what is added must reach the installation of every program."""
-    installed = [task for path in ROOT.glob("roles/*/tasks/*.yml") for task in yaml.safe_load(path.read_text()) or []]
-    asked = [task["kraftops.kafka.artifact_install"] for task in installed if "kraftops.kafka.artifact_install" in task]
-    assert {one["component"] for one in asked} >= {"kafka", "kafka_python", "prometheus", "grafana"}
-    assert [one["component"] for one in asked if "catalogue" not in one or "source" not in one] == []
-
-
 @pytest.mark.parametrize("version", REAL["components"]["grafana"]["versions"])
 def test_grafana_comes_with_the_plugin_of_prometheus(version: str) -> None:
     """Since 13.2 it is a program of its own; Grafana starts without it, and every panel is empty."""

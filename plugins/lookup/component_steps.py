@@ -1,0 +1,45 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Lookup plugin: component_steps."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: component_steps
+short_description: The steps of components, for this host
+version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
+author: The kraftops.kafka maintainers (@kraftops)
+description:
+  - Reads the C(steps.yml) of each role, and contacts no host. So it is not for roles whose steps depend on C(register).
+options:
+  _terms: {description: "Roles, without the name of the collection.", type: list, elements: str, required: true}
+"""
+
+EXAMPLES = r"""
+- name: Show the files of mtail
+  kraftops.kafka.show_text:
+    lines: "{{ (lookup('kraftops.kafka.component_steps', 'mtail') | kraftops.kafka.installed_items).files }}"
+"""
+
+RETURN = r"""
+_raw:
+  description: One dict that has, by role, its C(steps).
+  type: list
+  elements: dict
+"""
+
+from typing import Any
+
+from ansible.plugins.lookup import LookupBase
+
+from ..plugin_utils._role_steps import RoleSteps
+
+
+class LookupModule(LookupBase):
+    """The lookup, as Ansible looks for it."""
+
+    def run(self, terms: list[Any], variables: Any = None, **_options: Any) -> list[dict[str, Any]]:
+        """Return the steps."""
+        roles = {str(role): RoleSteps(str(role), self._loader, self._templar, variables or {}) for role in terms}
+        return [{role: {"steps": [step.as_question() for step in steps.read()]} for role, steps in roles.items()}]

@@ -1,0 +1,93 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Ask Grafana whether one of its data sources works."""
+
+from __future__ import annotations
+
+import json
+import time
+from typing import Any, NamedTuple, Optional
+
+from ansible.module_utils.basic import AnsibleModule
+
+from .._base import local_http as _local_http
+
+ARGUMENTS: dict[str, Any] = {
+    "url": {"type": "str", "required": True},
+    "user": {"type": "str", "default": "admin"},
+    "password": {"type": "str", "required": True, "no_log": True},
+    "uid": {"type": "str", "required": True},
+    "timeout": {"type": "int", "default": 30},
+    "require": {"type": "bool", "default": False},
+}
+# Grafana's errors for a plugin that was not loaded, and for one whose process has died (pkg/plugins/errors.go).
+NOT_LOADED = ("plugin.notRegistered", "plugin.unavailable")
+# The end of each error message of the Prometheus plugin about a failed query.
+QUERY_FAILED = " - There was an error returned querying the Prometheus API."
+
+
+class Health(NamedTuple):
+    """Whether a data source works, and why not."""
+
+    healthy: bool
+    message: str
+
+
+def read_json(answer: _local_http.Answer) -> dict[str, Any]:
+    """Return the JSON object in an answer; empty for anything else, such as a proxy's error page."""
+    try:
+        data = json.loads(answer.text)
+    except ValueError:
+        return {}
+    return data if isinstance(data, dict) else {}
+
+
+def ask_grafana(params: dict[str, Any], path: str) -> Optional[_local_http.Answer]:
+    """Ask Grafana's API about the data source."""
+    login = _local_http.Login(params["user"], params["password"])
+    address = f"{params['url'].rstrip('/')}/api/datasources/uid/{params['uid']}{path}"
+    return _local_http.get_answer(address, timeout=30, login=login)
+
+
+def describe_health(source: dict[str, Any], answer: _local_http.Answer) -> Health:
+    """Describe Grafana's answer to a health check; `source` is Grafana's definition of the data source."""
+    data = read_json(answer)
+    message = str(data.get("message") or f"status {answer.status}")
+    if answer.status == 200 and data.get("status") == "OK":
+        return Health(True, message)
+    if data.get("messageId") in NOT_LOADED:
+        plugin = f"Grafana has no working plugin {source.get('type')}, which {source.get('name')} needs ({message})"
+        return Health(False, f"{plugin}. See `journalctl -u grafana` for the reason.")
+    reason = message.replace(QUERY_FAILED, "")
+    return Health(False, f"{source.get('name')} at {source.get('url')} does not answer Grafana: {reason}")
+
+
+def read_health(module: AnsibleModule) -> Health:
+    """Return whether the data source works now; fail if Grafana refuses the login, because repeated attempts get blocked."""
+    params = module.params
+    source = ask_grafana(params, "")
+    if source is None:
+        return Health(False, f"Grafana at {params['url']} does not answer.")
+    if source.status in (401, 403):
+        module.fail_json(msg=f"Grafana at {params['url']} refuses the user {params['user']} (status {source.status}).")
+    if source.status != 200:
+        missing = f"Grafana at {params['url']} has no data source {params['uid']} (status {source.status})"
+        return Health(False, f"{missing}. See `journalctl -u grafana` for the reason.")
+    health = ask_grafana(params, "/health")
+    if health is None:
+        return Health(
+            False, f"Grafana at {params['url']} did not answer the health check of {params['uid']} within 30 seconds."
+        )
+    return describe_health(read_json(source), health)
+
+
+def check_data_source(module: AnsibleModule) -> dict[str, Any]:
+    """Wait until the data source works, and return the module's result."""
+    deadline = time.monotonic() + (0 if module.check_mode else module.params["timeout"])
+    health = read_health(module)
+    while not health.healthy and time.monotonic() < deadline:
+        time.sleep(1)
+        health = read_health(module)
+    if module.params["require"] and not (health.healthy or module.check_mode):
+        module.fail_json(msg=health.message, healthy=False)
+    return {"changed": False, "healthy": health.healthy, "msg": health.message}

@@ -1,0 +1,80 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Set the password of Grafana's administrator, which it keeps in its database."""
+
+from __future__ import annotations
+
+import os
+import re
+import time
+from typing import Any, Optional
+
+from ansible.module_utils.basic import AnsibleModule
+
+from .._base import local_http as _local_http
+
+ARGUMENTS: dict[str, Any] = {
+    "url": {"type": "str", "required": True},
+    "user": {"type": "str", "default": "admin"},
+    "password": {"type": "str", "required": True, "no_log": True},
+    "home": {"type": "path", "required": True},
+    "config": {"type": "path", "required": True},
+    "run_as": {"type": "str", "default": "grafana"},
+    "timeout": {"type": "int", "default": 60},
+}
+COLOR = re.compile(r"\x1b\[[0-9;]*m")
+# The relevant line in the command's output: `Error: ✗ new password is too short`.
+ERROR = re.compile(r"^Error:\W*(.+)", re.MULTILINE)
+
+
+def log_in(module: AnsibleModule, timeout: float) -> Optional[int]:
+    """Log in, waiting for Grafana to answer; return the status, or None if it does not answer."""
+    credentials = _local_http.Login(module.params["user"], module.params["password"])
+    deadline = time.monotonic() + timeout
+    while True:
+        answer = _local_http.get_answer(f"{module.params['url'].rstrip('/')}/api/user", login=credentials)
+        if answer is not None and answer.status < 500:
+            return answer.status
+        if time.monotonic() > deadline:
+            return None if answer is None else answer.status
+        time.sleep(0.5)
+
+
+def find_error(output: str) -> str:
+    """Return why Grafana's command failed: the line that begins with `Error:`, or else the whole output."""
+    plain = COLOR.sub("", output).strip()
+    errors = ERROR.findall(plain)
+    return errors[-1] if errors else plain
+
+
+def reset_password(module: AnsibleModule) -> None:
+    """Set the password with Grafana's own command, as the owner of its database."""
+    home, config = module.params["home"], module.params["config"]
+    command = ["runuser", "-u", module.params["run_as"], "--", os.path.join(home, "bin", "grafana"), "cli"]
+    command += ["--homepath", home, "--config", config, "admin", "reset-admin-password", "--password-from-stdin"]
+    code, out, err = module.run_command(command, data=module.params["password"], binary_data=True, cwd=home)
+    if code != 0:
+        reason = find_error(f"{out}\n{err}").replace(module.params["password"], "********")
+        module.fail_json(msg=f"Grafana rejected the administrator's password: {reason}")
+
+
+def set_password(module: AnsibleModule) -> dict[str, Any]:
+    """Set the password if the login is refused, and return the module's result."""
+    url, user = module.params["url"], module.params["user"]
+    status = log_in(module, 0 if module.check_mode else module.params["timeout"])
+    if status == 200:
+        return {"changed": False, "login": "accepted"}
+    if module.check_mode:
+        return {"changed": True, "login": "nothing answers" if status is None else f"status {status}"}
+    if status != 401:
+        module.fail_json(
+            msg=f"Cannot check the password of Grafana at {url}: {f'status {status}' if status else 'no answer'}."
+        )
+    reset_password(module)
+    after = log_in(module, 10)
+    if after != 200:
+        hint = "Grafana sets the administrator's name when it creates its database, and keeps it"
+        module.fail_json(
+            msg=f"Grafana at {url} still refuses the new password of the user {user} (status {after}). {hint}."
+        )
+    return {"changed": True, "login": "refused, then set"}

@@ -1,0 +1,147 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Read a role's steps.yml, the one description of what it sets up, and fill in the variables of a host.
+
+The run, the comparison and the uninstall all get their steps here. The format is described in docs/architecture.md.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass
+from typing import Any
+
+from ansible.errors import AnsibleError
+from ansible.plugins.loader import lookup_loader
+from ansible.release import __version__ as ansible_core
+
+from ._role_specs import ROLES
+
+# Since then, only a text that is marked as trusted is a template. Before, every text was one unless it was marked as unsafe.
+HAS_TRUST = tuple(map(int, ansible_core.split(".")[:2])) >= (2, 19)
+KEYWORDS = ("when", "loop", "vars")
+LABELS = ("name", "stage", "register")
+# Options that are the same in all steps of a kind, with their variables.
+SHARED = {"artifact_install": {"source": "kafka_artifacts", "catalogue": "kafka_artifacts_catalogue"}}
+
+Variables = Mapping[str, Any]
+
+
+@dataclass(frozen=True)
+class Step:
+    """One step for one host, as plain data."""
+
+    name: str
+    kind: str
+    arguments: dict[str, Any]
+    register: str = ""
+
+    def as_question(self) -> dict[str, Any]:
+        """Return the step as component_info takes it."""
+        return {self.kind: self.arguments, **({"register": self.register} if self.register else {})}
+
+
+class RoleSteps:
+    """The steps of a role for one host. Each is filled in only at its turn, so it can use what earlier ones have registered."""
+
+    def __init__(self, role: str, loader: Any, templar: Any, variables: Variables) -> None:
+        """Load the role, which need not be a part of the play."""
+        if not (ROLES / role / "steps.yml").is_file():
+            known = ", ".join(sorted(path.parent.name for path in ROLES.glob("*/steps.yml")))
+            raise AnsibleError(f"{role} is not a component. The components are {known}.")
+        self._role, self._loader, self._templar = role, loader, templar
+        self.registered: dict[str, Any] = {}
+        folder = str(ROLES / role)
+        self._variables = {**self._load_variables(), **variables, "role_path": folder, "ansible_search_path": [folder]}
+
+    def read(self, stage: str = "") -> Iterator[Step]:
+        """Yield the steps that apply to the host: all, or those of one stage."""
+        listed = [step for step in self._load(self._role, "steps.yml") if stage in ("", step.get("stage"))]
+        if not listed:
+            raise AnsibleError(f"The role {self._role} has no stage {stage}.")
+        for step, names in self._select(listed, {}):
+            [kind] = [key for key in step if key not in LABELS]
+            shared = {option: self._variables.get(name) for option, name in SHARED.get(kind, {}).items()}
+            given = {option: self._evaluate(value, names) for option, value in shared.items() if value is not None}
+            filled = [self._evaluate(step["name"], names), {**given, **self._fill(step[kind], names)}]
+            name, arguments = json.loads(json.dumps(filled, default=str))
+            yield Step(name, str(kind), arguments, str(step.get("register", "")))
+
+    def register(self, step: Step, result: Variables) -> None:
+        """Let the following steps see the result of this one, if it asks for that."""
+        if step.register:
+            self.registered[step.register] = result
+
+    def _load(self, role: str, path: str) -> Any:
+        file = ROLES / role / path
+        trust = {"trusted_as_template": True} if HAS_TRUST else {}
+        return self._loader.load_from_file(str(file), unsafe=True, **trust) if file.is_file() else {}
+
+    def _load_variables(self) -> dict[str, Any]:
+        needed = self._load(self._role, "meta/main.yml")["dependencies"]
+        roles = [*(name.rpartition(".")[2] for name in needed), self._role]
+        files = (self._load(role, f"{folder}/main.yml") for folder in ("defaults", "vars") for role in roles)
+        return {name: value for file in files for name, value in file.items()}
+
+    def _select(self, entries: list[Any], names: Variables) -> Iterator[tuple[Any, Variables]]:
+        """Yield the entries of a list that apply, without their keywords, each with the names that it and its blocks define."""
+        for entry in entries:
+            if not isinstance(entry, dict):
+                yield entry, names
+                continue
+            rest = {key: value for key, value in entry.items() if key not in KEYWORDS}
+            items = [{"item": item} for item in self._evaluate(entry["loop"], names)] if "loop" in entry else [{}]
+            for item in items:
+                own = {**names, **item}
+                if "when" in entry and not self._holds(entry["when"], own):
+                    continue
+                # Once, whereas Ansible would evaluate a variable again at every use.
+                own |= {name: self._evaluate(value, own) for name, value in entry.get("vars", {}).items()}
+                yield from self._select(rest["block"], own) if "block" in rest else [(rest, own)]
+
+    def _fill(self, value: Any, names: Variables) -> Any:
+        """Return a value with its templates evaluated."""
+        if isinstance(value, list):
+            filled = (self._fill(entry, own) for entry, own in self._select(value, names))
+            return [item for entry in filled for item in (entry if isinstance(entry, list) else [entry])]
+        if not isinstance(value, dict):
+            return self._evaluate(value, names)
+        found = {key: self._fill(item, names) for key, item in value.items()}
+        if "path" in found and "template" in found:
+            found["content"] = self._render(found.pop("template"), names)
+        return found
+
+    def _scope(self, names: Variables) -> dict[str, Any]:
+        return {**self._variables, **self.registered, **names}
+
+    @contextmanager
+    def _enter(self, names: Variables) -> Iterator[None]:
+        """Not with a copy of the templar: before ansible-core 2.19, its lookups would see the variables of the original."""
+        outer, self._templar.available_variables = self._templar.available_variables, self._scope(names)
+        try:
+            yield
+        finally:
+            self._templar.available_variables = outer
+
+    def _evaluate(self, value: Any, names: Variables) -> Any:
+        if isinstance(value, str) and "{" not in value:
+            return value
+        with self._enter(names):
+            found = self._templar.template(value)
+        if HAS_TRUST:
+            return found
+        from ansible.utils.unsafe_proxy import wrap_var  # later versions drop it
+
+        return wrap_var(found)
+
+    def _holds(self, condition: str, names: Variables) -> bool:
+        with self._enter(names):
+            if HAS_TRUST:
+                return bool(self._templar.evaluate_conditional(condition))
+            return bool(self._templar.template(f"{{% if {condition} %}}yes{{% endif %}}"))
+
+    def _render(self, template: str, names: Variables) -> str:
+        lookup = lookup_loader.get("kraftops.kafka.template_text", loader=self._loader, templar=self._templar)
+        return str(lookup.run([template], self._scope(names))[0])

@@ -1,0 +1,52 @@
+---
+- when: alertmanager_install | bool
+  vars:
+    __alertmanager_made: "{{ __alertmanager_made }}"
+  block:
+    - name: Check the receivers
+      when: __alertmanager_made.problems | length > 0
+      fail: {msg: "{{ __alertmanager_made.lines | join('\n') }}"}
+
+    - name: Install Alertmanager
+      artifact_install: {component: alertmanager, version: "{{ alertmanager_version }}"}
+
+    - name: Create the user alertmanager
+      account: {name: alertmanager, home: "{{ alertmanager_data_dir }}"}
+
+    # Before the configuration, whose check reads them.
+    - name: Write Alertmanager's secrets
+      config_files:
+        directories:
+          - {path: /etc/alertmanager}
+          - {path: "{{ __alertmanager_secrets_dir }}", owner: alertmanager, group: alertmanager, mode: "0700"}
+        files:
+          - loop: "{{ __alertmanager_made.secrets }}"
+            path: "{{ item.path }}"
+            content: "{{ item.content }}"
+            owner: alertmanager
+            group: alertmanager
+            mode: "0600"
+            sensitive: true
+        absent_globs: ["{{ __alertmanager_secrets_dir }}/*"]
+
+    - name: Write Alertmanager's configuration and unit
+      config_files:
+        directories:
+          - {path: "{{ alertmanager_data_dir }}", owner: alertmanager, group: alertmanager, mode: "0750"}
+        files:
+          - path: /etc/alertmanager/alertmanager.yml
+            template: alertmanager.yml.j2
+            validate: "{{ __alertmanager_home }}/amtool check-config %s"
+          - {path: /etc/systemd/system/alertmanager.service, template: alertmanager.service.j2}
+
+    - name: Run Alertmanager
+      systemd_units:
+        units:
+          - {name: alertmanager.service, files: ["{{ __alertmanager_home }}/alertmanager"], ready_url: "{{ __alertmanager_url }}/-/ready"}
+
+    # Reload instead of restart, which would restart the group_wait of pending notifications.
+    - name: Reload Alertmanager
+      prometheus_reload:
+        url: "{{ __alertmanager_url }}"
+        program: alertmanager
+        paths: [/etc/alertmanager/alertmanager.yml, "{{ __alertmanager_secrets_dir }}"]

@@ -1,0 +1,21 @@
+---
+# Also where needrestart is not installed: it may come later.
+- name: Keep needrestart from restarting Kafka
+  config_files:
+    directories: [{path: /etc/needrestart/conf.d}]
+    files: [{path: /etc/needrestart/conf.d/kafka.conf, template: needrestart.conf.j2}]
+
+- name: Install packages
+  packages:
+    name: "{{ host_packages + ((__host_report | kraftops.kafka.host_system).java_packages if host_install_java | bool else []) }}"
+
+- name: Create the user kafka
+  account: {name: kafka, uid: "{{ host_kafka_uid }}", gid: "{{ host_kafka_gid }}"}
+
+- name: Write kernel settings
+  config_files:
+    files: [{path: "{{ __host_sysctl_file }}", template: sysctl.conf.j2}]
+
+- name: Load kernel settings
+  when: __host_owns_kernel | bool
+  sysctl: {settings: "{{ host_sysctl }}", file: "{{ __host_sysctl_file }}"}

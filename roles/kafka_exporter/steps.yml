@@ -1,0 +1,64 @@
+---
+# Each exporter reports a whole cluster, so only one monitoring host runs it; a second one would double the load and every sum.
+- when: inventory_hostname == __kafka_model.monitoring | first
+  vars:
+    __kafka_exporter_clusters: "{{ __kafka_model.clusters.values() | list }}"
+  block:
+    - name: Install the lag exporter
+      artifact_install: {component: "{{ __kafka_exporter_program.component }}", version: "{{ __kafka_exporter_program.version }}"}
+
+    - name: Install the libraries that klag-exporter needs
+      when: __kafka_exporter_program.packages | length > 0
+      packages: {name: "{{ __kafka_exporter_program.packages }}"}
+
+    - name: Create the user kafka_exporter
+      account: {name: kafka_exporter}
+
+    - name: Write the unit and the configuration for each cluster
+      config_files:
+        directories: [{path: /etc/kafka_exporter}]
+        files:
+          - loop: "{{ __kafka_exporter_clusters }}"
+            vars: {__kafka_exporter_cluster: "{{ item }}"}
+            block:
+              - {path: "/etc/systemd/system/kafka_exporter-{{ item.name }}.service", template: kafka_exporter.service.j2}
+              - {path: "/etc/kafka_exporter/{{ item.name }}.toml", template: klag-exporter.toml.j2, group: kafka_exporter, mode: "0640"}
+          - when: kafka_exporter_implementation == 'klag-exporter'
+            block:
+              - {path: /etc/systemd/system/kafka_exporter_check.service, template: kafka_exporter_check.service.j2}
+              - {path: /etc/systemd/system/kafka_exporter_check.timer, template: kafka_exporter_check.timer.j2}
+        absent_globs: [/etc/kafka_exporter/*.toml]
+
+    - name: Issue or renew the certificate for {{ item.name }}
+      loop: "{{ __kafka_exporter_clusters }}"
+      when: item.secured
+      kafka_certificates:
+        folder: "{{ item.tls_dir }}"
+        days: "{{ item.tls_days }}"
+        cluster: "{{ item.name }}"
+        names: ["{{ __kafka_model.monitoring_nodes[inventory_hostname].address }}"]
+        certificates: [{path: "/etc/kafka_exporter/{{ item.name }}.pem", name: kraftops-monitor, group: kafka_exporter}]
+        trust: /etc/kafka_exporter/{{ item.name }}-trust.pem
+        mode: "{{ item.tls_mode }}"
+        owner: kafka_exporter
+
+    - name: Run the lag exporters
+      systemd_units:
+        units:
+          - name: kafka_exporter-{{ item.name }}.service
+            loop: "{{ __kafka_exporter_clusters }}"
+            files:
+              - "{{ __kafka_exporter_program.binary }}"
+              - /etc/kafka_exporter/{{ item.name }}.toml
+              - when: item.secured
+                block: ["/etc/kafka_exporter/{{ item.name }}.pem", "/etc/kafka_exporter/{{ item.name }}-trust.pem"]
+            ready_url: >-
+              http://{{ __kafka_exporter_address | kraftops.kafka.endpoint(item.kafka_exporter_port, local=true) }}{{
+                        __kafka_exporter_program.ready }}
+        gone: kafka_exporter-*.service
+
+    - name: Restart klag-exporter when it is stuck
+      systemd_units:
+        units:
+          - {name: kafka_exporter_check.timer, when: kafka_exporter_implementation == 'klag-exporter'}
+        gone: kafka_exporter_check.timer

@@ -1,0 +1,25 @@
+---
+# Debian's own unit is left unchanged; it starts nothing unless logs are listed in /etc/default/mtail.
+- name: Install mtail
+  when: mtail_enabled | bool
+  packages: {name: [mtail]}
+
+- name: Write mtail's program and unit
+  config_files:
+    directories:
+      - {path: "{{ __mtail_programs }}", when: mtail_enabled | bool}
+    files:
+      - when: mtail_enabled | bool
+        block:
+          - {path: "{{ __mtail_program }}", template: kafka_log.mtail.j2, validate: "{{ __mtail_check }}"}
+          - {path: /etc/systemd/system/kafka_mtail.service, template: kafka_mtail.service.j2}
+    absent_globs: ["{{ __mtail_programs }}/*.mtail"]
+
+- name: Run mtail
+  systemd_units:
+    units:
+      - name: kafka_mtail.service
+        when: mtail_enabled | bool
+        files: ["{{ __mtail_program }}", /usr/bin/mtail]
+        ready_url: "http://{{ mtail_bind_address | kraftops.kafka.endpoint(mtail_port, local=true) }}/metrics"
+    gone: kafka_mtail.service

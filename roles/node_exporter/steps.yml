@@ -1,0 +1,34 @@
+---
+- when: node_exporter_install | bool
+  block:
+    - name: Install node_exporter
+      artifact_install: {component: node_exporter, version: "{{ node_exporter_version }}"}
+
+    - name: Create the user node_exporter
+      account: {name: node_exporter}
+
+- name: Write node_exporter's unit
+  config_files:
+    directories:
+      - {path: "{{ node_exporter_textfile_dir | dirname }}"}
+      # The commands on a Kafka host write their metrics here, as the user kafka.
+      - {path: "{{ node_exporter_textfile_dir }}", mode: "0775", group: "{{ 'kafka' if __node_exporter_node else 'root' }}"}
+    files:
+      - {path: /etc/systemd/system/node_exporter.service, template: node_exporter.service.j2, when: node_exporter_install | bool}
+
+- name: Write metrics about Kafka's directories
+  host_metrics:
+    path: "{{ node_exporter_textfile_dir }}/kafka.prom"
+    log_dirs: "{{ __node_exporter_log_dirs }}"
+    network_speed: "{{ node_exporter_network_speed }}"
+
+- name: Run node_exporter
+  stage: service
+  when: node_exporter_install | bool and not __node_exporter_waits | default(false) | bool
+  systemd_units:
+    units:
+      - name: node_exporter.service
+        files: ["{{ __node_exporter_binary }}"]
+        ready_url: >-
+          {{ 'https' if __kafka_model.monitoring_tls else 'http' }}://{{
+             node_exporter_bind_address | kraftops.kafka.endpoint(node_exporter_port, local=true) }}/metrics
