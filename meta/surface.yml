@@ -164,6 +164,7 @@ internal:
   lookup:
     - component_steps
     - confirmed
+    - deprecation
     - digest_key
     - host_library
     - play_variables

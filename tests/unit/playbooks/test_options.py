@@ -23,7 +23,15 @@ LEFT = {
     "kafka_partition_balance": {"step", "wait", "work"},
     # Released, so they stay; the playbooks use the defaults.
     "alertmanager_silence": {"author"},
-    "jmx_rules": {"group", "mode", "owner", "timeout"},
+    "grafana_password": {"run_as", "timeout"},
+    "jmx_rules": {
+        "group",
+        "mode",
+        "owner",
+        "timeout",
+        "content",
+        "rules",
+    },  # the last two come from the step's template
     "kafka_configs": {"timeout"},
     "kafka_storage": {"user"},
     "kafka_topics": {"timeout"},
@@ -34,16 +42,16 @@ LEFT = {
 FOR_PEOPLE = {"placement", "quorum"}
 
 
-def tasks(value: Any) -> Iterator[tuple[str, Any]]:
+def tasks(value: Any, prefix: str) -> Iterator[tuple[str, Any]]:
     """Yield each call of a module of ours in a file: its name and its options."""
     if isinstance(value, dict):
         for key, item in value.items():
-            if isinstance(key, str) and key.startswith(PREFIX):
-                yield key.removeprefix(PREFIX), item
-            yield from tasks(item)
+            if isinstance(key, str) and key.startswith(prefix) and key.removeprefix(prefix) in MODULES:
+                yield key.removeprefix(prefix), item
+            yield from tasks(item, prefix)
     elif isinstance(value, list):
         for item in value:
-            yield from tasks(item)
+            yield from tasks(item, prefix)
 
 
 @cache
@@ -52,7 +60,9 @@ def passed() -> dict[str, set[str]]:
     found: dict[str, set[str]] = {}
     for folder in ("playbooks", "roles"):
         for path in (ROOT / folder).rglob("*.yml"):
-            for name, options in tasks(yaml.safe_load(path.read_text(encoding="utf-8"))):
+            # A step names its module without the collection.
+            prefix = "" if path.name == "steps.yml" else PREFIX
+            for name, options in tasks(yaml.safe_load(path.read_text(encoding="utf-8")), prefix):
                 found.setdefault(name, set()).update(options or {})
     return found
 
