@@ -27,6 +27,7 @@
       kraftops.kafka.component_info:
         digest_key: "{{ lookup('kraftops.kafka.digest_key') }}"
         roles: [kafka]
+        stage: [files]
       register: __kafka_compared
 
     - name: Read what the nodes have

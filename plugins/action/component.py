@@ -15,7 +15,10 @@ from ..module_utils._steps.compare import KINDS
 from ..plugin_utils._role_steps import RoleSteps, Step
 from ..plugin_utils._yaml import load_yaml
 
-OPTIONS = {"role": {"type": "list", "elements": "str", "required": True}, "stage": {"type": "str", "default": ""}}
+OPTIONS = {
+    "role": {"type": "list", "elements": "str", "required": True},
+    "stage": {"type": "list", "elements": "str", "default": []},
+}
 SHORT_OUTPUT = "kraftops.kafka.short"
 # What the task returns of its steps, all in one list each.
 COLLECTED = ("diff", "written", "warnings", "deprecations")

@@ -8,6 +8,7 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
+from ansible.module_utils.common.validation import check_type_list
 from ansible.plugins.action import ActionBase
 
 from ..module_utils._artifact.catalogue import ArtifactError
@@ -29,10 +30,9 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         # Plain copies, because templated values may be lazy or tagged.
         arguments: dict[str, Any] = json.loads(json.dumps(self._task.args, default=str))
-        roles = {
-            role: RoleSteps(role, self._loader, self._templar, task_vars or {}) for role in arguments.pop("roles", [])
-        }
-        unread = {role: steps.read() for role, steps in roles.items()}
+        names, stages = (check_type_list(arguments.pop(option, [])) for option in ("roles", "stage"))
+        roles = {role: RoleSteps(role, self._loader, self._templar, task_vars or {}) for role in names}
+        unread = {role: steps.read(stages) for role, steps in roles.items()}
         batches = {role: take_batch(steps) for role, steps in unread.items()}
         total = result = self._compare(arguments, batches, task_vars)
         while "components" in result:

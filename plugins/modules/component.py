@@ -16,7 +16,7 @@ description:
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   role: {description: "The role, or several in order, without the name of the collection.", type: list, elements: str, required: true}
-  stage: {description: Only the steps of this stage., type: str, default: ""}
+  stage: {description: Only the steps of these stages., type: list, elements: str, default: []}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

@@ -19,6 +19,7 @@ options:
     type: list
     elements: str
     default: []
+  stage: {description: Only the steps of these stages of O(roles)., type: list, elements: str, default: []}
   components:
     description:
       - Further components, with the steps that set each up, in order; each is a dictionary of one module and its arguments.
@@ -63,7 +64,9 @@ def main() -> None:
         # The arguments contain whole files, some with secrets.
         argument_spec={
             "components": {"type": "dict", "default": {}, "no_log": True},
-            "roles": {"type": "list", "elements": "str", "default": []},  # for the action plugin
+            # For the action plugin.
+            "roles": {"type": "list", "elements": "str", "default": []},
+            "stage": {"type": "list", "elements": "str", "default": []},
             "digest_key": {"type": "str", "no_log": True},
         },
         supports_check_mode=True,

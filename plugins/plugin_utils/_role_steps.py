@@ -8,7 +8,7 @@ The run, the comparison and the uninstall all get their steps here. The format i
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any
@@ -56,11 +56,11 @@ class RoleSteps:
         folder = str(ROLES / role)
         self._variables = {**self._load_variables(), **variables, "role_path": folder, "ansible_search_path": [folder]}
 
-    def read(self, stage: str = "") -> Iterator[Step]:
-        """Yield the steps that apply to the host: all, or those of one stage."""
-        listed = [step for step in self._load(self._role, "steps.yml") if stage in ("", step.get("stage"))]
-        if not listed:
-            raise AnsibleError(f"The role {self._role} has no stage {stage}.")
+    def read(self, stages: Sequence[str] = ()) -> Iterator[Step]:
+        """Yield the steps that apply to the host: all, or those of some stages."""
+        listed = [step for step in self._load(self._role, "steps.yml") if not stages or step.get("stage") in stages]
+        if unknown := set(stages) - {step.get("stage") for step in listed}:
+            raise AnsibleError(f"The role {self._role} has no stage {', '.join(sorted(unknown))}.")
         for step, names in self._select(listed, {}):
             [kind] = [key for key in step if key not in LABELS]
             shared = {option: self._variables.get(name) for option, name in SHARED.get(kind, {}).items()}

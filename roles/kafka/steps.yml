@@ -11,13 +11,7 @@
 - name: Write Kafka's files
   stage: files
   vars:
-    __kafka_node: "{{ __kafka_node }}"
-    __kafka_log_config: "{{ __kafka_log_config }}"
     __kafka_tools: "{{ __kafka_tools }}"
-    # The commands import modules of the collection, which are installed beside them.
-    __kafka_library: >-
-      {{ lookup('kraftops.kafka.host_library', *(__kafka_commands | map('regex_replace', '^', role_path ~ '/files/')),
-                directory=__kafka_command_home ~ '/lib') }}
   config_files:
     digest_key: "{{ __kafka_digest_key }}"
     directories:
@@ -25,13 +19,27 @@
       - {path: "{{ __kafka_node.app_log_dir }}", owner: kafka, group: kafka, mode: "0750"}
       # The same as CacheDirectory= of the unit, because kafka-storage runs before the first start.
       - {path: /var/cache/kafka, owner: kafka, group: kafka}
+    files:
+      - "{{ __kafka_start_files }}"
+      - "{{ __kafka_tools.files | map('combine', {'hold': __kafka_other_version | bool}) | list }}"
+    absent_marked: "{{ __kafka_tools.stale }}"
+
+- name: Write the commands of the collection
+  stage: commands
+  vars:
+    __kafka_node: "{{ __kafka_node }}"
+    __kafka_textfile_dir: "{{ __kafka_textfile_dir }}"
+    # The commands import modules of the collection, which are installed beside them.
+    __kafka_library: >-
+      {{ lookup('kraftops.kafka.host_library', *(__kafka_commands | map('regex_replace', '^', role_path ~ '/files/')),
+                directory=__kafka_command_home ~ '/lib') }}
+  config_files:
+    directories:
       # Lists all levels, so that no permissions depend on the umask.
       - {path: "{{ __kafka_command_home }}"}
       - {path: "{{ __kafka_command_home }}/bin"}
       - "{{ __kafka_library.directories }}"
     files:
-      - "{{ __kafka_start_files }}"
-      - "{{ __kafka_tools.files | map('combine', {'hold': __kafka_other_version | bool}) | list }}"
       - "{{ __kafka_library.files }}"
       - loop: "{{ __kafka_commands }}"
         path: "{{ __kafka_command_home }}/bin/{{ item }}"
@@ -49,7 +57,6 @@
       - {path: /etc/kafka/logging.json, content: "{{ __kafka_log_config.host | to_nice_json(sort_keys=true) }}\n"}
     # Files of other versions of the collection would otherwise remain importable and executable.
     absent_globs: ["{{ __kafka_command_home }}/bin/*", "{{ __kafka_command_home }}/lib/ansible_collections/**/*.py"]
-    absent_marked: "{{ __kafka_tools.stale }}"
 
 - name: Write the manifest
   stage: manifest

@@ -186,19 +186,27 @@ def compare_component(module: AnsibleModule, steps: Iterable[Mapping[str, Any]])
             result = compare_step(module, name, step[name])
         except StepError as problem:
             # The role meets the same problem, and reports it where it can say what it means for the run.
-            found["changed"], found["steps"][name] = True, {"changed": True}
+            found["changed"] = True
+            add_details(found["steps"].setdefault(name, {}), {"changed": True})
             found["lines"].append(str(problem))
             continue
         if result["changed"]:
             found["changed"] = True
             found["lines"] += KINDS[name].describe(step[name], result)
         if result["changed"] or result.get("held"):
-            found["steps"][name] = {key: result[key] for key in ("changed", *DETAILS) if key in result}
+            add_details(found["steps"].setdefault(name, {}), result)
         if "register" in step:
             found["registered"] = {key: result[key] for key in KINDS[name].answers}
         if KINDS[name].halts(result):
             break
     return found
+
+
+def add_details(known: Result, result: Result) -> None:
+    """Add the result of a step to that of the earlier steps of its kind."""
+    for key in (key for key in ("changed", *DETAILS) if key in result):
+        value = result[key]
+        known[key] = [*known.get(key, []), *value] if isinstance(value, list) else known.get(key) or value
 
 
 def compare_step(module: AnsibleModule, name: str, arguments: Mapping[str, Any]) -> Result:

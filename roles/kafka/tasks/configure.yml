@@ -2,7 +2,7 @@
 - name: Configure | Write the files
   kraftops.kafka.component:
     role: kafka
-    stage: files
+    stage: [files, commands]
   register: __kafka_configured
 
 - name: Configure | Write the manifest

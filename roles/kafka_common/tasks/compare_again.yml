@@ -3,7 +3,9 @@
 - name: Compare | Compare what was set up once more
   kraftops.kafka.component_info:
     digest_key: "{{ __kafka_digest_key }}"
-    roles: "{{ 'kafka' | kraftops.kafka.tagged_components(__kafka_run_tags, ansible_skip_tags) }}"
+    roles: >-
+      {{ 'kafka' | kraftops.kafka.tagged_components(__kafka_run_tags, ansible_skip_tags)
+         | kraftops.kafka.differing_components(__kafka_compared) }}
   vars:
     __kafka_with_storage: false  # decided before the directories were formatted
   register: __kafka_compared_again

@@ -6,6 +6,7 @@ import getpass
 import grp
 import json
 import os
+import re
 import shutil
 import sys
 
@@ -48,7 +49,7 @@ PLAY = """
   tasks:
     - {kraftops.kafka.component_info: {roles: [shop]}, register: compared}
     - {kraftops.kafka.json_document: {path: compared.json, content: "{{ compared.components.shop }}"}, check_mode: false}
-    - kraftops.kafka.component: {role: shop, stage: "{{ stage | default('') }}"}
+    - kraftops.kafka.component: {role: shop, stage: "{{ stage | default([]) }}"}
 """
 
 
@@ -149,4 +150,4 @@ def test_the_tasks_of_kafka_call_every_stage():
     """It is the only role that is never run whole."""
     stages = {step["stage"] for step in yaml.safe_load((ROOT / "roles/kafka/steps.yml").read_text())}
     tasks = "".join(path.read_text() for path in ROOT.glob("roles/kafka/tasks/*.yml"))
-    assert {stage for stage in stages if f" stage: {stage}\n" not in tasks} == set()
+    assert set(re.findall(r"\w+", " ".join(re.findall(r"role: kafka\n +stage: (.+)", tasks)))) == stages

@@ -102,7 +102,9 @@ def test_what_another_version_of_the_collection_put_there_goes_away(tmp_path: Pa
     for path in files:
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text("")
-    [step] = [step for step in yaml.safe_load((ROLE / "steps.yml").read_text("utf-8")) if "config_files" in step]
+    [step] = [
+        step for step in yaml.safe_load((ROLE / "steps.yml").read_text("utf-8")) if step.get("stage") == "commands"
+    ]
     patterns = [one.replace("{{ __kafka_command_home }}", str(home)) for one in step["config_files"]["absent_globs"]]
     found = {Path(path).name for pattern in patterns for path in glob.glob(pattern, recursive=True)}
     assert found == {path.name for path in files}

@@ -110,3 +110,14 @@ def test_a_step_that_would_fail_differs_and_says_why(compare: Any, step: dict[st
     assert found["changed"]
     assert line in found["lines"][0]
     assert found["lines"][1:] == ["install curl"]
+
+
+def test_a_later_step_does_not_hide_the_files_that_an_earlier_one_holds(compare, tmp_path):
+    """The plan would miss a restart."""
+    held, new = tmp_path / "held", tmp_path / "new"
+    held.write_text("old\n")
+    found = compare(
+        {"config_files": {"files": [{"path": str(held), "content": "new\n", "hold": True, **OWNER}]}},
+        {"config_files": {"files": [{"path": str(new), "content": "new\n", **OWNER}]}},
+    )["steps"]["config_files"]
+    assert ([item["path"] for item in found["held"]], found["changed_files"]) == ([str(held)], [str(new)])
