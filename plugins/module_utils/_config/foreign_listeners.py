@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from .._base.endpoint import ANY_IPV4, ANY_IPV6, Endpoint
 from .listeners import parse_protocols
@@ -28,6 +29,15 @@ class Listener:
     port: int
 
 
+class Loss(NamedTuple):
+    """What a takeover would lose, and what to do about it."""
+
+    key: str
+    value: str
+    why: str
+    fix: str
+
+
 def read_bound(properties: Mapping[str, str]) -> list[Listener]:
     """Return the listeners that a node opens."""
     return _parse_listeners(properties.get("listeners") or DEFAULT_LISTENERS)
@@ -39,34 +49,38 @@ def read_advertised(properties: Mapping[str, str]) -> dict[str, Listener]:
     return {listener.name: listener for listener in (*read_bound(properties), *named)}
 
 
-def find_losses(properties: Mapping[str, str]) -> Iterator[tuple[str, str, str, str]]:
-    """Yield property, value, why and what to do, for all that no inventory can describe."""
+def find_losses(properties: Mapping[str, str]) -> Iterator[Loss]:
+    """Yield all that no inventory can describe."""
     bound, advertised = read_bound(properties), read_advertised(properties)
-    of_controllers = split_list(properties.get("controller.listener.names", ""))
+    of_controllers = _name_controller_listeners(properties)
     # Kafka's default gives each protocol's own name to a listener, and no security to those of controllers.
     protocols = {name: name for name in ("SSL", "SASL_PLAINTEXT", "SASL_SSL")}
     protocols |= {name.upper(): protocol.strip().upper() for name, protocol in parse_protocols(properties).items()}
     used = dict.fromkeys(name.upper() for name in (*advertised, *of_controllers))
     secured = [f"{name}:{protocols[name]}" for name in used if protocols.get(name, PLAINTEXT) != PLAINTEXT]
     if secured:
-        yield PROTOCOLS, ",".join(secured), "a takeover would remove TLS and logins", NEW_CLUSTER
+        yield Loss(PROTOCOLS, ",".join(secured), "a takeover would remove TLS and logins", NEW_CLUSTER)
     if properties.get(AUTHORIZER):
-        yield AUTHORIZER, properties[AUTHORIZER], "a takeover would switch all ACLs off", NEW_CLUSTER
+        yield Loss(AUTHORIZER, properties[AUTHORIZER], "a takeover would switch all ACLs off", NEW_CLUSTER)
     for role, is_controller in (("clients and brokers", False), ("controllers", True)):
         names = [listener.name for listener in bound if (listener.name in of_controllers) == is_controller]
         if len(names) > 1:
             why = f"a takeover keeps only one listener for {role}"
-            yield "listeners", ",".join(names), why, "Move everyone to one of them, and close the others first"
+            yield Loss("listeners", ",".join(names), why, "Move everyone to one of them, and close the others first")
     for listener in bound:
         outside = advertised[listener.name]
         if outside.port != listener.port:
             why = f"a takeover would advertise port {listener.port}, to which the listener is bound"
-            yield (
+            yield Loss(
                 ADVERTISED,
                 f"{outside.name}://{Endpoint(outside.host, outside.port)}",
                 why,
                 "Bind and advertise the same port first",
             )
+
+
+def _name_controller_listeners(properties: Mapping[str, str]) -> list[str]:
+    return split_list(properties.get("controller.listener.names", ""))
 
 
 def _parse_listeners(text: str) -> list[Listener]:
@@ -87,7 +101,7 @@ def find_advertised_hosts(properties: Mapping[str, str], host_name: str, is_stat
 
     A broker's listener without an address advertises the `host_name` of its host.
     """
-    of_controllers = split_list(properties.get("controller.listener.names", ""))
+    of_controllers = _name_controller_listeners(properties)
     found = {
         name: listener.host if listener.host not in EVERYWHERE else "" if name in of_controllers else host_name
         for name, listener in read_advertised(properties).items()
