@@ -103,7 +103,8 @@ def check_controller(endpoint: Endpoint, node_id: int) -> dict[str, Any]:
         raise NotReadyError(f"controller {view.controller_id} leads but has not registered its address yet")
     with AdminNode(leader.endpoint) as node:
         quorum = node.quorum()
-    if node_id in quorum.voters and (quorum.lag(node_id) > MAX_LAG or quorum.voters[node_id].log_end_offset < 0):
+    is_voting = node_id in quorum.voters and not quorum.is_observing(node_id)
+    if is_voting and (quorum.lag(node_id) > MAX_LAG or quorum.voters[node_id].log_end_offset < 0):
         raise NotReadyError(f"voter {node_id} is {quorum.lag(node_id)} records behind leader {quorum.leader_id}")
     if node_id not in quorum.voters and node_id not in quorum.observers:
         raise NotReadyError(f"controller {node_id} does not fetch from leader {quorum.leader_id}")

@@ -88,6 +88,17 @@ def test_the_only_copy_is_given_up_only_on_request(live, ledger):
     assert ledger.find_lost() == {}
 
 
+def test_a_controller_is_replaced_under_a_leader_that_never_saw_its_disk(live, ledger):
+    lost, *others = live.controllers
+    live.run(lost.name, f"{POWER_OFF}; {WIPE}")
+    for node in others:
+        live.run(node.name, "systemctl restart kafka.service")
+    run("replace", "-e", f"kafka_replace={lost.name}", "-e", "kafka_start_timeout=180")
+    directory = live.run(lost.name, "sed -n 's/^directory.id=//p' /var/lib/kafka/metadata/meta.properties").strip()
+    voters = live.run(live.brokers[0].name, "kafka-metadata-quorum describe --status | grep CurrentVoters")
+    assert (directory in voters, voters.count('"id"'), ledger.find_lost()) == (True, 3, {})
+
+
 def test_a_requested_restart_continues_and_comments_need_none(live):
     two, before = ("--limit", "controller-1,broker-1"), Processes(live)
     run("rolling_restart", *two, "-e", "kafka_roll_max_nodes=1")

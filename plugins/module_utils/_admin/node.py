@@ -115,6 +115,11 @@ class QuorumView:
         leader = self.voters[self.leader_id].log_end_offset
         return leader - max(self.voters[node_id].log_end_offset, 0)
 
+    def is_observing(self, node_id: int) -> bool:
+        """Return whether a node's process is an observer. With a new disk it is one, while its id is still listed as a voter too."""
+        observer, voter = self.observers.get(node_id), self.voters.get(node_id)
+        return observer is not None and (voter is None or observer.last_fetch_ms > voter.last_fetch_ms)
+
     def is_followed(self, limit_ms: int = FETCH_TIMEOUT_MS) -> bool:
         """Return whether a majority of the voters has recently fetched from the leader; if not, there may be a new leader."""
         leader = self.voters.get(self.leader_id)

@@ -45,8 +45,9 @@ class Snapshot:
         """Return the unfenced brokers that do not follow the active controller: stopped, cut off, or overloaded."""
         if self.quorum is None or self.quorum.leader_id not in self.quorum.voters:
             return frozenset()
-        rows = {**self.quorum.observers, **self.quorum.voters}
-        following = {replica.node_id for replica in rows.values() if is_caught_up(self.quorum, replica, FRESH_MS)}
+        # A combined node with a new disk is in both.
+        rows = [*self.quorum.observers.values(), *self.quorum.voters.values()]
+        following = {replica.node_id for replica in rows if is_caught_up(self.quorum, replica, FRESH_MS)}
         return self.unfenced - following
 
     def missing(self, node_id: int) -> list[Partition]:

@@ -36,6 +36,7 @@ class Cluster:
         self.brokers = {number: Registration(number, Endpoint(f"b-{number}", 9092), None) for number in (12, 11)}
         self.ends = {3: 5000, 1: 5000, 2: 5000}
         self.observers = {11: 5000, 12: 5000}
+        self.fetched = {"observer": 0, "voter": 0}
         self.asked: list[str] = []
         self.error = ""
 
@@ -56,10 +57,10 @@ class Cluster:
         return ClusterView("the-id", self.leader, nodes)
 
     def quorum(self) -> QuorumView:
-        def replicas(ends: dict[int, int]) -> dict[int, Replica]:
-            return {number: Replica(number, "", end, 0, 0) for number, end in ends.items()}
+        def replicas(ends: dict[int, int], kind: str) -> dict[int, Replica]:
+            return {number: Replica(number, "", end, self.fetched[kind], 0) for number, end in ends.items()}
 
-        return QuorumView(self.leader, 1, 5000, replicas(self.ends), replicas(self.observers))
+        return QuorumView(self.leader, 1, 5000, replicas(self.ends, "voter"), replicas(self.observers, "observer"))
 
 
 @pytest.fixture
@@ -127,6 +128,17 @@ def test_a_controller_is_not_ready(cluster: Cluster, happen: Callable[[Cluster],
     with pytest.raises(NotReadyError) as caught:
         kafka_node_ready.check_controller(Endpoint("c-2", 9093), 2)
     assert str(caught.value) == text
+
+
+@pytest.mark.parametrize("happen", [behind, never_fetched])
+def test_a_controller_with_a_new_disk_is_ready_although_its_lost_voter_is_behind(cluster, happen):
+    """That voter is removed only afterwards. It is behind after some minutes, and unknown to a new leader."""
+    happen(cluster)
+    cluster.observers[2], cluster.fetched = 5000, {"observer": 9, "voter": 1}
+    assert kafka_node_ready.check_controller(Endpoint("c-2", 9093), 2)["voters"] == [1, 2, 3]
+    cluster.fetched = {"observer": 1, "voter": 9}
+    with pytest.raises(NotReadyError, match="voter 2 is"):
+        kafka_node_ready.check_controller(Endpoint("c-2", 9093), 2)
 
 
 @pytest.mark.parametrize(("brokers", "text"), [([12], "[12]"), ([], "none")])
