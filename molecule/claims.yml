@@ -34,6 +34,7 @@ clusters:
   K14: {hosts: "`molecule/alerting/inventory`, Debian 13, hardened, with `monitoring_tls`"}
   K15: {hosts: "`molecule/accidents/inventory`, Debian 13, with TLS, logins and ACLs"}
   K16: {hosts: "`molecule/release/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K17: {hosts: "`molecule/alone/hosts`, Debian 13, hardened; one Kafka set up without this collection"}
 
 claims:
   cluster:
@@ -218,6 +219,18 @@ claims:
       the plan changes nothing; a node that does not start returns to its old unit; a killed run and the next one take over all nodes while
       messages flow, and none is lost; the next run changes nothing; after an upgrade to 4.x, the static quorum becomes dynamic, and no message
       is lost; one combined node of Kafka 4.x with a dynamic quorum, and a dedicated controller and broker of 3.9.2, are taken over too
+  alone:
+    cluster: K17
+    minutes: 7
+    limit: 30
+    fresh: true
+    affected_by:
+      [docs/own_kafka.md, playbooks/monitoring.yml, playbooks/stages/*_external.yml, roles/kafka_external/*, roles/*_exporter/*, roles/mtail/*,
+       roles/kafka_preflight/tasks/components.yml, plugins/module_utils/_preflight/external.py]
+    shows: >-
+      `docs/own_kafka.md` works word for word on a Kafka with its own unit, user, paths, TLS, logins and ACLs: Prometheus has its metrics, lag and
+      log events, no alert fires falsely, its process and files are untouched, and a second run changes nothing; the play in the README of each
+      host and monitoring role works on a bare host, also in check mode and a second time
   clusters:
     cluster: K11
     minutes: 5

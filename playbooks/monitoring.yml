@@ -1,5 +1,6 @@
 ---
-# Set up only the monitoring hosts: the same as site.yml --tags monitoring, plus the exporters on them.
+# Set up only the monitoring hosts: the same as site.yml --tags monitoring, plus the exporters on them. The only playbook
+# that contacts the group kafka_external, which gets its exporters (docs/own_kafka.md).
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
   vars:
@@ -7,6 +8,9 @@
 
 - name: Read the monitoring hosts
   ansible.builtin.import_playbook: stages/preflight_monitoring.yml
+
+- name: Check the hosts that are only monitored
+  ansible.builtin.import_playbook: stages/check_external.yml
 
 - name: Check the hosts
   ansible.builtin.import_playbook: stages/preflight.yml
@@ -22,6 +26,9 @@
 
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml
+
+- name: Set up the exporters of the hosts that are only monitored
+  ansible.builtin.import_playbook: stages/exporters_external.yml
 
 - name: Report
   ansible.builtin.import_playbook: stages/report.yml

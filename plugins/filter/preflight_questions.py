@@ -16,8 +16,8 @@ options:
   _input: {description: The cluster model., type: dict, required: true}
   host: {description: The host's inventory name., type: str, required: true}
   part:
-    description: Whether to read data for Kafka or for monitoring; a host may have both. V(components) asks for C(ports), C(users), C(units),
-      C(names) and C(certificates) of all its services.
+    description: Whether to read data for Kafka or for monitoring; a host may have both. V(components) asks for C(ports),
+      C(users), C(units), C(names) and C(certificates) of all its services.
     type: str
     choices: [kafka, monitoring, components]
     default: kafka

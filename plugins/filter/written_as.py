@@ -31,15 +31,16 @@ options:
     description:
       - C(java_argument), one argument for C(java @argfile).
       - C(systemd_argument), one argument of a command line in a unit; C(systemd_word), one word of a list such as C(ReadWritePaths=);
-        C(systemd_text), the whole value of a setting such as C(Description=).
+        C(systemd_text), the whole value of a setting such as C(Description=); C(systemd_environment), a value in an
+        C(EnvironmentFile=).
       - C(ini_value) and C(ini_name), a value, and a section or a key, of C(grafana.ini).
       - C(rainer_string) and C(rainer_expression), a string for an object parameter and for an expression in C(rsyslog.conf).
       - C(yaml_string), a string in YAML that may have emoji, which C(to_json) writes in a form that YAML refuses.
     type: str
     required: true
     choices:
-      [java_argument, systemd_argument, systemd_word, systemd_text, ini_value, ini_name, rainer_string, rainer_expression,
-       yaml_string]
+      [java_argument, systemd_argument, systemd_word, systemd_text, systemd_environment, ini_value, ini_name, rainer_string,
+       rainer_expression, yaml_string]
 """
 
 EXAMPLES = r"""

@@ -5,6 +5,6 @@
 # An invalid file would stop the JVM at its next start, so the module checks it and verifies it on the running agent.
 - name: Write the JMX rules
   jmx_rules:
-    path: /etc/kafka/jmx_exporter.yml
+    path: "{{ __jmx_exporter_file }}"
     template: "{{ jmx_exporter_content_dir or (role_path | dirname | dirname ~ '/templates/jmx') }}/kafka.yml.j2"
     agent_url: "http://{{ jmx_exporter_bind_address | kraftops.kafka.endpoint(jmx_exporter_port, local=true) }}/metrics"

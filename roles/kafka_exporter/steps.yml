@@ -2,7 +2,7 @@
 # Each exporter reports a whole cluster, so only one monitoring host runs it; a second one would double the load and every sum.
 - when: inventory_hostname == __kafka_model.monitoring | first
   vars:
-    __kafka_exporter_clusters: "{{ __kafka_model.clusters.values() | list }}"
+    __kafka_exporter_clusters: "{{ __kafka_exporter_clusters }}"
   block:
     - name: Install the lag exporter
       artifact_install: {component: "{{ __kafka_exporter_program.component }}", version: "{{ __kafka_exporter_program.version }}"}
@@ -22,16 +22,32 @@
             vars: {__kafka_exporter_cluster: "{{ item }}"}
             block:
               - {path: "/etc/systemd/system/kafka_exporter-{{ item.name }}.service", template: kafka_exporter.service.j2}
-              - {path: "/etc/kafka_exporter/{{ item.name }}.toml", template: klag-exporter.toml.j2, group: kafka_exporter, mode: "0640"}
+              - path: /etc/kafka_exporter/{{ item.name }}.toml
+                template: klag-exporter.toml.j2
+                group: kafka_exporter
+                mode: "0640"
+                sensitive: "{{ item.user | default('') | length > 0 }}"
+          - loop: "{{ __kafka_model.external_clusters.values() | list }}"
+            block:
+              - {path: "/etc/kafka_exporter/{{ item.name }}.env", template: password.env.j2, mode: "0600", sensitive: true, when: item.user != ''}
+              - path: /etc/kafka_exporter/{{ item.name }}-ca.crt
+                when: item.ca_file != ''
+                content: "{{ lookup('ansible.builtin.file', item.ca_file, rstrip=false) }}"
+              - path: /etc/kafka_exporter/{{ item.name }}-client.key
+                when: item.certificate_file != ''
+                content: "{{ lookup('ansible.builtin.file', item.certificate_file, rstrip=false) }}"
+                group: kafka_exporter
+                mode: "0640"
+                sensitive: true
           - when: kafka_exporter_implementation == 'klag-exporter'
             block:
               - {path: /etc/systemd/system/kafka_exporter_check.service, template: kafka_exporter_check.service.j2}
               - {path: /etc/systemd/system/kafka_exporter_check.timer, template: kafka_exporter_check.timer.j2}
-        absent_globs: [/etc/kafka_exporter/*.toml]
+        absent_globs: [/etc/kafka_exporter/*.toml, /etc/kafka_exporter/*.env, /etc/kafka_exporter/*-ca.crt, /etc/kafka_exporter/*-client.key]
 
     - name: Issue or renew the certificate for {{ item.name }}
       loop: "{{ __kafka_exporter_clusters }}"
-      when: item.secured
+      when: item.secured | default(false)
       kafka_certificates:
         folder: "{{ item.tls_dir }}"
         days: "{{ item.tls_days }}"
@@ -50,8 +66,11 @@
             files:
               - "{{ __kafka_exporter_program.binary }}"
               - /etc/kafka_exporter/{{ item.name }}.toml
-              - when: item.secured
+              - when: item.secured | default(false)
                 block: ["/etc/kafka_exporter/{{ item.name }}.pem", "/etc/kafka_exporter/{{ item.name }}-trust.pem"]
+              - {when: "item.user | default('') != ''", block: ["/etc/kafka_exporter/{{ item.name }}.env"]}
+              - {when: "item.ca_file | default('') != ''", block: ["/etc/kafka_exporter/{{ item.name }}-ca.crt"]}
+              - {when: "item.certificate_file | default('') != ''", block: ["/etc/kafka_exporter/{{ item.name }}-client.key"]}
             ready_url: >-
               http://{{ __kafka_exporter_address | kraftops.kafka.endpoint(item.kafka_exporter_port, local=true) }}{{
                         __kafka_exporter_program.ready }}

@@ -1,15 +1,20 @@
 ---
 # Debian's own unit is left unchanged; it starts nothing unless logs are listed in /etc/default/mtail.
 - name: Install mtail
-  when: mtail_enabled | bool
+  when: __mtail_runs | bool
   packages: {name: [mtail]}
+
+# As the role host does, which a play of the user's own may not have run.
+- name: Create the user kafka
+  when: __mtail_runs | bool and not __mtail_external
+  account: {name: kafka, uid: "{{ __mtail_node.kafka_uid }}", gid: "{{ __mtail_node.kafka_gid }}"}
 
 - name: Write mtail's program and unit
   config_files:
     directories:
-      - {path: "{{ __mtail_programs }}", when: mtail_enabled | bool}
+      - {path: "{{ __mtail_programs }}", when: __mtail_runs | bool}
     files:
-      - when: mtail_enabled | bool
+      - when: __mtail_runs | bool
         block:
           - {path: "{{ __mtail_program }}", template: kafka_log.mtail.j2, validate: "{{ __mtail_check }}"}
           - {path: /etc/systemd/system/kafka_mtail.service, template: kafka_mtail.service.j2}
@@ -19,7 +24,7 @@
   systemd_units:
     units:
       - name: kafka_mtail.service
-        when: mtail_enabled | bool
+        when: __mtail_runs | bool
         files: ["{{ __mtail_program }}", /usr/bin/mtail]
         ready_url: "http://{{ mtail_bind_address | kraftops.kafka.endpoint(mtail_port, local=true) }}/metrics"
     gone: kafka_mtail.service

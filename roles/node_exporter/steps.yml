@@ -7,7 +7,14 @@
     - name: Create the user node_exporter
       account: {name: node_exporter}
 
+# As the role host does, which a play of the user's own may not have run.
+- name: Create the user kafka
+  when: __node_exporter_node | length > 0
+  account: {name: kafka, uid: "{{ __node_exporter_node.kafka_uid }}", gid: "{{ __node_exporter_node.kafka_gid }}"}
+
+# On a host that is only monitored, the folder of an existing node_exporter keeps its owner and mode.
 - name: Write node_exporter's unit
+  when: node_exporter_install | bool or not __node_exporter_external
   config_files:
     directories:
       - {path: "{{ node_exporter_textfile_dir | dirname }}"}

@@ -60,6 +60,13 @@ def systemd_text(text: str) -> str:
     return text.replace("%", "%%")
 
 
+def systemd_environment(text: str) -> str:
+    """Return the value of a variable in a unit's EnvironmentFile=, in double quotes (systemd.exec(5))."""
+    if "\0" in text:
+        raise FormatError("a variable of the environment cannot contain a null character")
+    return f'"{_escaped(text, {"$": "$", "`": "`"})}"'
+
+
 def ini_value(text: str) -> str:
     """Return a value for grafana.ini, which gopkg.in/ini.v1 reads, in triple quotes if it would be split otherwise.
 
@@ -110,6 +117,7 @@ WRITERS: dict[str, Callable[[str], str]] = {
     "systemd_argument": systemd_argument,
     "systemd_word": systemd_word,
     "systemd_text": systemd_text,
+    "systemd_environment": systemd_environment,
     "ini_value": ini_value,
     "ini_name": ini_name,
     "rainer_string": rainer_string,

@@ -11,7 +11,8 @@ from .._base.problems import Problem
 from .._config.property_types import split_list
 from .._model.external import ExternalNode
 
-Report = Process = dict[str, Any]
+Report = dict[str, Any]
+Process = dict[str, Any]
 # Not in /etc/kafka, which belongs to their installation.
 RULES = "/etc/jmx_exporter/kafka.yml"
 

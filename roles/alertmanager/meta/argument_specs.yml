@@ -6,6 +6,7 @@ argument_specs:
       - Installs and runs Alertmanager on each monitoring host; several instances share silences and send each notification once.
       - By default, every receiver gets critical and warning alerts, grouped by cluster and alert. Alerts that only follow from another
         one are inhibited. The alert Watchdog has a separate receiver.
+      - For users.
     options:
       alertmanager_install:
         type: bool

@@ -2,7 +2,9 @@
 argument_specs:
   main:
     short_description: Grafana with the Kafka dashboards
-    description: Installs and runs Grafana with its data source and the Kafka dashboards, or only writes the files.
+    description:
+      - Installs and runs Grafana with its data source and the Kafka dashboards, or only writes the files.
+      - For users.
     options:
       grafana_install:
         type: bool

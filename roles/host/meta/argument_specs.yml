@@ -6,6 +6,7 @@ argument_specs:
       - Installs Java and a few packages, creates the user C(kafka) and writes kernel settings for Kafka.
       - Exempts C(kafka.service) from the automatic restarts of needrestart.
       - Needs the fact subsets C(distribution) and C(virtual).
+      - For users.
     options:
       host_packages:
         description: Packages that Kafka's hosts need besides Java.

@@ -2,7 +2,9 @@
 argument_specs:
   main:
     short_description: Metrics of the Kafka processes
-    description: Installs the JMX exporter's Java agent and manages its allowlist rules, verified on the running agent.
+    description:
+      - Installs the JMX exporter's Java agent and manages its allowlist rules, verified on the running agent.
+      - For users.
     options:
       jmx_exporter_version:
         type: str

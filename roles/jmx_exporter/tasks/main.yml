@@ -1,4 +1,24 @@
 ---
+# For a play of the user's own; the playbooks do not come through here.
+- name: Check the play
+  kraftops.kafka.role_check:
+    groups: [kafka, kafka_external]
+
+- name: Check this host
+  ansible.builtin.import_role:
+    name: kraftops.kafka.kafka_preflight
+    tasks_from: components.yml
+  vars:
+    __kafka_roles: [monitoring, jmx_exporter]
+
+- name: Set up TLS for monitoring
+  kraftops.kafka.component:
+    role: monitoring
+  when: __kafka_model.monitoring_tls is not none
+
 - name: Set up the JMX exporter
   kraftops.kafka.component:
     role: jmx_exporter
+
+- name: Show the line for a Kafka that is only monitored
+  ansible.builtin.import_tasks: show_line.yml

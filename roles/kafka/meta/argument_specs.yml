@@ -8,6 +8,7 @@ argument_specs:
         reads.
       - Does not change files that a running process would load at its next start; these are changed at the node's turn in a rolling
         restart.
+      - Internal. Run the playbook C(kraftops.kafka.kafka).
     options:
       kafka_cluster_name:
         description: Hosts with the same name form one cluster.

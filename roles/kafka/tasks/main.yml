@@ -1,4 +1,9 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: kafka
+    unless: __kafka_preflight
+
 # The stages of a node, in the order for a single node. On a first start, every node must finish a stage before any begins the next, so
 # playbooks/kafka.yml calls the stages separately (tasks_from).
 - name: Install Kafka

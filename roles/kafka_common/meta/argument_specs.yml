@@ -5,6 +5,7 @@ argument_specs:
     short_description: Variables shared by several Kafka roles
     description:
       - This role has no tasks; other roles depend on it.
+      - Internal. Run the playbook C(kraftops.kafka.site).
     options:
       kafka_start_timeout:
         description: Maximum seconds for the start of a node.

@@ -2,7 +2,9 @@
 argument_specs:
   main:
     short_description: Offsets and consumer lag
-    description: Runs one exporter of offsets for each cluster, on the first monitoring host.
+    description:
+      - Runs one exporter of offsets for each cluster, on the first monitoring host.
+      - For users.
     options:
       kafka_exporter_implementation:
         type: str

@@ -6,6 +6,7 @@ argument_specs:
       - Issues the certificates of a node in a cluster with TLS, and renews them in time.
       - The cluster has its own certificate authority on the control node, or uses that of a company. Private keys that are created on the
         hosts never leave them.
+      - Internal. Run the playbook C(kraftops.kafka.certificates).
     options:
       kafka_tls_mode:
         description: 'Who signs the certificates: own, the cluster''s own authority, which the first run creates; csr, another one, to which

@@ -2,9 +2,10 @@
 argument_specs:
   main:
     short_description: Ships Kafka's own logs to a search server
-    description: >-
-      Sends the events of the server, controller, state change, request, cleaner and authorizer logs to Elasticsearch or OpenSearch, with a
-      separate rsyslog instance. See docs/log_shipping.md.
+    description:
+      - Sends the events of the server, controller, state change, request, cleaner and authorizer logs to Elasticsearch or OpenSearch, with
+        a separate rsyslog instance. See docs/log_shipping.md.
+      - Internal. Run the playbook C(kraftops.kafka.site).
     options:
       log_shipper_enabled:
         type: bool

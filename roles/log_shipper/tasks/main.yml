@@ -1,4 +1,8 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: site
+
 - name: Remove the shipper
   ansible.builtin.include_tasks: remove.yml
   when: not log_shipper_enabled | bool

@@ -6,6 +6,7 @@ argument_specs:
       - Issues the certificate with which the monitoring programs of a host serve TLS and connect to each other, and renews it in time.
       - On request, serves the metrics of the JMX exporter with that certificate.
       - Prometheus, Alertmanager, node_exporter and Grafana are set up by roles of their own.
+      - Internal. Run the playbook C(kraftops.kafka.site).
     options:
       monitoring_tls:
         description: TLS for node_exporter, Prometheus and Alertmanager, which then accept only clients with a certificate (docs/security.md).

@@ -1,4 +1,8 @@
 ---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: site
+
 - name: Set up TLS for monitoring
   kraftops.kafka.component:
     role: monitoring

@@ -2,7 +2,9 @@
 argument_specs:
   main:
     short_description: Counts Kafka's log events
-    description: Installs mtail, which counts the events in Kafka's own logs by file, level and logger, and runs it with a separate unit.
+    description:
+      - Installs mtail, which counts the events in Kafka's own logs by file, level and logger, and runs it with a separate unit.
+      - For users.
     options:
       mtail_enabled:
         type: bool

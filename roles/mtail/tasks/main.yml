@@ -1,4 +1,18 @@
 ---
+# For a play of the user's own; the playbooks do not come through here.
+- name: Check the play
+  kraftops.kafka.role_check:
+    groups: [kafka, kafka_external]
+
+- name: Check this host
+  ansible.builtin.import_role:
+    name: kraftops.kafka.kafka_preflight
+    tasks_from: components.yml
+  vars:
+    __kafka_roles: [mtail]
+
 - name: Set up mtail
   kraftops.kafka.component:
     role: mtail
+  vars:
+    __kafka_report: "{{ __kafka_components_report }}"

@@ -2,6 +2,8 @@
 __mtail_programs: /etc/kafka_mtail
 __mtail_program: "{{ __mtail_programs }}/kafka_log.mtail"
 __mtail_node: "{{ __kafka_model.nodes[inventory_hostname] }}"
+__mtail_external: "{{ __kafka_model.external_nodes[inventory_hostname] | default({}) }}"
+__mtail_runs: "{{ __mtail_external.log_files | length > 0 if __mtail_external else mtail_enabled | bool }}"
 __mtail_system: "{{ __kafka_report.report | kraftops.kafka.host_system }}"
 # mtail serves its port even if it cannot compile a program. When it only compiles, it opens a port too, and it skips files with another
 # extension. In check mode it may be missing.

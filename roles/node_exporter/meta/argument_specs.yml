@@ -2,7 +2,9 @@
 argument_specs:
   main:
     short_description: Exports host metrics
-    description: Installs and runs node_exporter, with additional metrics about the mounts of Kafka's directories.
+    description:
+      - Installs and runs node_exporter, with additional metrics about the mounts of Kafka's directories.
+      - For users.
     options:
       node_exporter_install:
         type: bool

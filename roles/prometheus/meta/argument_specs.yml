@@ -2,7 +2,9 @@
 argument_specs:
   main:
     short_description: Prometheus for the clusters of the inventory
-    description: Installs and runs Prometheus with targets and rules for all clusters of the inventory.
+    description:
+      - Installs and runs Prometheus with targets and rules for all clusters of the inventory.
+      - For users.
     options:
       prometheus_install:
         type: bool

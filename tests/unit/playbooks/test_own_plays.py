@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 import yaml
 
@@ -39,6 +41,30 @@ def try_roles(validate, folder, roles, hosts, before=(), **variables):
     return {role: (folder / f"{role}.txt").read_text() for role in roles}
 
 
+def test_internal_roles_name_a_playbook(validate, tmp_path):
+    roles = [role for role in SURFACE["internal"]["role"] if role != "kafka_common"]  # it has no tasks
+    for role, message in try_roles(validate, tmp_path, roles, "broker-1").items():
+        start, _run, playbook = message.partition(" Run kraftops.kafka.")
+        assert start == f"The role {role} is a part of a playbook, and does not run alone."
+        assert (ROOT / "playbooks" / f"{playbook}yml").is_file()
+
+
+def test_validate_does_not_open_internal_roles(validate, tmp_path):
+    found = try_roles(validate, tmp_path, ["kafka", "kafka_uninstall"], "broker-1", [VALIDATE])
+    assert found["kafka"].endswith("Run kraftops.kafka.kafka.")
+    assert found["kafka_uninstall"].endswith("Run kraftops.kafka.uninstall.")
+
+
+@pytest.mark.parametrize("host", ["broker-1", "monitor-1"])
+def test_public_roles_ask_for_validate_or_another_host(validate, tmp_path, host):
+    for role, message in try_roles(validate, tmp_path, SURFACE["public"]["role"], host).items():
+        on_monitor = role in ("alertmanager", "grafana", "kafka_exporter", "prometheus")
+        if role == "node_exporter" or on_monitor == (host == "monitor-1"):
+            assert "import_playbook: kraftops.kafka.validate` before this play" in message
+        else:
+            assert message.startswith(f"{host}: the role {role} is for hosts of the group ")
+
+
 def test_a_play_cannot_move_a_port_behind_the_back_of_prometheus(validate, tmp_path):
     variables = {"node_exporter_port": 9101, "mtail_port": 3903, "kafka_topics": []}
     [message] = try_roles(validate, tmp_path, ["kafka_topics"], "broker-1", [VALIDATE], **variables).values()
@@ -71,6 +97,28 @@ def test_the_lock_of_another_run_stops_all_hosts(replay, tmp_path, role):
     assert "ben@ops-2" in run.said
     assert run.orders() == []
     assert "has no TLS" not in run.said
+
+
+def test_only_two_playbooks_take_an_inventory_without_a_cluster_of_ours(validate, tmp_path):
+    page = read_blocks((ROOT / "docs/own_kafka.md").read_text(encoding="utf-8"))
+    (tmp_path / "hosts.yml").write_text(page[0].text, encoding="utf-8")
+    assert "The inventory is valid." in validate(tmp_path / "hosts.yml").output
+    for name in ("site", "rolling_restart", "uninstall"):
+        outcome = validate(tmp_path / "hosts.yml", playbook=str(ROOT / "playbooks" / f"{name}.yml"))
+        assert (outcome.code, outcome.connected) == (2, False)
+        assert "only monitored: run kraftops.kafka.monitoring." in outcome.output
+
+
+def test_site_monitors_an_external_cluster_without_contacting_it(replay, tmp_path):
+    page = read_blocks((ROOT / "docs/own_kafka.md").read_text(encoding="utf-8"))
+    external = yaml.safe_load(page[0].text)["kafka_external"]
+    external["vars"]["kafka_exporter_port"] = 9309
+    (tmp_path / "external.yml").write_text(yaml.safe_dump({"kafka_external": external}))
+    run = replay("site.yml", f"--inventory={tmp_path / 'external.yml'}")
+    assert run.code == 0, run.output
+    assert "bus-1" not in {call.host for call in run.calls}
+    given = json.dumps([call.arguments for call in run.calls if call.host == "monitor-1"])
+    assert [text for text in ("bus-1:9404", "kafka_exporter-bus", "kafka_exporter-orders") if text not in given] == []
 
 
 def test_users_need_tls(replay, tmp_path):

@@ -38,6 +38,7 @@ BESIDES = {
     },
     "grafana": {"tasks/set_up.yml"},
     "host": {"tasks/set_up.yml"},
+    "jmx_exporter": {"tasks/show_line.yml"},
     "kafka_tls": {"tasks/renew.yml"},
     "log_shipper": {"files/log-shipper", "tasks/remove.yml"},
     "prometheus": {"tasks/validate.yml"},

@@ -74,6 +74,7 @@ def render(role: str, template: str, **variables: Any) -> str:
     values = {**load(ROLES / role / "defaults" / "main.yml"), "ansible_managed": "test", **variables}
     values["__kafka_model"] = {**PLAIN, **values.get("__kafka_model", {})}
     values.setdefault("__kafka_exporter_address", values.get("kafka_exporter_bind_address"))
+    values.setdefault("__mtail_external", {})
     return engine.get_template(template).render(values)
 
 
@@ -84,6 +85,27 @@ def arguments(**variables: Any) -> list[str]:
     text = render("kafka_exporter", "kafka_exporter.service.j2", **names)
     line = text.split("ExecStart=")[1].split("\nRestart=")[0].replace("\\\n", " ")
     return [word.replace("%%", "%").replace("$$", "$") for word in shlex.split(line)]
+
+
+def test_danielqsj_logs_in_to_an_external_cluster_without_a_password_in_its_arguments() -> None:
+    login = {
+        "protocol": "SASL_SSL",
+        "mechanism": "SCRAM-SHA-512",
+        "user": "mon itor",
+        "ca_file": "/ca",
+        "certificate_file": "",
+    }
+    cluster = {"name": "bus", "bootstrap_servers": ["b1:9092"], "kafka_exporter_port": 9308, **login}
+    assert arguments(__kafka_exporter_cluster=cluster)[2:8] == [
+        "--tls.enabled",
+        "--tls.ca-file=/etc/kafka_exporter/bus-ca.crt",
+        "--sasl.enabled",
+        "--sasl.mechanism=scram-sha512",
+        "--sasl.username=mon itor",
+        "--kafka.version=3.9.0",
+    ]
+    variables = {"item": {"brokers": ["b1"]}, "hostvars": {"b1": {"kafka_external_password": 'a$b "c\\'}}}
+    assert render("kafka_exporter", "password.env.j2", **variables).endswith('\nSASL_USER_PASSWORD="a\\$b \\"c\\\\"\n')
 
 
 def test_danielqsj_arguments() -> None:
@@ -151,7 +173,7 @@ def test_a_lag_exporter_of_a_secured_cluster_has_a_certificate() -> None:
 )
 def test_a_lag_exporter_that_calls_itself_unhealthy_is_restarted(tmp_path: Path, code: int, restarted: str) -> None:
     """With --fail, curl ends with 22 when the answer is an error. Neither program need be on this machine."""
-    unit = render("kafka_exporter", "kafka_exporter_check.service.j2", __kafka_model={"clusters": {"orders": CLUSTER}})
+    unit = render("kafka_exporter", "kafka_exporter_check.service.j2", __kafka_exporter_clusters=[CLUSTER])
     (command,) = re.findall(r"^ExecStart=-(.+)$", unit, re.MULTILINE)
     told = tmp_path / "told"
     for program, end in (("curl", code), ("systemctl", 0)):

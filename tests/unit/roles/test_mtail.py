@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
 
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._logging.config import FILES
 from ansible_collections.kraftops.kafka.plugins.module_utils._logs.events import FATAL, Event, parse_event_start
+from tests.unit.roles.test_monitoring_roles import render
 
-ROLE = Path(__file__).resolve().parents[3] / "roles" / "mtail"
-PROGRAM = (ROLE / "templates" / "kafka_log.mtail.j2").read_text(encoding="utf-8")
-NAME, EVENT, LOGGER, END = (
-    re.compile(text.replace(r"\/", "/")) for text in re.findall(r"/((?:\\/|[^/\n])+)/ {", PROGRAM)
-)
+
+def read_patterns(external):
+    program = render("mtail", "kafka_log.mtail.j2", __mtail_system={"mtail_has_limit": True}, __mtail_external=external)
+    return [re.compile(text.replace(r"\/", "/")) for text in re.findall(r"/((?:\\/|[^/\n])+)/ {", program)]
+
+
+NAME, EVENT, LOGGER, END = read_patterns({})
 EVENTS = {
     "[2026-11-27T12:00:00,250Z] ERROR Failed (kafka.server.X)": ("ERROR", "kafka.server.X"),
     "[2026-11-27T12:00:00,250+02:00] WARN [Broker id=1] a (b) c (kafka.network.RequestChannel$)": (
@@ -72,3 +74,10 @@ def test_fatal_events(line: str, fatal: bool) -> None:
 def test_files() -> None:
     found = [NAME.search(f"/var/log/kafka/{name}") for name in FILES.values()]
     assert [match and match["file"] for match in found] == list(FILES.values())
+
+
+def test_an_external_kafka_has_the_default_layout_and_any_file_name():
+    name, event, _logger, _end = read_patterns({"log_files": ["/srv/Bus_1.out"]})
+    assert name.search("/srv/Bus_1.out")["file"] == "Bus_1.out"
+    assert event.search("[2026-11-27 12:00:00,250] ERROR Failed (kafka.server.X)")["level"] == "ERROR"
+    assert [line for line in OTHERS if event.search(line)] == []
