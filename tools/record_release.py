@@ -86,7 +86,9 @@ def record_files(work: Path, release: Path, target: Path) -> None:
     files = collect_files(work, release)
     subprocess.run([containers, "down", f"--name={NAME}"], check=True)
     shutil.rmtree(target, ignore_errors=True)
-    own = {str(work): "/srv/ansible", str(CACHE): "/srv/cache", socket.gethostname(): "control-1"}
+    own = {str(work): "/srv/ansible", str(CACHE): "/srv/cache"}
+    # With the quote, because a short name may be a part of other words.
+    own.update({f'"{socket.gethostname()}{end}': f'"control-1{end}' for end in '":'})
     for name, content in files.items():
         for text, neutral in own.items() if name.endswith((".json", ".yml")) else ():
             content = content.replace(text.encode(), neutral.encode())

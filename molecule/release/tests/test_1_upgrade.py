@@ -9,9 +9,22 @@ import pytest
 from tests.lab.change import Processes, wait_until_whole, words
 from tests.lab.live import figure, playbook
 from tests.lab.traffic import Traffic
-from tools.releases import RELEASES, has_release
+from tools.releases import FIXTURES, RELEASES, has_release
 
 LAST = RELEASES[-1]
+
+
+def list_keys(path):
+    """The keys that programs read in a report."""
+    report = json.loads(path.read_text())
+    cluster = report["clusters"]["orders"]
+    node = next(iter(cluster["nodes"].values()))
+    return {
+        f"format {report['format']}",
+        *report,
+        *(f"cluster {key}" for key in cluster),
+        *(f"node {key}" for key in node),
+    }
 
 
 @pytest.mark.skipif(not has_release(LAST), reason=f"this clone lacks the release {LAST}: run `git fetch --unshallow`")
@@ -25,7 +38,7 @@ def test_nothing_is_lost_and_only_what_the_plan_names_restarts(live, tmp_path):
     assert [restart for restart in planned if not restart["reasons"]] == []
 
     with Traffic(live) as traffic:
-        done = playbook("site.yml")
+        done = playbook("site.yml", "-e", f"kafka_report_file={tmp_path}/report.json")
     assert done.code == 0, done.output
     traffic.check(f"from {LAST} to today")
     traffic.remove()
@@ -36,6 +49,8 @@ def test_nothing_is_lost_and_only_what_the_plan_names_restarts(live, tmp_path):
     heads = [line.split(": ")[:2] for line in plan.output.splitlines() if line.count(": ") >= 2]
     shown = {(host.strip(), component) for hosts, component in heads for host in hosts.split(",")}
     assert [component for component in components if component not in shown] == [], plan.output
+    reports = [FIXTURES / release / "stored/report/report.json" for release in RELEASES]
+    assert set().union(*map(list_keys, reports)) - list_keys(tmp_path / "report.json") == set()
     assert "DEPRECATION" not in words(done.output)
     figure(f"from {LAST} to today: {done.total('changed')} changes, restarts of Kafka {planned}, of others {restarted}")
 

@@ -7,6 +7,8 @@ from pathlib import Path
 import pytest
 import yaml
 
+from tools.role_docs import read_description, read_spec
+
 ROOT = Path(__file__).resolve().parents[3]
 SURFACE = yaml.safe_load((ROOT / "meta/surface.yml").read_text(encoding="utf-8"))
 RUNTIME = yaml.safe_load((ROOT / "meta/runtime.yml").read_text(encoding="utf-8"))
@@ -61,3 +63,10 @@ def test_an_old_name_reaches_the_action_plugin_of_its_successor():
     actions = {f"kraftops.kafka.{path.stem}" for path in (ROOT / "plugins/action").glob("*.py")}
     needed = {name: route["redirect"] for name, route in routes["modules"].items() if route.get("redirect") in actions}
     assert {name: route["redirect"] for name, route in routes["action"].items()} == needed
+
+
+@pytest.mark.parametrize(("audience", "words"), [("public", "For users."), ("internal", "Internal.")])
+def test_the_page_of_a_role_says_whom_it_is_for(audience, words):
+    specs = {role: read_description(read_spec(role)) for role in (path.name for path in (ROOT / "roles").iterdir())}
+    marked = [role for role, texts in specs.items() if any(text.startswith(words) for text in texts)]
+    assert sorted(marked) == sorted(SURFACE[audience]["role"])
