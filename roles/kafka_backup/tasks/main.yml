@@ -2,6 +2,7 @@
 - name: Check the play
   kraftops.kafka.role_check:
     playbook: backup
+    unless: __kafka_model
 
 - name: Backup | Describe the cluster
   kraftops.kafka.kafka_description_info:

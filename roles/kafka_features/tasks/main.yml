@@ -2,6 +2,7 @@
 - name: Check the play
   kraftops.kafka.role_check:
     playbook: finalize
+    unless: __kafka_preflight
 
 # Show which features of a cluster can be finalized, ask Kafka whether it accepts them, and finalize them if the release was typed.
 - name: Features | Read the features of the cluster

@@ -2,6 +2,7 @@
 - name: Check the play
   kraftops.kafka.role_check:
     playbook: log_levels
+    unless: __kafka_model
 
 # The step of one node; playbooks/log_levels.yml checks all nodes before changing the first one.
 - name: Set the levels

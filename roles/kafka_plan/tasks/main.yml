@@ -2,6 +2,7 @@
 - name: Check the play
   kraftops.kafka.role_check:
     playbook: plan
+    unless: __kafka_preflight
 
 - name: Read what the nodes have
   ansible.builtin.import_tasks: read_nodes.yml

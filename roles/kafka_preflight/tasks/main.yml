@@ -2,6 +2,7 @@
 - name: Check the play
   kraftops.kafka.role_check:
     playbook: plan
+    unless: __kafka_model
 
 - name: Read the hosts
   ansible.builtin.import_tasks: read.yml

@@ -2,6 +2,7 @@
 - name: Check the play
   kraftops.kafka.role_check:
     playbook: remove
+    unless: __kafka_preflight
 
 - name: Remove | Read the state of the cluster from one of its nodes
   kraftops.kafka.kafka_cluster_info:

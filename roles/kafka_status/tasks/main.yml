@@ -2,6 +2,7 @@
 - name: Check the play
   kraftops.kafka.role_check:
     playbook: status
+    unless: __kafka_model
 
 - name: Status | Read this node
   kraftops.kafka.kafka_node_info:

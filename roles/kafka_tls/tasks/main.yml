@@ -2,6 +2,7 @@
 - name: Check the play
   kraftops.kafka.role_check:
     playbook: certificates
+    unless: __kafka_model
 
 - name: Set up the certificates
   kraftops.kafka.component:

@@ -2,6 +2,7 @@
 - name: Check the play
   kraftops.kafka.role_check:
     playbook: site
+    unless: __kafka_model
 
 - name: Remove the shipper
   ansible.builtin.include_tasks: remove.yml

@@ -49,7 +49,16 @@ def test_internal_roles_name_a_playbook(validate, tmp_path):
         assert (ROOT / "playbooks" / f"{playbook}yml").is_file()
 
 
-def test_validate_does_not_open_internal_roles(validate, tmp_path):
+@pytest.mark.parametrize("role", ["kafka_status", "kafka_backup"])
+def test_internal_roles_that_need_only_the_model_run_after_validate_as_in_earlier_releases(replay, tmp_path, role):
+    play = {"hosts": "broker-1", "gather_facts": False, "roles": [f"kraftops.kafka.{role}"]}
+    (tmp_path / "mine.yml").write_text(yaml.safe_dump([VALIDATE, play]))
+    run = replay(str(tmp_path / "mine.yml"))
+    assert run.code == 0, run.output
+    assert {"kafka_node_info", "kafka_backup"} & {call.module for call in run.calls}
+
+
+def test_validate_does_not_open_roles_that_need_more(validate, tmp_path):
     found = try_roles(validate, tmp_path, ["kafka", "kafka_uninstall"], "broker-1", [VALIDATE])
     assert found["kafka"].endswith("Run kraftops.kafka.kafka.")
     assert found["kafka_uninstall"].endswith("Run kraftops.kafka.uninstall.")
