@@ -13,7 +13,7 @@
 
     - name: External | Set up the exporters
       kraftops.kafka.component:
-        role: [jmx_exporter, monitoring, node_exporter, mtail]
+        role: "{{ 'kafka_external' | kraftops.kafka.tagged_components(['all']) }}"
       vars:
         __kafka_report: "{{ __kafka_components_report }}"
 

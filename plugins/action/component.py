@@ -42,6 +42,8 @@ class ActionModule(ActionBase):
                 result = self._carry_out(role, step)
                 add_result(total, step, result)
                 if result.get("failed") or result.get("unreachable"):
+                    # Callbacks print a failed result whole.
+                    del total["written"], total["registered"]
                     return {**result, **total, "msg": f"{step.name}: {result.get('msg', 'failed')}"}
                 self._show(step, result)
                 steps.register(step, {key: result[key] for key in KINDS[step.kind].answers if key in result})

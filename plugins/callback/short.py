@@ -66,6 +66,7 @@ REPEATED = frozenset(
         "ansible_loop_var",
         "assertion",
         "changed",
+        "changed_steps",
         "evaluated_to",
         "failed",
         "item",
@@ -222,9 +223,10 @@ class CallbackModule(DefaultCallback):
 
     @unless_verbose
     def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
-        """Print a failure, unless its items have."""
+        """Print a failure, unless its items have. Ansible does not count what a component has changed before it failed."""
         host, task, values = self._read(result)
-        self._output.end_host(self._now, host)
+        steps = values.get("changed_steps", ())
+        self._output.end_host(self._now, host, changed=bool(steps), steps=steps)
         if not (task.loop and any(item.get("failed") for item in values.get("results", []))):
             self._show_failure(result, values, bool(ignore_errors))
 

@@ -34,11 +34,11 @@ changed_steps:
   elements: str
 written:
   description: The files with changed text, as M(kraftops.kafka.config_files) returns them.
-  returned: always
+  returned: success
   type: list
   elements: dict
 registered:
   description: What the steps with C(register) have found, by that name.
-  returned: always
+  returned: success
   type: dict
 """

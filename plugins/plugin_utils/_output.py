@@ -51,6 +51,7 @@ class Output:
         self._turn = ""
         self._task = Task()
         self._changes: dict[str, list[str]] = {}
+        self._changed: set[str] = set()
         self._unreachable: dict[tuple[str, str], None] = {}
 
     def start_stage(self, now: float, name: str, turns: Sequence[str], check: bool) -> None:
@@ -82,6 +83,7 @@ class Output:
             self._task.running.remove(host)
         if ran and not self._task.local:
             self._show_stage(now)
+        self._changed.update([host] if changed else [])
         for name in (steps or [self._task.action]) if changed else ():
             self._changes.setdefault(name, []).append(host)
 
@@ -143,7 +145,8 @@ class Output:
         self.show_changes(now)
         silent = list(dict.fromkeys(host for host, _text in self._unreachable))
         verb = "would change" if self._check else "changed"
-        parts = [f"{verb} {name_hosts(sorted(changed)) if changed else 'nothing'}"]
+        hosts = sorted(self._changed.union(changed))
+        parts = [f"{verb} {name_hosts(hosts) if hosts else 'nothing'}"]
         parts += [f"could not reach {shorten_names(silent)}"] if silent else []
         outcome = "FAILED (see above)" if failed else "Finished"
         self._write(f"{format_clock(now)} {outcome}: {'; '.join(parts)}.", FAILED if failed else PLAIN)

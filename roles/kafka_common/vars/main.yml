@@ -28,5 +28,6 @@ __kafka_absent: "{{ __kafka_cluster.nodes | difference(__kafka_preflight.nodes.k
 # The nodes of the cluster for modules that ask about the whole cluster.
 __kafka_cluster_nodes: "{{ __kafka_model | kraftops.kafka.cluster_nodes(__kafka_cluster.name, unavailable=__kafka_absent) }}"
 
-# Some playbooks only restart Kafka with its new files, and set up nothing else.
-__kafka_run_tags: "{{ ansible_run_tags if __kafka_set_up | default(true) else ['restart'] }}"
+# Some playbooks only restart Kafka with its new files, and set up nothing else. No other component has this tag.
+__kafka_only_restart: {tags: [restart]}
+__kafka_run_tags: "{{ ansible_run_tags if __kafka_set_up | default(true) else __kafka_only_restart.tags }}"

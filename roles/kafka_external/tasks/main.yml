@@ -8,4 +8,4 @@
     name: kraftops.kafka.kafka_preflight
     tasks_from: components.yml
   vars:
-    __kafka_roles: [jmx_exporter, monitoring, node_exporter, mtail]
+    __kafka_roles: "{{ 'kafka_external' | kraftops.kafka.tagged_components(['all']) }}"

@@ -106,12 +106,16 @@ def test_comparison_check_mode_and_run_agree(shop, tmp_path):
     assert "changed: [localhost] => (step" not in again.output
 
 
-def test_a_step_that_fails_is_named_and_ends_the_others(shop, tmp_path):
+def test_a_step_that_fails_is_named_and_ends_the_others(shop, tmp_path, environment):
+    environment["ANSIBLE_STDOUT_CALLBACK"] = "kraftops.kafka.short"
     outcome, compared = shop("-e", "shop_word=wrong")
     assert "shop_word = wrong: choose another." in compared["lines"]
     assert outcome.code == 2
     assert "Refuse the word: shop_word = wrong: choose another." in outcome.output
     assert sorted(read_folder(tmp_path)) == ["a", "b", "unit"]
+    assert "changed localhost: Write the files\n" in outcome.output
+    assert '"written"' not in outcome.output
+    assert "FAILED (see above): changed localhost." in outcome.output
 
 
 @pytest.mark.parametrize(("stage", "code", "files"), [("last", 0, ["last"]), ("lats", 2, [])])

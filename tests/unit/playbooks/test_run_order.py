@@ -377,8 +377,8 @@ def test_a_monitoring_host_that_fails_is_told_in_the_report_and_ends_no_run(run:
 def test_of_a_monitoring_host_only_what_is_asked_for_is_set_up(run: Any, tag: str, begun: bool) -> None:
     done = run([], "--tags", f"{tag},always", "--list-tasks", stages=("set_up_monitoring",))
     output = done.output
-    assert "Set up the exporters" in output
-    assert ("Set up monitoring\tTAGS: [monitoring]" in output) is begun, output
+    assert "Set up the host's exporters" in output
+    assert ("Set up the servers\tTAGS: [monitoring]" in output) is begun, output
 
 
 def test_log_shipping_that_fails_everywhere_is_told_in_the_report_and_ends_no_run(run: Any) -> None:
@@ -393,8 +393,8 @@ def test_log_shipping_that_fails_everywhere_is_told_in_the_report_and_ends_no_ru
 @pytest.mark.parametrize(
     ("stage", "roles"),
     [
-        ("set_up_cluster", {"monitoring", "node_exporter", "mtail"}),
-        ("ship_logs", {"log_shipper"}),
+        ("set_up_cluster", {"Exporters | Set them up"}),
+        ("ship_logs", {"Log shipper"}),
     ],
 )
 def test_roles_beside_kafka_run_where_a_failure_is_rescued(stage: str, roles: set[str]) -> None:
@@ -405,9 +405,7 @@ def test_roles_beside_kafka_run_where_a_failure_is_rescued(stage: str, roles: se
         if "rescue" in block and not one.get("any_errors_fatal")
         for task in block["block"]
     ]
-    imported = [task["ansible.builtin.import_role"]["name"] for task in tasks if "ansible.builtin.import_role" in task]
-    included = [role for task in tasks if "ansible.builtin.include_role" in task for role in task["loop"]]
-    assert {*(name.rpartition(".")[2] for name in imported), *included} == roles
+    assert {task["name"] for task in tasks} == roles
 
 
 @pytest.mark.parametrize("stage", sorted(path.stem for path in STAGES.glob("*.yml")))
