@@ -67,6 +67,7 @@ options:
   absent_globs:
     description:
       - Patterns. Removes files that match and are not listed in O(files). C(**) matches folders of any depth.
+      - The diff shows the text of a removed file only if everyone could read it.
     type: list
     elements: str
     default: []

@@ -7,7 +7,7 @@ import re
 import pytest
 
 from tests.lab.change import locks
-from tests.lab.live import Live, Play, figure, playbook, wait_for
+from tests.lab.live import ROOT, Live, Play, figure, playbook, wait_for
 
 # On a broker; the first controller also works for the whole run.
 # Of each broker, and of the one through which a run also compares the users.
@@ -60,6 +60,7 @@ def test_a_monitoring_host_that_fails_is_told_in_the_report_and_ends_no_run(live
     assert not any(locks(live).values())
 
 
+DASHBOARD = "/etc/grafana/dashboards/kafka/kafka-overview.json"
 # What is changed by hand on a host, and the component that the plan names there.
 BY_HAND = {
     "broker-1": ("echo '# by hand' >> /etc/systemd/system/node_exporter.service", "node_exporter"),
@@ -71,6 +72,7 @@ BY_HAND = {
     ),
     "controller-2": ("systemctl stop node_exporter; userdel node_exporter", "node_exporter"),
     "controller-3": ("rm /etc/sysctl.d/60-kafka.conf", "host"),
+    "monitor-1": (f"echo >> {DASHBOARD}", "grafana"),
 }
 
 
@@ -82,10 +84,11 @@ def test_only_what_differs_is_set_up_and_the_plan_names_it(live: Live) -> None:
     changed = {task: set(hosts) for task, hosts in changed_by_role(play.output).items()}
     assert changed == {
         component: {name for name, (_command, found) in BY_HAND.items() if found == component}
-        for component in ("host", "mtail", "node_exporter")
+        for component in ("grafana", "host", "mtail", "node_exporter")
     }, play.output
     for name, (_command, component) in BY_HAND.items():
         assert f"\n{name}: {component}: " in play.output, play.output
+    assert f"\n  change {DASHBOARD}\n" in play.output, play.output
 
 
 @pytest.mark.long
@@ -108,17 +111,19 @@ def test_another_port_touches_only_its_exporter_and_the_targets(live: Live) -> N
         assert play.code == 0, play.output
         changed = {role: set(names) for role, names in changed_by_role(play.output).items()}
         assert changed == {"node_exporter": set(live.names), "prometheus": set(live.monitors)}, play.output
-        assert not re.search(r"TASK \[kraftops.kafka.(host|kafka|jmx_exporter|mtail) :", play.output)
+        assert not re.search(r"step=(Install packages|Install Kafka|Install the Java agent|Install mtail)", play.output)
 
 
 def changed_by_role(output: str) -> dict[str, list[str]]:
-    """Return by role the hosts that it has changed."""
-    role, found = "", dict[str, list[str]]()
-    for line in output.splitlines():
-        if line.startswith("TASK ["):
-            role = line.removeprefix("TASK [kraftops.kafka.").partition(" ")[0]
-        elif line.startswith("changed: ["):
-            found.setdefault(role, []).append(line.removeprefix("changed: [").partition("]")[0])
+    """Return by role the hosts on which one of its steps has changed something."""
+    roles = {
+        step: path.parent.name
+        for path in ROOT.glob("roles/*/steps.yml")
+        for step in re.findall(r"- name: (.+)", path.read_text(encoding="utf-8"))
+    }
+    found = dict[str, list[str]]()
+    for host, step in re.findall(r"^changed: \[(\S+)\] => \(step=(.+)\)$", output, re.MULTILINE):
+        found.setdefault(roles[step], []).append(host)
     return found
 
 

@@ -141,6 +141,11 @@ def has_mark(path: str, mark: str) -> bool:
     return os.path.isfile(path) and not os.path.islink(path) and mark in (read_text(path) or "")
 
 
+def is_private(path: str) -> bool:
+    """Return whether not everyone may read a file. No entry says any more whether an obsolete one has secrets."""
+    return os.path.isfile(path) and not os.stat(path).st_mode & stat.S_IROTH
+
+
 def find_strays(params: dict[str, Any]) -> list[Difference]:
     """Return the obsolete files with their text: those that match a pattern, contain its marker if any, and are not in `files`."""
     wanted = {entry["path"] for entry in params["files"]}
@@ -149,7 +154,8 @@ def find_strays(params: dict[str, Any]) -> list[Difference]:
     )
     for pattern, mark in params["absent_marked"].items():
         matches += [path for path in sorted(set(glob.glob(pattern)) - wanted) if has_mark(path, str(mark))]
-    return [Difference(path, read_text(path), "") for path in matches if os.path.islink(path) or os.path.isfile(path)]
+    files = [path for path in matches if os.path.islink(path) or os.path.isfile(path)]
+    return [Difference(path, read_text(path), "", sensitive=is_private(path)) for path in files]
 
 
 def write_file(module: AnsibleModule, entry: dict[str, Any], found: Difference) -> bool:

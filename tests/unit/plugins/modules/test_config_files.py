@@ -245,6 +245,7 @@ def test_a_missing_checker(folder: Path, run: Run) -> None:
 def test_strays_are_removed(folder: Path, run: Run, check: bool) -> None:
     for name in ("a.yml", "b.yml", "c.txt"):
         (folder / name).write_text("new\n")
+        (folder / name).chmod(0o644)
     (folder / "d.yml").mkdir()
     result = run(entry(folder / "a.yml"), absent_globs=[f"{folder}/*.yml", f"{folder}/b*"], check=check)
     assert (result["changed"], result["removed_files"], result["changed_files"]) == (True, [f"{folder}/b.yml"], [])
@@ -270,6 +271,15 @@ def test_a_stray_that_is_a_symbolic_link_is_removed_and_what_it_names_stays(fold
     (folder / "b.yml").symlink_to("nowhere")
     assert run(absent_globs=[f"{folder}/*.yml"])["removed_files"] == [f"{folder}/a.yml", f"{folder}/b.yml"]
     assert names(folder) == ["other"]
+
+
+@pytest.mark.parametrize("permissions", [0o600, 0o640])
+def test_a_stray_that_not_everyone_may_read_is_not_shown(folder, run, permissions):
+    (folder / "webhook").write_text("https://chat.example.test/Zq8vN2\n")
+    (folder / "webhook").chmod(permissions)
+    result = run(absent_globs=[f"{folder}/*"])
+    assert result["removed_files"] == [f"{folder}/webhook"]
+    assert "Zq8vN2" not in json.dumps(result)
 
 
 def test_no_strays_is_no_change(folder: Path, run: Run) -> None:
