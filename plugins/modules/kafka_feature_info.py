@@ -20,9 +20,9 @@ EXAMPLES = r"""
 - name: Read what an upgrade depends on
   kraftops.kafka.kafka_feature_info:
     nodes:
-      - {name: broker-1, node_id: 11, broker: "SSL://broker-1:9096"}
-      - {name: broker-2, node_id: 12, broker: "SSL://broker-2:9096"}
-      - {name: broker-3, node_id: 13, broker: "SSL://broker-3:9096"}
+      - {name: broker-1, node_id: 11, broker: "SSL://broker-1:9096", controller: "SSL://broker-1:9095"}
+      - {name: broker-2, node_id: 12, broker: "SSL://broker-2:9096", controller: "SSL://broker-2:9095"}
+      - {name: broker-3, node_id: 13, broker: "SSL://broker-3:9096", controller: "SSL://broker-3:9095"}
 """
 
 RETURN = r"""

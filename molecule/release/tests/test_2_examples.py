@@ -25,7 +25,9 @@ def with_checks(tasks):
             yield {**task, "block": list(with_checks(task["block"]))}
         else:
             yield {**task, "register": "result"}
-            yield {"ansible.builtin.assert": {"that": ANSWERED, "fail_msg": "{{ result }}", "quiet": True}}
+            yield {
+                "ansible.builtin.assert": {"that": ANSWERED, "fail_msg": "Not answered: {{ result }}", "quiet": True}
+            }
 
 
 def test_every_example_runs(live, tmp_path):
