@@ -263,13 +263,15 @@ def main() -> None:
         "value": {"type": "raw"},
     }
     # AnsibleModule logs the arguments as it reads them, so it must know before whether `secrets` has values.
-    is_old = _load_params().get("bootstrap") is not None
+    given = _load_params() or {}
+    is_old = given.get("bootstrap") is not None
+    has_values = is_old or isinstance(given.get("secrets"), dict)
     names = {"type": "list", "elements": "str", "default": [], "no_log": False}
     options = {
         **declared_configs.OPTIONS,
         "nodes": {**NODES["nodes"], "required": False},
         "operations": {"type": "list", "elements": "dict", "options": operation},
-        "secrets": declared_configs.SECRETS if is_old else names,
+        "secrets": declared_configs.SECRETS if has_values else names,
         "timeout": {"type": "int", "default": 30},
         "digest_key": {"type": "str", "no_log": True},
     }
