@@ -5,7 +5,7 @@ from __future__ import annotations
 from tests.lab.accidents import WIPE, refuse, run, wait_until_whole
 from tests.lab.change import Background, Processes, words
 from tests.lab.elections import Elections
-from tests.lab.live import figure
+from tests.lab.live import figure, wait_for
 from tests.lab.power_failure import POWER_OFF, POWER_ON, read_cluster, read_partition, wait_for_model
 
 ALL = ("broker-1", "broker-2", "broker-3", "broker-4")
@@ -93,10 +93,12 @@ def test_a_controller_is_replaced_under_a_leader_that_never_saw_its_disk(live, l
     live.run(lost.name, f"{POWER_OFF}; {WIPE}")
     for node in others:
         live.run(node.name, "systemctl restart kafka.service")
+    voters = "kafka-metadata-quorum describe --status | grep CurrentVoters"
+    wait_for("a new leader", 180, lambda: live.run(live.brokers[0].name, f"{voters} || true"))
     run("replace", "-e", f"kafka_replace={lost.name}", "-e", "kafka_start_timeout=180")
     directory = live.run(lost.name, "sed -n 's/^directory.id=//p' /var/lib/kafka/metadata/meta.properties").strip()
-    voters = live.run(live.brokers[0].name, "kafka-metadata-quorum describe --status | grep CurrentVoters")
-    assert (directory in voters, voters.count('"id"'), ledger.find_lost()) == (True, 3, {})
+    listed = live.run(live.brokers[0].name, voters)
+    assert (directory in listed, listed.count('"id"'), ledger.find_lost()) == (True, 3, {})
 
 
 def test_a_requested_restart_continues_and_comments_need_none(live):
