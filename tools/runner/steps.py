@@ -47,6 +47,11 @@ def venv_command(tool: str, *arguments: str) -> list[str]:
     return ["bash", "-c", 'exec "$(tools/venv)/bin/$0" "$@"', tool, *arguments]
 
 
+def mypy_command(cache: str, *arguments: str) -> list[str]:
+    """Return a call of mypy with a cache of its own, because several run at once."""
+    return venv_command("mypy", f"--cache-dir=.mypy_cache/{cache}", *arguments)
+
+
 def _set_up(groups: Collection[str], parts: Sequence[Part]) -> list[Step]:
     """Return what the others need. Containers start while lint and unit tests run."""
     steps = []
@@ -73,9 +78,9 @@ def _cheap_steps() -> list[Step]:
     return [
         Step("ruff", "lint", venv_command("ruff", "check", ".", *PYTHON_SCRIPTS)),
         Step("ruff format", "lint", venv_command("ruff", "format", "--check", ".", *PYTHON_SCRIPTS)),
-        Step("mypy plugins", "lint", venv_command("mypy", "-p", "ansible_collections.kraftops.kafka.plugins")),
-        Step("mypy", "lint", venv_command("mypy", "packaging", "tools")),
-        *(Step(f"mypy {script}", "lint", venv_command("mypy", script)) for script in PYTHON_SCRIPTS),
+        Step("mypy plugins", "lint", mypy_command("plugins", "-p", "ansible_collections.kraftops.kafka.plugins")),
+        Step("mypy", "lint", mypy_command("tools", "packaging", "tools")),
+        *(Step(f"mypy {script}", "lint", mypy_command(script, script)) for script in PYTHON_SCRIPTS),
         Step("shellcheck", "lint", venv_command("shellcheck", *BASH_SCRIPTS)),
         Step("yamllint", "lint", venv_command("yamllint", "--strict", ".")),
         Step("unit tests", "unit", venv_command("pytest", "-n", "2", "tests/unit"), limit=25, needs=("artifacts",)),

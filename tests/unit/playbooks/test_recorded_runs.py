@@ -295,6 +295,8 @@ def test_a_run_compares_what_it_sets_up(
     replay: Callable[..., Replayed], playbook: str, tags: str, node: set[str], monitor: set[str]
 ) -> None:
     run = replay(playbook, "--tags", tags)
-    compared = {call.host: set(call.arguments["components"]) for call in run.calls if call.module == "component_info"}
+    # The first call of each host; Grafana's steps need a second one.
+    calls = [call for call in reversed(run.calls) if call.module == "component_info"]
+    compared = {call.host: set(call.arguments["components"]) for call in calls}
     assert run.code == 0, run.output
     assert (compared["broker-1"], compared.get("monitor-1", set())) == (node, monitor)

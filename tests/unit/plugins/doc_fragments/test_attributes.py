@@ -31,7 +31,7 @@ def shows_diff(path: Path) -> bool:
     """Return whether a module, the step that it runs, or its action plugin returns a diff."""
     others = (path.parents[1] / folder / path.name for folder in ("module_utils/_steps", "action"))
     code = "".join(file.read_text() for file in (path, *others) if file.exists())
-    return "diff=" in code or '"diff":' in code
+    return "diff=" in code or '"diff":' in code or '["diff"] =' in code
 
 
 @pytest.mark.parametrize("path", MODULES, ids=lambda path: path.stem)

@@ -74,7 +74,7 @@ def test_the_report_has_the_shape_that_other_tests_assume(host: Path, run_module
     assert {"home": str(host / "jdk"), "version": 0} in real["java"]
     assert (real["java_home"], real["manifest"]) == (str(host / "jdk"), None)
     assumed["names"] = {"127.0.0.1": assumed["names"]["controller-1"]}
-    assumed["listeners"] = [{"port": 1, "user": "", "pid": 1, "command": "", "unit": ""}]
+    assumed["listeners"] = [{"port": 1, "user": "", "pid": 1, "command": "", "unit": "", "program": ""}]
     assert list(real["users"]) == ["root"] == list(real["groups"])
     assumed["users"] = {"root": {"uid": 1, "gid": 1, "group": "", "home": "", "shell": ""}}
     assumed["groups"] = {"root": {"gid": 1, "members": real["groups"]["root"]["members"]}}
