@@ -12,25 +12,25 @@
     questions: "{{ kafka_model | kraftops.kafka.health_questions('orders', targets=['broker-2']) }}"
   tasks:
     - name: Old | Take the lock  # noqa: fqcn[canonical]
-      kraftops.kafka.cluster_lock: {state: held}
+      kraftops.kafka.cluster_lock: {state: held} # noqa: fqcn[canonical]
       register: lock
       failed_when: lock.refused is not none
 
     - name: Old | Read the node, which is locked  # noqa: fqcn[canonical]
-      kraftops.kafka.node_status: {directories: [/var/lib/kafka/data], log_dir: /var/log/kafka}
+      kraftops.kafka.node_status: {directories: [/var/lib/kafka/data], log_dir: /var/log/kafka} # noqa: fqcn[canonical]
       register: node
       failed_when: node.status.state != 'active running' or node.status.lock is none
 
     - name: Old | Release the lock  # noqa: fqcn[canonical]
-      kraftops.kafka.cluster_lock: {state: released}
+      kraftops.kafka.cluster_lock: {state: released} # noqa: fqcn[canonical]
 
     - name: Old | Read the host  # noqa: fqcn[canonical]
-      kraftops.kafka.node_report: {directories: [/var/lib/kafka/data], ports: [9096]}
+      kraftops.kafka.node_report: {directories: [/var/lib/kafka/data], ports: [9096]} # noqa: fqcn[canonical]
       register: host
       failed_when: not host.report.kafka_active or 'asked' not in host.report.clock
 
     - name: Old | Wait for the node  # noqa: fqcn[canonical]
-      kraftops.kafka.node_ready: {node_id: 11, broker: "{{ own }}", log: /var/log/kafka/server.log}
+      kraftops.kafka.node_ready: {node_id: 11, broker: "{{ own }}", log: /var/log/kafka/server.log} # noqa: fqcn[canonical]
       register: ready
       failed_when: ready.voters != [11, 12, 13]
 
@@ -46,7 +46,7 @@
         timeout: 120
 
     - name: Old | Count its replicas  # noqa: fqcn[canonical]
-      kraftops.kafka.data_at_risk: {address: "{{ own }}", directories: [/var/lib/kafka/data], removed: [/var/lib/kafka/data]}
+      kraftops.kafka.data_at_risk: {address: "{{ own }}", directories: [/var/lib/kafka/data], removed: [/var/lib/kafka/data]} # noqa: fqcn[canonical]
       register: risk
       failed_when: risk.why != '' or risk.replicas['/var/lib/kafka/data'] < 3
 
@@ -81,7 +81,7 @@
       failed_when: configs is failed or configs.changes | length != 2 or configs.foreign != []
 
     - name: Old | Read them  # noqa: fqcn[canonical]
-      kraftops.kafka.live_configs: {address: "{{ own }}", node_id: 11}
+      kraftops.kafka.live_configs: {address: "{{ own }}", node_id: 11} # noqa: fqcn[canonical]
       register: live
       failed_when: live.why != '' or live.configs['num.io.threads'].value != '9'
 
@@ -98,28 +98,29 @@
       failed_when: configs is failed or configs.changes | map(attribute='to') | list != [none, none]
 
     - name: Old | Return the leaders  # noqa: fqcn[canonical]
-      kraftops.kafka.preferred_leaders: {address: "{{ own }}", node_id: 11}
+      kraftops.kafka.preferred_leaders: {address: "{{ own }}", node_id: 11} # noqa: fqcn[canonical]
       register: leaders
       failed_when: leaders.failed_partitions != {}
 
     - name: Old | Fail to drain a broker whose copies have no other place  # noqa: fqcn[canonical]
-      kraftops.kafka.partition_balance: {bootstrap: ["{{ own }}"], drain: ["13"], execute: true}
+      kraftops.kafka.partition_balance: {bootstrap: ["{{ own }}"], drain: ["13"], execute: true} # noqa: fqcn[canonical]
       register: balance
       failed_when: balance is not failed or balance is changed or balance.done != []
 
     - name: Old | Fetch the logs  # noqa: fqcn[canonical]
-      kraftops.kafka.log_fetch: {directory: /var/log/kafka, logs: [server.log], since: 0, dest: "{{ folder }}/logs"}
+      kraftops.kafka.log_fetch: {directory: /var/log/kafka, logs: [server.log], since: 0, dest: "{{ folder }}/logs"} # noqa: fqcn[canonical]
       register: fetched
 
     - name: Old | Merge them  # noqa: fqcn[canonical]
-      kraftops.kafka.log_merge: {folder: "{{ folder }}/logs", dest: "{{ folder }}/merged.log", since: 0, fetched: {broker-1: "{{ fetched }}"}}
+      kraftops.kafka.log_merge: # noqa: fqcn[canonical]
+        {folder: "{{ folder }}/logs", dest: "{{ folder }}/merged.log", since: 0, fetched: {broker-1: "{{ fetched }}"}}
       delegate_to: localhost
       become: false
       register: merged
       failed_when: merged.lines | length == 0
 
     - name: Old | Keep a unit running  # noqa: fqcn[canonical]
-      kraftops.kafka.unit:
+      kraftops.kafka.unit: # noqa: fqcn[canonical]
         units: [{name: node_exporter.service}]
       register: unit
       failed_when: unit.actions != []
@@ -130,7 +131,7 @@
   gather_facts: false
   tasks:
     - name: Old | Install a program in another place  # noqa: fqcn[canonical]
-      kraftops.kafka.artifact: {component: klag_exporter, version: 0.1.29, source: "{{ kafka_artifacts }}", root: /opt/old-calls}
+      kraftops.kafka.artifact: {component: klag_exporter, version: 0.1.29, source: "{{ kafka_artifacts }}", root: /opt/old-calls} # noqa: fqcn[canonical]
       register: program
       failed_when: "'klag-exporter' not in program.digest or 'libssl3t64' not in program.packages"
 
