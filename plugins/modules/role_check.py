@@ -17,7 +17,7 @@ description:
 options:
   groups: {description: The groups on whose hosts a role for users runs., type: list, elements: str, default: []}
   playbook: {description: The playbook to run in place of an internal role., type: str, default: ""}
-  unless: {description: A variable; if it has a value, an internal role runs in any play., type: str, default: ""}
+  unless: {description: "A variable; if it has a value, an internal role runs in any play.", type: str, default: ""}
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 author: The kraftops.kafka maintainers (@kraftops)
 """
