@@ -13,6 +13,7 @@ from ansible.plugins.action import ActionBase
 
 from ..module_utils._artifact.catalogue import ArtifactError
 from ..module_utils._steps.artifact_install import ARGUMENTS
+from ..module_utils._steps.compare import add_details
 from ..plugin_utils._artifact_plan import plan_artifact
 from ..plugin_utils._role_steps import RoleSteps, Step
 from ..plugin_utils._supplied import Read, read_public
@@ -76,7 +77,8 @@ def add_differences(total: dict[str, Any], more: dict[str, Any]) -> None:
     """Add what a further call has found of a component."""
     total["changed"] = total["changed"] or more["changed"]
     total["lines"] = [*total["lines"], *more["lines"]]
-    total["steps"] = {**total["steps"], **more["steps"]}
+    for kind, details in more["steps"].items():
+        add_details(total["steps"].setdefault(kind, {}), details)
 
 
 def complete_step(step: dict[str, dict[str, Any]], read: Read) -> None:
