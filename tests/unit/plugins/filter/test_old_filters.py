@@ -65,7 +65,7 @@ def test_listeners(inventory):
         "problems": [],
         "warnings": [],
     }
-    assert call("listeners", inventory.model(), "nobody")["problems"]
+    assert call("listeners", inventory.model(), "unknown-host")["problems"]
 
 
 def test_health_questions(make):

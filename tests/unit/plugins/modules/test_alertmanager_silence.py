@@ -90,11 +90,11 @@ def test_only_its_own_silence_is_known(run_module: Any, url: str, other: dict[st
     assert len(silences(url)) == 2
 
 
-def test_a_silence_of_somebody_else_is_left_alone(run_module: Any, url: str) -> None:
-    run_module(alertmanager_silence.main, arguments(url, author="somebody"))
+def test_a_silence_of_another_author_is_left_alone(run_module: Any, url: str) -> None:
+    run_module(alertmanager_silence.main, arguments(url, author="on-call"))
     assert run_module(alertmanager_silence.main, arguments(url, state="absent"))["changed"] is False
     assert run_module(alertmanager_silence.main, arguments(url))["changed"] is True
-    assert {one["createdBy"] for one in silences(url)} == {"somebody", "kraftops.kafka"}
+    assert {one["createdBy"] for one in silences(url)} == {"on-call", "kraftops.kafka"}
 
 
 def test_absent(run_module: Any, url: str) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -44,6 +45,12 @@ def test_silent() -> None:
     assert snapshot(quorum=quorum({12: 4999, 13: 5000})).silent == {13}
     assert snapshot(quorum=quorum({12: None}), fenced=(12,)).silent == frozenset()
     assert snapshot(quorum=None).silent == frozenset()
+
+
+def test_a_combined_node_with_a_new_disk_is_not_silent_because_of_its_lost_voter():
+    view = quorum()
+    lost = replace(view.observers[12], log_end_offset=-1, last_fetch_ms=-1, last_caught_up_ms=-1)
+    assert snapshot(quorum=replace(view, voters={**view.voters, 12: lost})).silent == frozenset()
     assert snapshot(quorum=quorum(leader=-1)).silent == frozenset()
 
 
