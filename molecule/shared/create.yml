@@ -1,5 +1,6 @@
 ---
-# For a scenario's create.yml, with vars containers_name, containers_inventory and containers_debian, and perhaps containers_hardened.
+# For a scenario's create.yml, with vars containers_name, containers_inventory and containers_debian, and perhaps containers_hardened and
+# containers_options.
 - name: Provide Docker and the software
   ansible.builtin.import_playbook: prepare.yml
 
@@ -17,6 +18,6 @@
   tasks:
     - name: Create | Start the containers
       ansible.builtin.command:
-        argv: "{{ containers_command + (['--hardened'] if containers_hardened | default(false) else []) }}"
+        argv: "{{ containers_command + (['--hardened'] if containers_hardened | default(false) else []) + containers_options | default([]) }}"
         chdir: "{{ playbook_dir }}/../.."
       changed_when: true

@@ -22,6 +22,9 @@ PYTHON_SCRIPTS = ("tools/containers", "tools/demo", "tools/promtool-check")
 BASH_SCRIPTS = (
     "tools/engine",
     "tools/hardened_host.sh",
+    "tools/hosts/dnf.sh",
+    "tools/hosts/firewalls.sh",
+    "tools/hosts/plain.sh",
     "tools/image",
     "tools/molecule",
     "tools/node",

@@ -1,0 +1,72 @@
+"""The images of test hosts: Debian from tools/image, and what a script makes of another image."""
+
+from __future__ import annotations
+
+import hashlib
+import secrets
+import shutil
+import subprocess
+import tempfile
+from collections.abc import Sequence
+from pathlib import Path
+
+from tools import interpreters
+from tools.docker_cli import RefusedError, docker, run
+
+TOOLS = Path(__file__).resolve().parent
+DEBIAN, HARDENED = "kraftops-kafka/debian", "kraftops-kafka/hardened"
+OLDEST_PYTHON = "3.9"
+BOOT = ('--change=CMD ["/lib/systemd/systemd"]', "--change=ENV container=docker")
+
+
+def find_image(choice: str, hardened: bool = False) -> str:
+    """Return the image for 12, 13, firewalls, dnf or the name of any image; what is missing is made."""
+    if choice == "firewalls":
+        return derive_image("kraftops-kafka/firewalls", find_image("12"), "hosts/firewalls.sh")
+    if choice == "dnf":
+        return derive_image("kraftops-kafka/dnf", find_image("13"), "hosts/dnf.sh", with_python=True)
+    if choice in ("12", "13"):
+        subprocess.run([str(TOOLS / "image"), f"debian{choice}"], check=True)
+        image = f"{DEBIAN}:{choice}"
+    elif "ops" in docker("run", "--rm", choice, "ls", "/home", timeout=900).split():
+        image = choice
+    else:
+        # Not hardened: that script is written for Debian.
+        return derive_image("kraftops-kafka/plain", choice, "hosts/plain.sh")
+    return derive_image(HARDENED, image, "hardened_host.sh") if hardened else image
+
+
+def derive_image(repository: str, base: str, script: str, with_python: bool = False) -> str:
+    """Return the image that a script of tools/ makes of another one."""
+    text = (TOOLS / script).read_text()
+    digest = hashlib.sha256((docker("image", "inspect", "--format={{.Id}}", base) + text).encode()).hexdigest()[:12]
+    tag = f"{repository}:{digest}"
+    if not docker("image", "ls", "--quiet", tag).strip():
+        with tempfile.TemporaryDirectory() as folder:
+            mounts = [f"--volume={provide_python(Path(folder))}:/mnt/python:ro"] if with_python else []
+            build_image(tag, base, text, mounts)
+    return tag
+
+
+def build_image(tag: str, base: str, script: str, mounts: Sequence[str]) -> None:
+    """Run a script in a new container, and keep the result."""
+    builder = f"kraftops-building-{secrets.token_hex(4)}"
+    try:
+        docker("run", "--name", builder, *mounts, base, "sh", "-c", script, timeout=1800)
+        docker("commit", *BOOT, builder, tag, timeout=600)
+    finally:
+        docker("rm", "--force", builder)
+
+
+def provide_python(folder: Path) -> Path:
+    """Return an installation of the oldest Python for hosts that can be copied into an image; `folder` is for a new one."""
+    if shutil.which("micromamba"):
+        places = [f"--root-prefix={folder}/root", f"--prefix={folder}/python"]
+        run(["micromamba", "create", "--yes", *places, "--channel=conda-forge", f"python={OLDEST_PYTHON}"], timeout=900)
+        return folder / "python"
+    found = interpreters.find(OLDEST_PYTHON)
+    if found and not found.is_relative_to("/usr"):
+        return found.parents[1]
+    raise RefusedError(
+        f"the image dnf needs Python {OLDEST_PYTHON}: install micromamba, or that version with pyenv or uv"
+    )
