@@ -66,6 +66,7 @@ internal:
     - component_info
     - config_files
     - confirmation_check
+    - file_contexts
     - grafana_data_source_info
     - grafana_password
     - grafana_secret_key

@@ -18,6 +18,8 @@
         names: "{{ __preflight.names }}"
         users: "{{ __preflight.users }}"
         certificates: "{{ __preflight.certificates }}"
+        system: "{{ __preflight.system }}"
+        roles: "{{ 'monitoring' | kraftops.kafka.tagged_components(ansible_run_tags, ansible_skip_tags) }}"
       vars:
         __preflight: "{{ __kafka_model | kraftops.kafka.preflight_questions(inventory_hostname, 'monitoring') }}"
       register: __kafka_monitoring_report

@@ -12,8 +12,11 @@
   tasks:
     - name: Certificates | Install openssl
       kraftops.kafka.system_packages:
-        name: openssl
+        name: "{{ __kafka_system.openssl_packages }}"
+        manager: "{{ __kafka_system.manager }}"
         cache_valid_time: 86400
+      vars:
+        __kafka_system: "{{ (__kafka_report.report | default(__kafka_monitoring_report.report)) | kraftops.kafka.host_system }}"
 
     - name: Certificates | Request those that are missing or expire soon
       kraftops.kafka.kafka_certificate_request:

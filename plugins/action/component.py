@@ -71,7 +71,7 @@ class ActionModule(ActionBase):
             return {"failed": True, "msg": "; ".join(compared["lines"])}
         if compared["changed"]:
             total["diff"] = {"prepared": "\n".join(compared["lines"])}
-        for action, arguments in [] if self._task.check_mode else find_calls(step, found.get("missing", [])):
+        for action, arguments in [] if self._task.check_mode else find_calls(step, found):
             result = self._call(action, arguments)
             if result.get("failed") or result.get("unreachable"):
                 return result
@@ -119,16 +119,15 @@ def add_result(total: Result, step: Step, result: Result) -> None:
         total["ansible_facts"] = result["ansible_facts"]
 
 
-def find_calls(step: Step, missing: list[str]) -> list[tuple[str, dict[str, Any]]]:
+def find_calls(step: Step, found: Result) -> list[tuple[str, dict[str, Any]]]:
     """Return the modules, with their arguments, that make what a step has found missing."""
-    given = step.arguments
+    given, missing = step.arguments, found.get("missing")
     if not missing:
         return []
     if step.kind == "packages":
-        masked = [unit for package, unit in given.get("mask", {}).items() if package in missing]
         return [
-            *(("ansible.legacy.systemd_service", {"name": unit, "masked": True}) for unit in masked),
-            ("kraftops.kafka.system_packages", {"name": missing, "cache_valid_time": DAY}),
+            *(("ansible.legacy.systemd_service", {"name": unit, "masked": True}) for unit in found["mask"]),
+            ("kraftops.kafka.system_packages", {"name": missing, "manager": found["manager"], "cache_valid_time": DAY}),
         ]
     if step.kind == "sysctl":
         return [("ansible.legacy.command", {"argv": ["sysctl", "--load", given["file"]]})]

@@ -15,6 +15,7 @@ from ansible.plugins.action import ActionBase
 from ..module_utils._files.lasting_folder import find_obstacle
 from ..plugin_utils._authority import read_authority
 from ..plugin_utils._chain import describe_installed
+from ..plugin_utils._role_steps import list_packages
 from ..plugin_utils._supplied import inspect_certificate
 from ..plugin_utils._vault import make_reader
 
@@ -34,9 +35,12 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Run the module; both times are seconds since 1970 on the control node."""
         result: dict[str, Any] = super().run(tmp, task_vars)
+        arguments = dict(self._task.args)
+        if roles := [str(role) for role in arguments.get("roles", ())]:
+            arguments["packages"] = list_packages(roles, self._loader, self._templar, task_vars or {})
         asked = time.time()
         try:
-            answer = self._execute_module(module_name="kraftops.kafka.host_info", task_vars=task_vars)
+            answer = self._execute_module("kraftops.kafka.host_info", arguments, task_vars=task_vars)
         except AnsibleConnectionFailure:
             raise
         except AnsibleError as problem:

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Run Ansible's apt module so that it restarts no service, and waits for another package manager on every ansible-core."""
+"""Run Ansible's apt or dnf module so that it restarts no service, and waits for another package manager on every ansible-core."""
 
 from __future__ import annotations
 
@@ -11,7 +11,12 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
+from ..module_utils._host.operating_systems import APT, DNF
+from ..module_utils._host.packages import spell_for_dnf
+
 OPTIONS = {
+    "manager": {"type": "str", "choices": [APT, DNF], "default": APT},
+    "release": {"type": "str", "default": ""},
     "name": {"type": "list", "elements": "str"},
     "upgrade": {"type": "bool", "default": False},
     "cache_valid_time": {"type": "int", "default": 0},
@@ -23,6 +28,15 @@ LOCKED = re.compile("Could not get lock|Failed to lock|Unable to lock|Unable to 
 PAUSE = 5
 
 
+def ask_dnf(options: dict[str, Any]) -> dict[str, Any]:
+    """Return the arguments of the module dnf, which waits for a lock by itself."""
+    common = {"install_weak_deps": False, "lock_timeout": options["timeout"]}
+    if not options["upgrade"]:
+        return {**common, "name": [spell_for_dnf(name) for name in options["name"]], "state": "present"}
+    release = {"releasever": options["release"]} if options["release"] else {}
+    return {**common, **release, "name": ["*"], "state": "latest", "update_cache": True}
+
+
 class ActionModule(ActionBase):
     """Documented with the module of the same name."""
 
@@ -30,6 +44,8 @@ class ActionModule(ActionBase):
         """Repeat while a lock is held: before ansible-core 2.19, apt's own lock_timeout does not reach apt-get."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         _checked, options = self.validate_argument_spec(OPTIONS, mutually_exclusive=[("name", "upgrade")])
+        if options["manager"] == DNF:
+            return {**result, **self._execute_module("ansible.legacy.dnf", ask_dnf(options), task_vars=task_vars)}
         arguments = {
             **({"upgrade": "safe"} if options["upgrade"] else {"name": options["name"], "install_recommends": False}),
             "update_cache": True,

@@ -34,7 +34,7 @@ _value:
   description: >-
     C(directories) (the metadata log's first), C(log_dir) (of a node), C(ports), C(names) that the host must resolve, C(users) that
     the roles create there, C(tls_dir) of the cluster, C(certificates) from another authority, C(plaintext_port) of a broker, and for a
-    monitoring host C(units) that may listen.
+    monitoring host C(units) that may listen. C(system) is what the inventory adds to the table of systems.
   type: dict
 """
 
@@ -52,9 +52,11 @@ from ..module_utils._preflight.services import find_installed, port_owners
 def preflight_questions(model: Any, host: str, part: str = "kafka") -> dict[str, Any]:
     """Return the options for one host; see DOCUMENTATION."""
     typed = from_plain(model)
+    common = {"system": typed.systems.get(str(host), {})}
     if part == "components":
         services = [service for service in typed.services[str(host)] if service.installed]
         return {
+            **common,
             "ports": list(port_owners(services)),
             "users": list(dict.fromkeys(service.user for service in services)),
             "units": [f"{service.unit}.service" for service in services],
@@ -65,6 +67,7 @@ def preflight_questions(model: Any, host: str, part: str = "kafka") -> dict[str,
         }
     services = find_installed(typed, str(host), monitoring=part == "monitoring")
     questions = {
+        **common,
         "ports": list(port_owners(services)),
         "users": list(dict.fromkeys(service.user for service in services)),
         "certificates": [

@@ -11,11 +11,12 @@ version_added: 0.1.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description: Renders C(kafka-topics), C(kafka-configs) and the others as scripts that know the cluster's address and run java directly.
-positional: host, java
+positional: host, java, sudo_folder
 options:
   _input: {description: The cluster model., type: dict, required: true}
   host: {description: The node's inventory name., type: str, required: true}
   java: {description: The Java executable to run them with., type: str, required: true}
+  sudo_folder: {description: A folder in the path of sudo that gets a script to call each tool; empty for none., type: str, default: ""}
 """
 
 EXAMPLES = r"""
@@ -36,15 +37,17 @@ from dataclasses import asdict
 from typing import Any
 
 from ..module_utils._model.model import from_plain
-from ..module_utils._run.tools import FOLDER, MARK, tool_files
+from ..module_utils._run.tools import FOLDER, MARK, relay_files, tool_files
 
 
-def tools(model: Any, host: str, java: str) -> dict[str, Any]:
+def tools(model: Any, host: str, java: str, sudo_folder: str = "") -> dict[str, Any]:
     """Return the tool scripts of one node; see DOCUMENTATION."""
     typed = from_plain(model)
     node = typed.nodes[str(host)]
     files = tool_files(asdict(node), asdict(typed.clusters[node.cluster]), str(java))
-    return {"problems": [], "warnings": [], "files": files, "stale": {f"{FOLDER}/kafka-*": MARK}}
+    files += relay_files(str(sudo_folder)) if sudo_folder else []
+    stale = {f"{folder}/kafka-*": MARK for folder in (FOLDER, sudo_folder) if folder}
+    return {"problems": [], "warnings": [], "files": files, "stale": stale}
 
 
 class FilterModule:

@@ -61,6 +61,20 @@ options:
     description: The Java installation for Kafka; empty for the one that the role installs.
     type: str
     default: ""
+  system:
+    description: What the inventory adds to the table of systems, in C(like), C(packages) and C(programs).
+    type: dict
+    default: {}
+  roles:
+    description: The components that the run sets up on this host. The action plugin puts their packages into O(packages).
+    type: list
+    elements: str
+    default: []
+  packages:
+    description: Packages as the roles name them. The package manager is asked whether it could install those that are missing.
+    type: list
+    elements: str
+    default: []
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -79,6 +93,18 @@ report:
   type: dict
   contains:
     os: {description: "C(id), C(version) and C(name) from os-release.", type: dict}
+    system: {description: The value of O(system)., type: dict, returned: if that is set}
+    roles: {description: The value of O(roles)., type: list, returned: if that is set}
+    packages:
+      description:
+        - The C(manager), and the missing packages in C(wanted), each with its name in O(packages).
+        - C(unknown) are those that no repository has. C(error) is any other obstacle, C(unasked) why there is no answer.
+      type: dict
+      returned: if one of O(packages) is missing
+    hardening:
+      description: Whether C(selinux), C(fapolicyd) and C(fips) restrict the host, and C(noexec), the mount point of each such folder.
+      type: dict
+      returned: if any of them does
     machine: {description: The kernel's name of the architecture., type: str}
     identity:
       description: >-
@@ -136,7 +162,10 @@ from ..module_utils._host import info as _node_report
 from ..module_utils._host import log_filesystem as _log_filesystem
 from ..module_utils._host import process_state as _loaded_state
 from ..module_utils._host import storage as _storage
+from ..module_utils._host.hardening import read_hardening
 from ..module_utils._host.installation import find_others
+from ..module_utils._host.operating_systems import System, choose_system
+from ..module_utils._host.packages import ask_manager, find_missing
 
 UNIT = "kafka.service"
 EXPORTER_UNIT = "/etc/systemd/system/node_exporter.service"
@@ -163,13 +192,30 @@ def read_certificate(item: dict[str, Any], running: bool) -> dict[str, Any]:
     return {**item, "certificate": texts[0], "trusted": texts[1], "changed": changed}
 
 
+def read_packages(system: System, names: list[str]) -> dict[str, Any]:
+    """Return what the package manager says about the missing packages; nothing if none is missing."""
+    own = {found: name for name in names if name not in system.lacks for found in system.name_packages([name])}
+    wanted = {name: own[name] for name in find_missing(system.manager, list(own))}
+    return {"manager": system.manager, "wanted": wanted, **ask_manager(system.manager, list(wanted))} if wanted else {}
+
+
 def report(module: AnsibleModule) -> dict[str, Any]:
     """Read everything."""
     table, state, log_dir = _storage.read_mounts(), unit(module), module.params["log_dir"]
     others, running = find_others(), state["kafka_active"]
     before = [other for other in others if other["metadata_log_dir"] in module.params["directories"]]
+    release, hardening = _node_report.operating_system(), read_hardening(table)
+    system = choose_system(release, module.params["system"])
+    java_home = module.params["java_home"] or (system.java_home(platform.machine()) if system else "")
+    special = {
+        "system": module.params["system"],
+        "roles": module.params["roles"],
+        "packages": read_packages(system, module.params["packages"]) if system else {},
+        "hardening": hardening if any(hardening.values()) else {},
+    }
     return {
-        "os": _node_report.operating_system(),
+        "os": release,
+        **{name: found for name, found in special.items() if found},
         "machine": platform.machine(),
         "identity": _node_report.machine_identity(),
         "users": _node_report.find_users(module.params["users"]),
@@ -178,7 +224,7 @@ def report(module: AnsibleModule) -> dict[str, Any]:
         "memory_bytes": _node_report.memory_bytes(),
         "container": _node_report.find_container(),
         "java_home": module.params["java_home"],
-        "java": _node_report.java_installations(module.params["java_home"]),
+        "java": _node_report.java_installations(java_home),
         "names": {name: _node_report.resolve_name(name) for name in module.params["names"]},
         "listeners": _node_report.find_listeners(module.params["ports"], module.params["units"]),
         "unprivileged_port": _node_report.unprivileged_port(),
@@ -214,6 +260,9 @@ def main() -> None:
             "tls_dir": {"type": "str", "default": ""},
             "certificates": {"type": "list", "elements": "dict", "default": []},
             "java_home": {"type": "str", "default": ""},
+            "system": {"type": "dict", "default": {}},
+            "roles": {"type": "list", "elements": "str", "default": []},
+            "packages": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,
     )

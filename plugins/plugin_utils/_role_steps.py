@@ -24,7 +24,10 @@ HAS_TRUST = tuple(map(int, ansible_core.split(".")[:2])) >= (2, 19)
 KEYWORDS = ("when", "loop", "vars")
 LABELS = ("name", "stage", "register")
 # Options that are the same in all steps of a kind, with their variables.
-SHARED = {"artifact_install": {"source": "kafka_artifacts", "catalogue": "kafka_artifacts_catalogue"}}
+SHARED = {
+    "artifact_install": {"source": "kafka_artifacts", "catalogue": "kafka_artifacts_catalogue"},
+    "packages": {"like": "host_system_like", "names": "host_package_names"},
+}
 
 Variables = Mapping[str, Any]
 
@@ -43,6 +46,20 @@ class Step:
         return {self.kind: self.arguments, **({"register": self.register} if self.register else {})}
 
 
+def keep_kind(entries: list[Any], kind: str) -> list[Any]:
+    """Return the steps of one kind, in their blocks. The others are not evaluated, so they may need what is not known yet."""
+    pruned = ({**entry, "block": keep_kind(entry["block"], kind)} if "block" in entry else entry for entry in entries)
+    return [entry for entry in pruned if kind in entry or entry.get("block")]
+
+
+def list_packages(roles: Sequence[str], loader: Any, templar: Any, variables: Variables) -> list[str]:
+    """Return the packages that the steps of some roles install on a host."""
+    # Loading a role takes much longer than this.
+    having = [role for role in roles if "packages:" in (ROLES / role / "steps.yml").read_text(encoding="utf-8")]
+    steps = (step for role in having for step in RoleSteps(role, loader, templar, variables).read(only="packages"))
+    return list(dict.fromkeys(name for step in steps for name in step.arguments["name"]))
+
+
 class RoleSteps:
     """The steps of a role for one host. Each is filled in only at its turn, so it can use what earlier ones have registered."""
 
@@ -56,12 +73,12 @@ class RoleSteps:
         folder = str(ROLES / role)
         self._variables = {**self._load_variables(), **variables, "role_path": folder, "ansible_search_path": [folder]}
 
-    def read(self, stages: Sequence[str] = ()) -> Iterator[Step]:
-        """Yield the steps that apply to the host: all, or those of some stages."""
+    def read(self, stages: Sequence[str] = (), only: str = "") -> Iterator[Step]:
+        """Yield the steps that apply to the host: all, those of some stages, or `only` those of one kind."""
         listed = [step for step in self._load(self._role, "steps.yml") if not stages or step.get("stage") in stages]
         if unknown := set(stages) - {step.get("stage") for step in listed}:
             raise AnsibleError(f"The role {self._role} has no stage {', '.join(sorted(unknown))}.")
-        for step, names in self._select(listed, {}):
+        for step, names in self._select(keep_kind(listed, only) if only else listed, {}):
             [kind] = [key for key in step if key not in LABELS]
             shared = {option: self._variables.get(name) for option, name in SHARED.get(kind, {}).items()}
             given = {option: self._evaluate(value, names) for option, value in shared.items() if value is not None}

@@ -7,7 +7,7 @@
 
 - name: Install packages
   packages:
-    name: "{{ host_packages + ((__host_report | kraftops.kafka.host_system).java_packages if host_install_java | bool else []) }}"
+    name: "{{ host_packages + (['java'] if host_install_java | bool else []) }}"
 
 - name: Create the user kafka
   account: {name: kafka, uid: "{{ host_kafka_uid }}", gid: "{{ host_kafka_gid }}"}

@@ -7,7 +7,7 @@
   block:
     # If the host has no rsyslog yet, the package must not start one, which would write /var/log/syslog.
     - name: Install rsyslog and its output module for search servers
-      packages: {name: [rsyslog, rsyslog-elasticsearch], mask: {rsyslog: rsyslog.service}}
+      packages: {name: [rsyslog, rsyslog-elasticsearch, semanage], mask: {rsyslog: rsyslog.service}}
 
     - name: Create the user log_shipper
       account: {name: log_shipper}
@@ -33,6 +33,13 @@
           - {path: /etc/systemd/system/log_shipper.service, template: log_shipper.service.j2}
           - "{{ __log_shipper_library.files }}"
         absent_globs: [/etc/log_shipper/*, "{{ __log_shipper_home }}/bin/*", "{{ __log_shipper_home }}/lib/ansible_collections/**/*.py"]
+
+    # rsyslog is confined to its own state and to logs. Kafka and the exporters are not confined, so they can still use these folders.
+    - name: Let SELinux allow the shipper its directories
+      when: __log_shipper_system.selinux
+      file_contexts:
+        types: >-
+          {{ {__log_shipper_state: 'syslogd_var_lib_t', __log_shipper_node.app_log_dir: 'var_log_t', __log_shipper_textfile_dir: 'var_log_t'} }}
 
     # While no server answers, the shipper is not started: without the template, its first event would create an index, not a data stream.
     - name: Update the index template on the search server

@@ -23,6 +23,11 @@
       when: __monitoring_has_proxy | bool
       packages: {name: [stunnel4]}
 
+    # Not every package creates it.
+    - name: Create the user of the proxy
+      when: __monitoring_has_proxy | bool
+      account: {name: stunnel4}
+
     - name: Write the configuration for the programs' web servers
       config_files:
         directories: [{path: /etc/monitoring_tls}]
@@ -45,7 +50,7 @@
       - name: kafka_jmx_proxy.service
         when: __monitoring_has_proxy | bool
         files:
-          - /usr/bin/stunnel4
+          - "{{ __monitoring_system.programs.stunnel }}"
           - "{{ __monitoring_proxy_config }}"
           - "{{ __kafka_model.monitoring_tls.certificate }}"
           - "{{ __kafka_model.monitoring_tls.trust }}"

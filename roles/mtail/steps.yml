@@ -4,6 +4,11 @@
   when: __mtail_runs | bool
   packages: {name: [mtail]}
 
+# Not every package creates it.
+- name: Create the user mtail
+  when: __mtail_runs | bool
+  account: {name: mtail}
+
 # As the role host does, which a play of the user's own may not have run.
 - name: Create the user kafka
   when: __mtail_runs | bool and not __mtail_external
@@ -25,6 +30,6 @@
     units:
       - name: kafka_mtail.service
         when: __mtail_runs | bool
-        files: ["{{ __mtail_program }}", /usr/bin/mtail]
+        files: ["{{ __mtail_program }}", "{{ __mtail_system.programs.mtail }}"]
         ready_url: "http://{{ mtail_bind_address | kraftops.kafka.endpoint(mtail_port, local=true) }}/metrics"
     gone: kafka_mtail.service

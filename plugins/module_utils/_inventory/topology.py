@@ -22,7 +22,7 @@ from .._config.listeners import PORTS, find_client_protocol, target_step
 from .._config.synonyms import head_of
 from .._model.external import ExternalNode
 from .._model.model import UNKNOWN_ID, Cluster, Model, MonitoringNode, Node
-from . import conflicts, external
+from . import conflicts, external, system_variables
 from .components import BROKERS, COMPONENTS, CONTROLLERS, EXTERNAL, KAFKA, Settings, find_services
 from .exporter_ports import VARIABLE as EXPORTER_PORT
 from .exporter_ports import number_clusters
@@ -91,11 +91,21 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
             external_clusters=watched,
             external_nodes=outside,
             numbered_exporters=numbered,
+            systems=_read_declared(readers, system_variables.VARIABLES),
         )
     )
     external.check_clusters(model, readers, findings)
     conflicts.find_conflicts(model, findings)
     return model, findings, readers
+
+
+def _read_declared(readers: Readers, variables: Mapping[str, tuple[str, Any, Any]]) -> dict[str, dict[str, Any]]:
+    """Return by host and key the values of those variables that are set; other hosts are left out."""
+    found = {
+        host: {key: reader.get(name) for key, (name, *_how) in variables.items() if reader.has(name)}
+        for host, reader in readers.items()
+    }
+    return {host: values for host, values in found.items() if values}
 
 
 def _connect(model: Model) -> Model:

@@ -170,6 +170,8 @@ class Model:
     external_nodes: dict[str, ExternalNode] = field(default_factory=dict)
     numbered_exporters: list[str] = field(default_factory=list)
     """If several clusters set no port for their lag exporter, their names. A port on the monitoring host counts before the model's."""
+    systems: dict[str, dict[str, Any]] = field(default_factory=dict)
+    """By host, what the inventory adds to the table of systems; only for hosts where it adds something."""
 
     @property
     def monitored_clusters(self) -> dict[str, Cluster | ExternalCluster]:
@@ -196,7 +198,7 @@ class Model:
 
 # Only the strings of JSON can have these. Before 2.19, ansible-core would take them for templates in a fact.
 _OPENING = re.compile(r"\{(?=[{%#])")
-_ONLY_FOR_PYTHON = {"services", "missing_programs", "properties", "log_levels", "listeners", "ports"}
+_ONLY_FOR_PYTHON = {"services", "systems", "missing_programs", "properties", "log_levels", "listeners", "ports"}
 
 
 def to_plain(model: Model) -> dict[str, Any]:

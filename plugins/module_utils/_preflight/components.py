@@ -14,8 +14,9 @@ from .._model.model import Model
 from .._model.results import HostResults
 from .access import cause_of
 from .external import check_agent_port, check_process
-from .nodes import check_system, check_unread
+from .nodes import check_unread
 from .services import check_ports
+from .system import check_host
 from .users import check_other_users
 
 AGENT = "jmx_exporter"
@@ -40,11 +41,11 @@ def check_components(
         return check_unread(host, cause_of(results.components_report))
     report = results.components_report["report"]
     services = [service for service in model.services[host] if service.installed and service.component in roles]
-    problems = check_system({"name": host}, report)
+    problems, warnings = check_host(host, report, services)
     missing = model.missing_programs.get(host, {}).get(ARCHITECTURES.get(report["machine"], ""), [])
     problems += [Problem(**problem) for problem in missing if problem["variable"].startswith(tuple(roles))]
-    found, warnings = check_other_users(host, [service.user for service in services], report)
-    problems += found
+    found, warned = check_other_users(host, [service.user for service in services], report)
+    problems, warnings = problems + found, warnings + warned
     if EXPORTER in roles:
         problems += check_trust(host, report["certificates"])
     if node := model.external_nodes.get(host):

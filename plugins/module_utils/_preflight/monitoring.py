@@ -11,8 +11,9 @@ from .._base.units import format_size, read_prometheus_size
 from .._model.model import Model, MonitoringNode
 from .access import Cause
 from .host_names import check_names
-from .nodes import GIB, NETWORK_FILESYSTEMS, check_clocks, check_system, check_unread
+from .nodes import GIB, NETWORK_FILESYSTEMS, check_clocks, check_unread
 from .services import check_ports, find_installed, moved_ports
+from .system import check_host
 from .users import check_other_users
 
 Report = dict[str, Any]
@@ -51,10 +52,10 @@ def check_monitors(
 def check_monitor(model: Model, name: str, report: Report) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings of one monitoring host that was read."""
     services = find_installed(model, name, monitoring=True)
-    problems = check_system({"name": name}, report) + check_ports(name, services, report)
-    found, warnings = check_other_users(name, [service.user for service in services], report)
-    problems += found
-    warnings += moved_ports(name, services, report)
+    problems, warnings = check_host(name, report, services)
+    found, warned = check_other_users(name, [service.user for service in services], report)
+    problems += check_ports(name, services, report) + found
+    warnings += warned + moved_ports(name, services, report)
     memory = report["memory_bytes"]
     text = f"{format_size(memory)} of memory"
     if memory < LEAST_MEMORY:

@@ -4,13 +4,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from typing import Any
 
 from .._base.problems import Problem
 from .._base.units import format_size
 from .._base.versions import LINES, minor_of
-from .._host.operating_systems import ARCHITECTURES, find_system, supported_systems
+from .._host.operating_systems import read_system
 from .._model.model import Model
 from .._model.service import Service
 from .access import Cause
@@ -19,6 +18,7 @@ from .directories import explain_hidden
 from .host_names import check_names
 from .listeners import check_listeners
 from .services import check_ports, find_installed
+from .system import check_host
 from .users import check_kafka_user, check_other_users
 
 Node = dict[str, Any]
@@ -30,31 +30,6 @@ BESIDE_HEAP = GIB
 MAX_CLOCK_DIFFERENCE = 1.0
 LOCAL_FILESYSTEMS = ("xfs", "ext4")
 NETWORK_FILESYSTEMS = ("nfs", "nfs4", "cifs", "smb3", "fuse.sshfs", "9p")
-
-
-def check_system(node: Node, report: Report) -> list[Problem]:
-    """Check that the operating system and architecture are supported."""
-    system, found = report["os"], report["os"]["name"] or "unknown"
-    if not find_system(system["id"], system["version"]):
-        fix = "Use a supported system; others are not tested and would fail midway"
-        return [Problem(node["name"], "operating system", found, f"not supported; use {supported_systems()}", fix)]
-    if report["machine"] not in ARCHITECTURES:
-        why = f"no programs exist for this architecture; supported are {' and '.join(ARCHITECTURES)}"
-        return [Problem(node["name"], "architecture", report["machine"], why, "Use a host with one of these")]
-    return []
-
-
-def check_shipper(node: Node, report: Report, services: Iterable[Service]) -> list[Problem]:
-    """Check that the system's rsyslog can send to a search server, if it is to."""
-    system = find_system(report["os"]["id"], report["os"]["version"])
-    if system is None or system.can_ship_logs or not any(service.user == "log_shipper" for service in services):
-        return []
-    why = f"the rsyslog of {system.title} {system.version} is too old for Elasticsearch 8 and OpenSearch 2"
-    return [
-        Problem(
-            node["name"], "log_shipper_enabled", "true", why, "Set it to false for this host, or upgrade its system"
-        )
-    ]
 
 
 def check_java(node: Node, report: Report, version: str) -> list[Problem]:
@@ -84,7 +59,7 @@ def check_java(node: Node, report: Report, version: str) -> list[Problem]:
 
 def system_java_home(report: Report) -> str:
     """Return where the system's packages put Java, empty on a system that is not supported."""
-    system = find_system(report["os"]["id"], report["os"]["version"])
+    system = read_system(report)
     return system.java_home(report["machine"]) if system else ""
 
 
@@ -184,15 +159,16 @@ def check_node(
     node: Node, services: list[Service], report: Report, version: str
 ) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings of one host that was read, except about its identity."""
-    problems = check_system(node, report) + check_memory(node, report)
+    problems, warnings = check_host(node["name"], report, services)
+    problems += check_memory(node, report)
     problems += check_java(node, report, version) + check_ports(node["name"], services, report)
-    problems += check_listeners(node, report) + check_shipper(node, report, services)
+    problems += check_listeners(node, report)
     logs = node["app_log_dir"]
     problems += [
         Problem(node["name"], "kafka_app_log_dir", logs, why, fix)
         for why, fix in explain_hidden(logs, "/var/log/kafka")
     ]
-    warnings = storage_advice(node, report) + hardware_advice(node, report)
+    warnings += storage_advice(node, report) + hardware_advice(node, report)
     users = [service.user for service in services]
     for found, warned in (check_kafka_user(node, report), check_other_users(node["name"], users, report)):
         problems += found

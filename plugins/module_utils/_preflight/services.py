@@ -15,6 +15,7 @@ Report = dict[str, Any]
 MONITORING = "monitoring"
 # Other installations give their units the same names.
 COMMON = ("alertmanager", "node_exporter", "prometheus")
+COCKPIT = 9090
 
 
 def find_installed(model: Model, host: str, monitoring: bool = False) -> list[Service]:
@@ -43,8 +44,18 @@ def check_ports(name: str, services: Iterable[Service], report: Report) -> list[
         process = f"{listener['command'] or 'a process'} (pid {listener['pid'] or 'unknown'}, user {listener['user']})"
         why = f"is in use by {process}" + (f" of {listener['unit']}" if listener["unit"] else "")
         fix = "Stop that process, or choose another port"
+        if is_cockpit(listener):
+            variable = next(key for key, port in owners[COCKPIT].ports.items() if port == COCKPIT)
+            why, fix = "is Cockpit's port, and in use", f"Set {variable} to another port, or switch off cockpit.socket"
+        elif listener["pid"] == 1:
+            fix = "Find its socket unit with systemctl list-sockets and stop that, or choose another port"
         problems.append(Problem(name, "port", str(listener["port"]), why, fix))
     return problems + check_units(name, owners.values(), report)
+
+
+def is_cockpit(listener: dict[str, Any]) -> bool:
+    """Return whether Cockpit seems to listen; systemd holds its port, also while it does not run."""
+    return listener["port"] == COCKPIT and (listener["pid"] == 1 or listener["command"].startswith("cockpit"))
 
 
 def check_units(name: str, services: Iterable[Service], report: Report) -> list[Problem]:

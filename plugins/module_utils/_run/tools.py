@@ -208,3 +208,16 @@ def tool_files(node: dict[str, Any], cluster: dict[str, Any], java: str) -> list
         )
         files.append({"path": f"{FOLDER}/{item.name}", "content": script, "mode": "0755"})
     return files
+
+
+def relay_files(folder: str) -> list[dict[str, str]]:
+    """Return a script in another folder for each tool, for a sudo whose path lacks FOLDER."""
+    script = '#!/bin/sh\n# Ansible managed\n# {name} of this node, for sudo. {mark}\nexec {home}/{name} "$@"\n'
+    return [
+        {
+            "path": f"{folder}/{item.name}",
+            "content": script.format(name=item.name, mark=MARK, home=FOLDER),
+            "mode": "0755",
+        }
+        for item in TOOLS
+    ]

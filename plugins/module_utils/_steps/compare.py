@@ -17,6 +17,7 @@ from . import (
     artifact_install,
     certificates,
     config_files,
+    file_contexts,
     grafana_data_source,
     grafana_password,
     grafana_secret_key,
@@ -113,6 +114,9 @@ KINDS = {
         describe_files,
     ),
     "fail": Kind({"msg": {"type": "str", "required": True}}, refuse_step, lambda _arguments, _result: []),
+    "file_contexts": Kind(
+        file_contexts.ARGUMENTS, file_contexts.set_contexts, lambda _arguments, result: result["actions"]
+    ),
     "grafana_data_source_info": Kind(
         grafana_data_source.ARGUMENTS, compare_data_source, lambda _arguments, result: [result["msg"]]
     ),
@@ -157,7 +161,8 @@ KINDS = {
         system.PACKAGES,
         system.compare_packages,
         lambda _arguments, result: [f"install {shorten_names(result['missing'])}"],
-        **SYSTEM,
+        has_module=False,
+        answers=("missing", "manager", "mask"),
     ),
     "prometheus_reload": Kind(
         prometheus_reload.ARGUMENTS,

@@ -7,44 +7,37 @@ import grp
 import os
 import pwd
 from collections.abc import Callable, Mapping
-from fnmatch import fnmatchcase
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
 from .._files.compare import read_text
+from .._host.info import operating_system
+from .._host.operating_systems import SYSTEMS, choose_system
+from .._host.packages import find_missing
 
 # `mask` has, by package, a unit that it must not start when it is newly installed.
-PACKAGES = {"name": {"type": "list", "elements": "str", "required": True}, "mask": {"type": "dict"}}
+# `like` and `names` are the inventory's additions to the table of systems.
+PACKAGES = {
+    "name": {"type": "list", "elements": "str", "required": True},
+    "mask": {"type": "dict"},
+    "like": {"type": "str"},
+    "names": {"type": "dict"},
+}
 GROUP = {"name": {"type": "str", "required": True}}
 # Only the name is compared; the others are for a new account.
 ACCOUNT = {**GROUP, "home": {"type": "str"}, "uid": {"type": "int"}, "gid": {"type": "int"}}
 SETTINGS = {"settings": {"type": "dict", "required": True}, "file": {"type": "path"}}
-# The second letter of dpkg-query(1) is the status. The first is only what was selected, such as h for a held package.
-INSTALLED = ("i", "W", "t")
-FORMAT = "${db:Status-Abbrev}\\t${Package}\\t${Version}\\n"
 
 
 def compare_packages(module: AnsibleModule) -> dict[str, Any]:
-    """Return the packages that are not installed; `name=version` may have wildcards, as for apt."""
-    wanted = [name.partition("=")[::2] for name in module.params["name"]]
-    installed = read_packages(module, [name for name, _version in wanted])
-    missing = [
-        f"{name}={version}" if version else name
-        for name, version in wanted
-        if name not in installed or not fnmatchcase(installed[name], version or "*")
-    ]
-    return {"changed": bool(missing), "missing": missing}
-
-
-def read_packages(module: AnsibleModule, names: list[str]) -> dict[str, str]:
-    """Return the versions of those packages that are installed."""
-    if not names:
-        return {}
-    # It ends with an error if it does not know one of them, and lists the others.
-    _code, out, _err = module.run_command(["dpkg-query", "--show", f"--showformat={FORMAT}", *names])
-    found = (line.split("\t") for line in out.splitlines())
-    return {name: version for status, name, version in found if status[1:2] in INSTALLED}
+    """Return the packages that are not installed, by the names of this system, with its package manager and the units to mask."""
+    declared = {"like": module.params["like"], "packages": module.params["names"]}
+    system = choose_system(operating_system(), declared) or SYSTEMS[0]
+    missing = find_missing(system.manager, system.name_packages(module.params["name"]))
+    units = (module.params["mask"] or {}).items()
+    masked = [unit for name, unit in units if set(system.name_packages([name])) & set(missing)]
+    return {"changed": bool(missing), "missing": missing, "manager": system.manager, "mask": masked}
 
 
 def compare_account(module: AnsibleModule) -> dict[str, Any]:

@@ -1,5 +1,5 @@
 ---
-# Packages that Kafka's hosts need besides Java.
+# Packages that Kafka's hosts need besides Java. Debian's names of these two work on every system.
 host_packages: [ca-certificates, procps]
 
 # Install the system's headless Java (17 on Debian 12 and Ubuntu 22.04, else 21). false: use an existing Java, see kafka_java_home.
@@ -22,5 +22,14 @@ host_kafka_gid: 0
 # the preflight refuses such a host.
 host_keep_kafka_user: false
 
-# HTTP proxy through which hosts download Kafka and the monitoring programs (http://proxy:3128); empty for none. apt has its own setting.
+# HTTP proxy through which hosts download Kafka and the monitoring programs (http://proxy:3128); empty for none. apt and dnf have their own.
 host_download_proxy: ""
+
+# For a system that is not supported, the id and version of the supported one that it is related to, such as "rhel 9" (docs/systems.md).
+host_system_like: ""
+
+# What to install in place of a package, by its name on Debian, or java: a name, a list, or [] for nothing.
+host_package_names: {}
+
+# Where mtail, rsyslogd and stunnel are, if not where the system has them; and sudo_tools, a folder in sudo's path that also gets Kafka's tools.
+host_program_paths: {}

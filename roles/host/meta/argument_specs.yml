@@ -9,7 +9,7 @@ argument_specs:
       - For users.
     options:
       host_packages:
-        description: Packages that Kafka's hosts need besides Java.
+        description: Packages that Kafka's hosts need besides Java. Debian's names of the default ones work on every system.
         type: list
         elements: str
         default: [ca-certificates, procps]
@@ -40,7 +40,21 @@ argument_specs:
         type: bool
         default: false
       host_download_proxy:
-        description: HTTP proxy through which hosts download Kafka and the monitoring programs (http://proxy:3128); empty for none. apt has its
-          own setting.
+        description: HTTP proxy through which hosts download Kafka and the monitoring programs (http://proxy:3128); empty for none. apt and dnf
+          have their own.
         type: str
         default: ""
+      host_system_like:
+        description: For a system that is not supported, the id and version of the supported one that it is related to, such as C(rhel 9).
+          Also for monitoring hosts, like the next two.
+        type: str
+        default: ""
+      host_package_names:
+        description: What to install in place of a package, by its name on Debian, or C(java). A name, a list, or C([]) for nothing.
+        type: dict
+        default: {}
+      host_program_paths:
+        description: Where C(mtail), C(rsyslogd) and C(stunnel) are, if not where the system has them; and C(sudo_tools), a folder in the path
+          of sudo that also gets Kafka's tools.
+        type: dict
+        default: {}

@@ -9,6 +9,8 @@
 - name: Reboot | Upgrade the packages
   kraftops.kafka.system_packages:
     upgrade: true
+    manager: "{{ __kafka_system.manager }}"
+    release: "{{ __kafka_system.upgrade_release }}"
   when: kafka_reboot_upgrade | bool
 
 # Its unit is enabled, so Kafka starts with the host.

@@ -3,7 +3,8 @@ __kafka_home: "/opt/kafka/kafka-{{ __kafka_cluster.version }}"
 __kafka_class_path: "{{ __kafka_home }}/libs/*"
 __kafka_python_version: 3.0.12
 
-__kafka_java: "{{ kafka_java_home or (__kafka_report.report | kraftops.kafka.host_system).java_home }}/bin/java"
+__kafka_system: "{{ __kafka_report.report | kraftops.kafka.host_system }}"
+__kafka_java: "{{ kafka_java_home or __kafka_system.java_home }}/bin/java"
 
 __kafka_jmx_version: "{{ jmx_exporter_version | default(__kafka_defaults.jmx_exporter_version) }}"
 __kafka_jmx_address: >-
@@ -16,7 +17,7 @@ __kafka_jmx_agent: >-
 __kafka_log_options:
   log4j2.yaml: -Dlog4j2.configurationFile=/etc/kafka/log4j2.yaml
   log4j.properties: -Dlog4j.configuration=file:/etc/kafka/log4j.properties
-__kafka_tools: "{{ __kafka_model | kraftops.kafka.tools(inventory_hostname, __kafka_java) }}"
+__kafka_tools: "{{ __kafka_model | kraftops.kafka.tools(inventory_hostname, __kafka_java, __kafka_system.programs.sudo_tools) }}"
 # While a node runs another version than the declared one, its tools and log configuration are held until its turn, so that they always
 # match the running version.
 __kafka_other_version: "{{ __kafka_running and __kafka_report.report.kafka_version not in ['', __kafka_cluster.version] }}"

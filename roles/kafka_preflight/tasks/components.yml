@@ -7,6 +7,8 @@
     names: "{{ __preflight.names }}"
     users: "{{ __preflight.users }}"
     certificates: "{{ __preflight.certificates }}"
+    system: "{{ __preflight.system }}"
+    roles: "{{ __kafka_roles }}"
   vars:
     __preflight: "{{ __kafka_model | kraftops.kafka.preflight_questions(inventory_hostname, 'components') }}"
   register: __kafka_components_report

@@ -9,6 +9,8 @@
     users: "{{ __preflight.users }}"
     tls_dir: "{{ __preflight.tls_dir }}"
     certificates: "{{ __preflight.certificates }}"
+    system: "{{ __preflight.system }}"
+    roles: "{{ 'kafka' | kraftops.kafka.tagged_components(ansible_run_tags, ansible_skip_tags) if __kafka_take_over | default(false) else [] }}"
     java_home: "{{ kafka_java_home | default('') }}"
   vars:
     __preflight: "{{ __kafka_model | kraftops.kafka.preflight_questions(inventory_hostname) }}"

@@ -9,6 +9,7 @@
     users: "{{ __preflight.users }}"
     tls_dir: "{{ __preflight.tls_dir }}"
     certificates: "{{ __preflight.certificates }}"
+    system: "{{ __preflight.system }}"
   vars:
     __preflight: "{{ __kafka_model | kraftops.kafka.preflight_questions(item) }}"
   delegate_to: "{{ item }}"

@@ -1,5 +1,5 @@
 ---
-# Send Kafka's own logs to a search server. If false, the shipper is removed from the hosts, except for Debian's packages.
+# Send Kafka's own logs to a search server. If false, the shipper is removed from the hosts, except for the system's packages.
 log_shipper_enabled: false
 # Addresses of the search servers (Elasticsearch 8 or 9, OpenSearch 2 or 3), each with scheme and port: https://search-1:9200.
 log_shipper_urls: []

@@ -10,7 +10,7 @@ argument_specs:
       log_shipper_enabled:
         type: bool
         description: >-
-          Send Kafka's own logs to a search server. If false, the shipper is removed from the hosts, except for Debian's packages.
+          Send Kafka's own logs to a search server. If false, the shipper is removed from the hosts, except for the system's packages.
         default: false
       log_shipper_urls:
         type: list

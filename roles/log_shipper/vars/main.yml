@@ -1,6 +1,8 @@
 ---
 __log_shipper_node: "{{ __kafka_model.nodes[inventory_hostname] }}"
 __log_shipper_cluster: "{{ __kafka_model.clusters[__log_shipper_node.cluster] }}"
+__log_shipper_system: >-
+  {{ __kafka_report.report | default(__kafka_components_report.report) | default({}) | kraftops.kafka.host_system }}
 __log_shipper_home: /opt/log_shipper
 __log_shipper_state: /var/lib/log_shipper
 __log_shipper_textfile_dir: "{{ node_exporter_textfile_dir | default(__kafka_defaults.node_exporter_textfile_dir) }}"

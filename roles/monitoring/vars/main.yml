@@ -6,6 +6,8 @@ __monitoring_hosts: "{{ __kafka_model.nodes | combine(__kafka_model.external_nod
 # The JMX exporter reads a key store only when Kafka starts, so with TLS of its own each renewal would take a rolling restart.
 __monitoring_has_proxy: >-
   {{ monitoring_tls_jmx | bool and (inventory_hostname in __kafka_model.nodes or inventory_hostname in __kafka_model.external_nodes) }}
+__monitoring_system: >-
+  {{ __kafka_report.report | default(__kafka_components_report.report) | default({}) | kraftops.kafka.host_system }}
 __monitoring_proxy_config: /etc/monitoring_tls/jmx_proxy.conf
 __monitoring_agent: >-
   {{ jmx_exporter_bind_address | default(__kafka_defaults.jmx_exporter_bind_address)

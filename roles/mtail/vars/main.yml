@@ -8,8 +8,8 @@ __mtail_system: "{{ __kafka_report.report | kraftops.kafka.host_system }}"
 # mtail serves its port even if it cannot compile a program. When it only compiles, it opens a port too, and it skips files with another
 # extension. In check mode it may be missing.
 __mtail_check: >-
-  /bin/sh -c '[ ! -x /usr/bin/mtail ] || { cp "$0" "$0.mtail"
-  && /usr/bin/mtail --logtostderr --compile_only --address=127.0.0.1 --port=0 --progs "$0.mtail"; }' %s
+  /bin/sh -c '[ ! -x {{ __mtail_system.programs.mtail }} ] || { cp "$0" "$0.mtail"
+  && {{ __mtail_system.programs.mtail }} --logtostderr --compile_only --address=127.0.0.1 --port=0 --progs "$0.mtail"; }' %s
 __mtail_log_config: "{{ __kafka_model | kraftops.kafka.log_config(inventory_hostname) }}"
 # Listed individually, so that rolled files, which have other names, are not read again.
 __mtail_logs: "{{ __mtail_log_config.logs | map('regex_replace', '^', __mtail_node.app_log_dir ~ '/') | join(',') }}"

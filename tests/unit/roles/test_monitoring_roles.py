@@ -449,7 +449,7 @@ UNITS: list[tuple[str, str, dict[str, Any], str]] = [
             "__mtail_programs": "/m",
             "__mtail_logs": "/l/a.log",
             "__mtail_hidden": ["/x"],
-            "__mtail_system": {"mtail_hides_profiler": True},
+            "__mtail_system": host_system({}),
         },
         "mtail_arguments",
     ),
@@ -503,7 +503,7 @@ def test_a_folder_with_a_blank_is_one_folder(role: str, template: str, names: di
 
 def test_an_address_with_a_per_cent_sign_in_the_name_of_a_unit() -> None:
     names = {"__log_shipper_home": "/o", "__log_shipper_textfile_dir": "/t", "__log_shipper_urls": ["https://s/a%2Fb"]}
-    text = render("log_shipper", "log_shipper.service.j2", **names)
+    text = render("log_shipper", "log_shipper.service.j2", __log_shipper_system=host_system({}), **names)
     assert "Kafka's logs to https://s/a%%2Fb\n" in text
 
 
@@ -552,3 +552,19 @@ def test_no_template_writes_a_value_without_the_rules_of_its_format() -> None:
         if RAW.match(line)
     ]
     assert found == []
+
+
+@pytest.mark.parametrize(
+    ("name", "version", "selinux", "program"),
+    [
+        ("debian", "13", True, "/usr/bin/stunnel4"),
+        ("rhel", "9", False, "/usr/bin/stunnel"),
+        ("rhel", "9", True, "/usr/bin/env /usr/bin/stunnel"),
+    ],
+)
+def test_the_proxy_starts_as_its_system_needs_it(name: str, version: str, selinux: bool, program: str) -> None:
+    system = host_system(
+        {"os": {"id": name, "version": version}, "machine": "x86_64", "hardening": {"selinux": selinux}}
+    )
+    names = {"__kafka_model": SECURED, "__monitoring_system": system, "__monitoring_proxy_config": "/c"}
+    assert f"\nExecStart={program} /c\n" in render("monitoring", "kafka_jmx_proxy.service.j2", **names)

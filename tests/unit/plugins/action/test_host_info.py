@@ -21,7 +21,7 @@ def call(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Any:
     action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.host_info")
 
     def run(answer: Any) -> dict[str, Any]:
-        def execute(_self: Any, module_name: str, task_vars: Any) -> Any:
+        def execute(_self: Any, module_name: str, _arguments: Any, task_vars: Any) -> Any:
             if isinstance(answer, Exception):
                 raise answer
             assert (module_name, task_vars) == ("kraftops.kafka.host_info", {"a": 1})

@@ -44,3 +44,9 @@ def test_recent_lists_that_lack_the_package_are_updated(monkeypatch):
 def test_another_error_is_final(monkeypatch: pytest.MonkeyPatch) -> None:
     unknown = {"failed": True, "msg": "No package matching 'mtail' is available"}
     assert run(monkeypatch, [unknown])[0] == unknown
+
+
+def test_dnf_installs_a_version_and_waits_by_itself(monkeypatch):
+    _result, action = run(monkeypatch, [{"changed": True}], manager="dnf", name=["stunnel=5.*"], timeout=7)
+    expected = {"name": ["stunnel-5.*"], "state": "present", "install_weak_deps": False, "lock_timeout": 7}
+    assert action._execute_module.call_args.args == ("ansible.legacy.dnf", expected)

@@ -31,6 +31,7 @@ def test_questions(fleet: Any, name: str, ports: list[int]) -> None:
         "users": ["node_exporter", "kafka", "mtail"],
         "tls_dir": "/srv/tls",
         "certificates": [],
+        "system": {},
     }
 
 

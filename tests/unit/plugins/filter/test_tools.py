@@ -19,3 +19,10 @@ def test_tools(fleet: Any) -> None:
     )
     assert "exec /opt/jdk/bin/java " in result["files"][1]["content"]
     assert "connection='--bootstrap-server broker-1:9092'" in result["files"][1]["content"]
+
+
+def test_another_folder_gets_a_script_that_calls_each_tool(fleet: Any) -> None:
+    result = FilterModule().filters()["tools"](fleet.whole_model(), "broker-1", "java", "/usr/sbin")
+    files = {file["path"]: file["content"] for file in result["files"]}
+    assert files["/usr/sbin/kafka-topics"].endswith(f'{MARK}\nexec /usr/local/bin/kafka-topics "$@"\n')
+    assert list(result["stale"]) == ["/usr/local/bin/kafka-*", "/usr/sbin/kafka-*"]

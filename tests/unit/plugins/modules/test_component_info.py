@@ -9,8 +9,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible.module_utils import basic
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._host import packages
+from ansible_collections.kraftops.kafka.plugins.module_utils._steps import system
 from ansible_collections.kraftops.kafka.plugins.modules import component_info
 
 OWNER = {"owner": getpass.getuser(), "group": grp.getgrgid(os.getgid()).gr_name}
@@ -21,7 +22,7 @@ PACKAGES = "hi \tmtail\t3.0.9\nrc \trsyslog\t8.2\n"
 @pytest.fixture
 def compare(run_module: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
     """Return a function that compares one component; no package manager is asked."""
-    monkeypatch.setattr(basic.AnsibleModule, "run_command", lambda *_arguments, **_options: (1, PACKAGES, ""))
+    monkeypatch.setattr(packages, "run_program", lambda *_command: (1, PACKAGES))
 
     def run(*steps: dict[str, Any]) -> dict[str, Any]:
         result = run_module(component_info.main, {"components": {"it": list(steps)}, "digest_key": "key"})
@@ -100,7 +101,7 @@ def test_live_kernel_settings(compare: Any) -> None:
     ("step", "line"),
     [
         ({"magic": {}}, "unknown step magic; the steps are account, artifact_install"),
-        ({"apt": {"name": [], "nmae": []}}, "apt: nmae. Supported parameters include: mask, name."),
+        ({"apt": {"name": [], "nmae": []}}, "apt: nmae. Supported parameters include: like, mask, name, names."),
         ({"config_files": {"files": [{"path": "/etc", "content": ""}]}}, "/etc: must be a file but is a directory."),
     ],
 )
@@ -121,3 +122,17 @@ def test_a_later_step_does_not_hide_the_files_that_an_earlier_one_holds(compare,
         {"config_files": {"files": [{"path": str(new), "content": "new\n", **OWNER}]}},
     )["steps"]["config_files"]
     assert ([item["path"] for item in found["held"]], found["changed_files"]) == ([str(held)], [str(new)])
+
+
+def test_packages_have_the_names_of_the_system_and_the_inventory(run_module, monkeypatch):
+    monkeypatch.setattr(system, "operating_system", lambda: {"id": "ol", "version": "9.4"})
+    monkeypatch.setattr(packages, "run_program", lambda *command: (0, "1 1-1") if "stunnel" in command else (1, "no"))
+    step = {
+        "name": ["procps", "stunnel4", "rsyslog", "mtail"],
+        "mask": {"rsyslog": "rsyslog.service", "stunnel4": "stunnel.service"},
+        "like": "rhel 9",
+        "names": {"rsyslog": "rsyslog8", "mtail": []},
+    }
+    result = run_module(component_info.main, {"components": {"it": [{"packages": step, "register": "found"}]}})
+    expected = {"missing": ["procps-ng", "rsyslog8"], "manager": "dnf", "mask": ["rsyslog.service"]}
+    assert result["components"]["it"]["registered"] == expected

@@ -23,10 +23,6 @@ def test_a_fit_host_has_nothing_to_say(running: Any) -> None:
 
 HELD = [
     (listener(9090), "python3 (pid 7, user root)"),
-    (
-        listener(9090, command="cockpit-tls", unit="cockpit.service"),
-        "cockpit-tls (pid 7, user root) of cockpit.service",
-    ),
     (listener(9090, unit="prometheus.service"), ""),
     (
         listener(3000, unit="grafana-server.service", command="grafana"),
@@ -48,13 +44,27 @@ def test_ports(running: Any, held: dict[str, Any], by: str) -> None:
     assert running.problems() == ([line] if by else [])
 
 
+@pytest.mark.parametrize(
+    "held", [{"command": "cockpit-tls", "unit": "cockpit.service"}, {"command": "systemd", "pid": 1}]
+)
+def test_cockpit_is_named(running: Any, held: dict[str, Any]) -> None:
+    running.add_monitor()["listeners"] = [listener(9090, **held)]
+    advice = "Set prometheus_port to another port, or switch off cockpit.socket"
+    assert running.problems() == [f"{NAME}: port = 9090: is Cockpit's port, and in use. {advice}."]
+
+
+def test_nobody_is_told_to_stop_systemd(running: Any) -> None:
+    running.add_monitor()["listeners"] = [listener(3000, command="systemd", pid=1)]
+    assert "Find its socket unit with systemctl list-sockets" in running.problems()[0]
+
+
 def test_system_and_memory(running: Any) -> None:
     report = running.add_monitor()
-    report["os"] = {"id": "rocky", "version": "9.4", "name": "Rocky Linux 9.4"}
+    report["os"] = {"id": "rocky", "version": "8.9", "name": "Rocky Linux 8.9"}
     report["memory_bytes"] = GIB // 4
     problems = running.problems()
     assert problems[0].startswith(
-        f"{NAME}: operating system = Rocky Linux 9.4: not supported; use Debian 12 and 13, Ubuntu 22.04"
+        f"{NAME}: operating system = Rocky Linux 8.9: not supported; use Debian 12 and 13, Ubuntu 22.04"
     )
     assert problems[1].startswith(
         f"{NAME}: hardware: has 256 MiB of memory, but a monitoring host needs at least 512 MiB"

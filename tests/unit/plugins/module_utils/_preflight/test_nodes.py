@@ -31,7 +31,7 @@ SYSTEMS = [
     ("ubuntu", "24.04", "", True),
     ("ubuntu", "26.04", "", True),
     ("ubuntu", "25.10", "Ubuntu 25.10", False),
-    ("rocky", "9.4", "Rocky Linux 9.4 (Blue Onyx)", False),
+    ("rocky", "8.9", "Rocky Linux 8.9", False),
     ("", "", "", False),
 ]
 
@@ -40,8 +40,9 @@ SYSTEMS = [
 def test_operating_system(fleet: Any, system: str, version: str, name: str, good: bool) -> None:
     fleet.reports[NAME]["os"] = {"id": system, "version": version, "name": name}
     line = (
-        f"{NAME}: operating system = {name or 'unknown'}: not supported; use Debian 12 and 13, Ubuntu 22.04, 24.04 and 26.04. Use a "
-        "supported system; others are not tested and would fail midway."
+        f"{NAME}: operating system = {name or 'unknown'}: not supported; use Debian 12 and 13, Ubuntu 22.04, 24.04 and 26.04, "
+        "RHEL 9 and 10, Rocky Linux 9 and 10, AlmaLinux 9 and 10, Amazon Linux 2023. "
+        "If it is a relative of one of them, name that one, such as host_system_like: rhel 9 (docs/systems.md)."
     )
     assert findings(fleet) == ([] if good else [line])
 

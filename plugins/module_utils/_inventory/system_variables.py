@@ -1,0 +1,60 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Read what the inventory says about a host's operating system, beyond the table of systems."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from .._base.values import BadValueError, parse_mapping, parse_text
+from .._host.hardening import TOOLS
+from .._host.operating_systems import PROGRAMS, SYSTEMS, find_named
+
+# Also what an rpm provides, such as a path, and a version. It must not look like an option.
+PACKAGE = re.compile(r"[A-Za-z0-9/][A-Za-z0-9/+._:~()=*-]*")
+PATH = re.compile(r"(/[A-Za-z0-9_+-][A-Za-z0-9._+-]*)+")
+
+
+def parse_like(value: Any) -> str:
+    """Return the id and version of a system in the table, or an empty string."""
+    text = parse_text(value)
+    if text and not find_named(text):
+        known = ", ".join(f"{system.id} {system.version}" for system in SYSTEMS)
+        raise BadValueError("not a supported system", f"Use one of {known}")
+    return text
+
+
+def parse_packages(value: Any) -> dict[str, list[str]]:
+    """Return the packages to install for each name."""
+    found = {name: own if isinstance(own, list) else [own] for name, own in parse_mapping(value).items()}
+    bad = [
+        name
+        for name, own in found.items()
+        if not all(isinstance(item, str) and PACKAGE.fullmatch(item) for item in own)
+    ]
+    if bad:
+        raise BadValueError(f"{', '.join(bad)}: not a package", "Use its name, a list of names, or [] for none")
+    return found
+
+
+def parse_programs(value: Any) -> dict[str, str]:
+    """Return the path of each program."""
+    found = parse_mapping(value)
+    if unknown := [name for name in found if name not in PROGRAMS]:
+        raise BadValueError(f"unknown: {', '.join(unknown)}", f"Valid keys are {', '.join(PROGRAMS)}")
+    paths = {name: path for name, path in found.items() if (name, path) != ("sudo_tools", "")}
+    if bad := [name for name, path in paths.items() if not (isinstance(path, str) and PATH.fullmatch(path))]:
+        raise BadValueError(f"{', '.join(bad)}: not an absolute path", "Use letters, digits and / . _ + -")
+    if found.get("sudo_tools") == TOOLS:
+        raise BadValueError(f"sudo_tools: the tools are in {TOOLS} already", 'Use "" if the path of sudo has that')
+    return found
+
+
+# By the key that choose_system takes: the variable, its parser, and the value that changes nothing.
+VARIABLES: dict[str, tuple[str, Any, Any]] = {
+    "like": ("host_system_like", parse_like, ""),
+    "packages": ("host_package_names", parse_packages, {}),
+    "programs": ("host_program_paths", parse_programs, {}),
+}
+READERS = {variable: (parse, nothing) for variable, parse, nothing in VARIABLES.values()}

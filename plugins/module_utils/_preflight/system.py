@@ -1,0 +1,128 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Check a host's operating system: whether it is supported, has the packages, and lets our programs run."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from .._base.problems import Problem
+from .._host.hardening import CACHE, OPT, TOOLS
+from .._host.operating_systems import ARCHITECTURES, DNF, find_system, read_system, supported_systems
+from .._model.service import Service
+
+Report = dict[str, Any]
+
+PAGE = "docs/systems.md"
+NEVER_RUN = (
+    "the collection is written for RHEL, Rocky Linux and AlmaLinux 9 and 10 and Amazon Linux 2023, and tested with dnf, firewalld "
+    "and Python 3.9 on Debian; it has never run on these systems"
+)
+# By component: the package that a system may lack, the variable that switches it off, and the alerts that go with it.
+OPTIONAL = {
+    "mtail": (
+        "mtail",
+        "mtail_enabled",
+        "KafkaLogErrors, KafkaLogFatal, KafkaAuthorizationDenials and KafkaLogCounterDown",
+    ),
+    "log_shipper": ("rsyslog", "log_shipper_enabled", "KafkaLogShippingStalled and KafkaLogShippingErrors"),
+}
+# Components whose service is a program in /opt.
+IN_OPT = ("alertmanager", "grafana", "kafka_exporter", "log_shipper", "node_exporter", "prometheus")
+NOEXEC = {
+    OPT: "the exporters and the collection's commands cannot start",
+    CACHE: "Kafka cannot load its libraries for snappy and zstd, and fails requests with such messages",
+    TOOLS: "Kafka's command line tools cannot start",
+}
+
+
+def check_host(name: str, report: Report, services: Iterable[Service]) -> tuple[list[Problem], list[Problem]]:
+    """Return problems and warnings about the system of one host, for the services that the collection runs there."""
+    if problems := check_system(name, report):
+        return problems, []
+    services = list(services)
+    refused, warnings = check_noexec(name, report, services)
+    problems = [*check_components(name, report, services), *check_packages(name, report), *refused]
+    return problems, [*warn_untested(name, report), *warn_hardening(name, report), *warnings]
+
+
+def check_system(name: str, report: Report) -> list[Problem]:
+    """Check that the operating system and architecture are supported."""
+    if not read_system(report):
+        why = f"not supported; use {supported_systems()}"
+        fix = f"If it is a relative of one of them, name that one, such as host_system_like: rhel 9 ({PAGE})"
+        return [Problem(name, "operating system", report["os"]["name"] or "unknown", why, fix)]
+    if report["machine"] not in ARCHITECTURES:
+        why = f"no programs exist for this architecture; supported are {' and '.join(ARCHITECTURES)}"
+        return [Problem(name, "architecture", report["machine"], why, "Use a host with one of these")]
+    return []
+
+
+def check_components(name: str, report: Report, services: Iterable[Service]) -> Iterator[Problem]:
+    """Yield the components that are switched on, and that the system cannot have."""
+    system = read_system(report)
+    for service in (service for service in services if service.component in OPTIONAL):
+        package, variable, alerts = OPTIONAL[service.component]
+        if system and (why := system.explain_lack(package)):
+            value, off = "true", "false"
+            if service.group == "kafka_external":
+                variable, value, off = "kafka_external_log_files", "", "[]"
+            fix = (
+                f"Set it to {off} for this host, which then lacks the alerts {alerts}; "
+                f"or name a package of your own in host_package_names[{package}]"
+            )
+            yield Problem(name, variable, value, why, fix)
+
+
+def check_packages(name: str, report: Report) -> Iterator[Problem]:
+    """Yield the packages that the run needs, and that the package manager cannot install."""
+    answer = report.get("packages") or {}
+    for package in answer.get("unknown", ()):
+        why = f"no repository of this host has it, says {answer['manager']}"
+        fix = f"Enable the repository that has it, or set host_package_names[{answer['wanted'][package]}] to its name here"
+        yield Problem(name, "package", package, why, fix)
+    if answer.get("error"):
+        why = f"{answer['manager']} cannot install this: {answer['error'].rstrip('.')}"
+        fix = "Repair the repositories or packages of this host, and run again"
+        yield Problem(name, "packages", ", ".join(answer["wanted"]), why, fix)
+
+
+def check_noexec(name: str, report: Report, services: Iterable[Service]) -> tuple[list[Problem], list[Problem]]:
+    """Return the folders in which programs cannot start: a problem if this run would start a service there, otherwise a warning."""
+    starts = any(service.component in IN_OPT and service.component in report.get("roles", ()) for service in services)
+    runs_kafka = bool(report.get("log_filesystem"))
+    problems: list[Problem] = []
+    warnings: list[Problem] = []
+    for path, point in report.get("hardening", {}).get("noexec", {}).items():
+        if path == OPT or runs_kafka:
+            why = f"{point} is mounted noexec, so {NOEXEC[path]}"
+            finding = Problem(name, "directory", path, why, f"Remove noexec, or mount {path} on its own without it")
+            (problems if path == OPT and starts else warnings).append(finding)
+    return problems, warnings
+
+
+def warn_untested(name: str, report: Report) -> Iterator[Problem]:
+    """Yield what nobody has tried or checked."""
+    system, release = read_system(report), report["os"]
+    advice = f"Try it on a test cluster first ({PAGE})"
+    if system and not find_system(release["id"], release["version"]):
+        why = f"is treated like {system.title} {system.version} because of host_system_like; this is not tested"
+        yield Problem(name, "operating system", release["name"], why, advice)
+    elif system and system.manager == DNF:
+        yield Problem(name, "operating system", release["name"], NEVER_RUN, advice)
+    answer = report.get("packages") or {}
+    if answer.get("unasked"):
+        why = f"not checked, because {answer['unasked']}"
+        yield Problem(name, "packages", ", ".join(answer["wanted"]), why, "See whether another package manager hangs")
+
+
+def warn_hardening(name: str, report: Report) -> Iterator[Problem]:
+    """Yield the hardening that may stop services. These are only warnings, because the host may allow them in other ways."""
+    found = report.get("hardening", {})
+    if found.get("fapolicyd"):
+        why = f"runs, and none of its rules names {OPT}, so it will keep Kafka and the exporters from starting"
+        yield Problem(name, "fapolicyd", "", why, f"Add the rules in {PAGE} first")
+    if found.get("fips"):
+        why = "is on, and the collection is not tested with it; Java may refuse Kafka's key files, and SCRAM passwords under 32 characters"
+        yield Problem(name, "FIPS mode", "", why, f"Use longer passwords, and try it on a test cluster first ({PAGE})")

@@ -1,0 +1,46 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Give directories the SELinux types that a confined service needs, in the policy and on the disk."""
+
+from __future__ import annotations
+
+import re
+
+from ansible.module_utils.basic import AnsibleModule
+
+from .step import Result
+
+ARGUMENTS = {"types": {"type": "dict", "required": True}}
+# A line of semanage-fcontext(8): the pattern, the kind of file, and the context.
+CONTEXT = re.compile(r"^(\S+)\s+all files\s+[^:\s]+:[^:\s]+:([^:\s]+)", re.MULTILINE)
+
+
+def make_pattern(directory: str) -> str:
+    """Return the pattern of a directory with all that is in it."""
+    return re.sub(r"[^\w/@-]", lambda found: f"\\{found.group()}", directory) + "(/.*)?"
+
+
+def run_tool(module: AnsibleModule, *command: str) -> str:
+    """Return what a tool of SELinux prints; fail with its error."""
+    code, out, err = module.run_command([module.get_bin_path(command[0], required=True), *command[1:]])
+    if code:
+        module.fail_json(msg=f"{' '.join(command)}: {' '.join((err or out).split())}")
+    return str(out)
+
+
+def set_contexts(module: AnsibleModule) -> Result:
+    """Add the missing rules, and relabel what has another type. A rule of the administrator for the same directory stays."""
+    types: dict[str, str] = module.params["types"]
+    # In check mode, the step that installs it has not run.
+    is_ready = not module.check_mode or module.get_bin_path("semanage")
+    listed = run_tool(module, "semanage", "fcontext", "--list", "--locallist") if is_ready else ""
+    known = dict(CONTEXT.findall(listed))
+    new = [directory for directory in types if make_pattern(directory) not in known]
+    for directory in [] if module.check_mode else new:
+        run_tool(module, "semanage", "fcontext", "--add", "--type", types[directory], make_pattern(directory))
+    # -i: a directory that is created later gets its type then.
+    options = ("-R", "-i", "-v", *(["-n"] if module.check_mode else []))
+    relabeled = [directory for directory in types if run_tool(module, "restorecon", *options, directory).strip()]
+    actions = [f"label {directory} as {types[directory]}" for directory in new]
+    actions += [f"restore the labels in {directory}" for directory in relabeled if directory not in new]
+    return {"changed": bool(actions), "actions": actions, "diff": {"prepared": "\n".join(actions)}}
