@@ -59,8 +59,8 @@ def find_missing(manager: str, names: Sequence[str]) -> list[str]:
 def read_debs(names: Sequence[str]) -> dict[str, list[str]]:
     """Return the versions of those packages that are installed."""
     # It ends with an error if it does not know one of them, and lists the others.
-    _code, said = run_program("dpkg-query", "--show", f"--showformat={FORMAT}", "--", *names)
-    found = (line.split("\t") for line in said.splitlines() if line.count("\t") == 2)
+    _code, output = run_program("dpkg-query", "--show", f"--showformat={FORMAT}", "--", *names)
+    found = (line.split("\t") for line in output.splitlines() if line.count("\t") == 2)
     return {name: [version] for status, name, version in found if status[1:2] in INSTALLED}
 
 
@@ -68,8 +68,8 @@ def read_rpms(names: Sequence[str]) -> dict[str, list[str]]:
     """Return the versions of what provides each name, with and without release: dnf installs that, whatever it is called."""
     found = {}
     for name in names:
-        code, said = run_program("rpm", "--query", "--queryformat=%{VERSION} %{EVR} ", "--whatprovides", "--", name)
-        found[name] = [] if code else said.split()
+        code, output = run_program("rpm", "--query", "--queryformat=%{VERSION} %{EVR} ", "--whatprovides", "--", name)
+        found[name] = [] if code else output.split()
     return found
 
 
@@ -93,11 +93,11 @@ def ask_manager(manager: str, names: Sequence[str]) -> dict[str, Any]:
 def ask_dnf(names: Sequence[str]) -> dict[str, Any]:
     """Let dnf plan the installation, and answer no."""
     options = ("--assumeno", "--setopt=install_weak_deps=False", "--setopt=strict=True")
-    _code, said = run_program("dnf", "install", *options, "--", *map(spell_for_dnf, names))
-    unknown = [name for name in names if spell_for_dnf(name) in DNF_UNKNOWN.findall(said)]
-    if unknown or DNF_WOULD.search(said):
+    _code, output = run_program("dnf", "install", *options, "--", *map(spell_for_dnf, names))
+    unknown = [name for name in names if spell_for_dnf(name) in DNF_UNKNOWN.findall(output)]
+    if unknown or DNF_WOULD.search(output):
         return {"unknown": unknown}
-    return {"error": " ".join((said.partition("Error:")[2] or said).split())}
+    return {"error": " ".join((output.partition("Error:")[2] or output).split())}
 
 
 def ask_apt(names: Sequence[str]) -> dict[str, Any]:
@@ -111,14 +111,14 @@ def ask_apt(names: Sequence[str]) -> dict[str, Any]:
             stream.write(OWN_LISTS.format(folder=folder))
         own = f"--config-file={folder}/apt.conf"
         _code, updated = run_program("apt-get", own, "update")
-        code, said = run_program(*SIMULATE, own, "install", "--", *names)
+        code, output = run_program(*SIMULATE, own, "install", "--", *names)
     if not code:
         return {}
     if failures := APT_ERROR.findall(updated):
         return {"error": f"the package lists cannot be updated: {failures[0].removeprefix(' to fetch').strip()}"}
-    errors = APT_ERROR.findall(said)
+    errors = APT_ERROR.findall(output)
     lacking = " ".join(
         line for line in errors if re.search("Unable to locate|no installation candidate|not found", line)
     )
     unknown = [name for name in names if name.partition("=")[0] in re.split("[ ']", lacking)]
-    return {"unknown": unknown} if unknown else {"error": " ".join(errors) or " ".join(said.split())}
+    return {"unknown": unknown} if unknown else {"error": " ".join(errors) or " ".join(output.split())}
