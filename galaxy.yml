@@ -30,6 +30,7 @@ build_ignore:
   - "*.kafka_tls*"
   - "*__pycache__*"
   - Makefile
+  - kafka-doctor.json
   - changelogs/fragments
   - molecule
   - pyproject.toml

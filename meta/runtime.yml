@@ -19,6 +19,7 @@ action_groups:
     - kafka_quorum_voter
     - kafka_registration
     - kafka_restart_gate
+    - kafka_state_info
     - kafka_voter_endpoints
 
 # Names of earlier releases. Ansible requires a removal_version: they stay at least until then.

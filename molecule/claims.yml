@@ -35,6 +35,7 @@ clusters:
   K15: {hosts: "`molecule/accidents/inventory`, Debian 13, with TLS, logins and ACLs"}
   K16: {hosts: "`molecule/release/inventory`, Debian 13, with TLS, logins and ACLs"}
   K17: {hosts: "`molecule/alone/hosts`, Debian 13, hardened; one Kafka set up without this collection"}
+  K21: {hosts: "`inventories/example` with the demo's traffic, Debian 13"}
 
 claims:
   cluster:
@@ -288,3 +289,13 @@ claims:
       today's `site.yml` on a cluster that the last release has set up, while messages flow: none is lost, and only what the plan names
       restarts (skipped in a clone without that commit); the examples of the public plugins run word for word; old modules and entry points
       work and name their successors; a second cluster does not move the lag exporter's port
+  doctor:
+    cluster: K21
+    minutes: 20
+    limit: 60
+    affected_by:
+      [playbooks/doctor.yml, playbooks/what_if.yml, roles/kafka_doctor/*, roles/kafka_what_if/*, plugins/module_utils/_doctor/*,
+       plugins/module_utils/_admin/groups.py, plugins/module_utils/_host/journal.py]
+    shows: >-
+      the demo has no finding but its lagging group; for thirteen faults, two of them at once, the doctor's first finding names the cause and
+      the host; no planted secret is in the bundle; what `what_if.yml` predicts for a rack is what Kafka reports when it has died

@@ -46,15 +46,19 @@ LOCAL = frozenset(
         "add_host",
         "assert",
         "debug",
+        "doctor_bundle",
+        "doctor_report",
         "fail",
         "group_by",
         "include_role",
         "include_tasks",
         "include_vars",
         "meta",
+        "option_check",
         "set_fact",
         "show_text",
         "validate_argument_spec",
+        "what_if_report",
     ]
 )
 # The groups of playbooks/stages/change.yml, whose plays are one rolling restart.

@@ -96,6 +96,10 @@ class HostResults:
     status_node = Registered()
     status_cluster = Registered()
     status_waiting = Registered()
+    # The doctor, and what-if.
+    symptoms = Registered()
+    state = Registered()
+    bundle = Registered()
 
     def __init__(self, variables: Mapping[str, Any]) -> None:
         """Remember where to look; nothing is copied yet."""

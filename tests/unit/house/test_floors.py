@@ -16,7 +16,7 @@ FLOORS = (
     ("_artifact", "_balance", "_config", "_log_shipping", "_logs", "_monitoring", "_rolling"),
     ("_host",),
     ("_logging", "_preflight", "_recovery", "_run"),
-    ("_steps",),
+    ("_doctor", "_steps"),
     ("_planning",),
     ("_access", "_topics"),
     ("_inventory",),

@@ -1,0 +1,19 @@
+---
+# A cluster of its own, because it loses disks, certificates and its quorum.
+shared_state: false
+ansible:
+  executor:
+    args:
+      ansible_playbook:
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/example
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/doctor/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
+  env:
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/example,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/doctor/connection.yml"
+scenario:
+  test_sequence:
+    - create
+    - converge
+    - verify
+    - destroy

@@ -1,0 +1,14 @@
+---
+# Find what is wrong: causes before their effects, then risks, then what could not be checked. Fails if there is a problem.
+# Changes nothing and takes no lock. -e kafka_doctor_bundle=bundle.tar.gz also packs logs and configuration. See docs/on_call.md.
+- name: Check the inventory
+  ansible.builtin.import_playbook: stages/check_inventory.yml
+
+- name: Examine the hosts and the clusters
+  hosts: kafka:monitoring
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Doctor
+      ansible.builtin.import_role:
+        name: kraftops.kafka.kafka_doctor

@@ -1,0 +1,14 @@
+---
+# What if these died now? -e kafka_what_if_rack=a, or -e kafka_what_if_hosts=broker-1,broker-2. Without a question, tries every rack and
+# every host. Changes nothing. See docs/on_call.md.
+- name: Check the inventory
+  ansible.builtin.import_playbook: stages/check_inventory.yml
+
+- name: Read the live clusters
+  hosts: kafka_brokers
+  become: true
+  gather_facts: false
+  tasks:
+    - name: What if
+      ansible.builtin.import_role:
+        name: kraftops.kafka.kafka_what_if

@@ -1,0 +1,139 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Collect a host's part of the bundle: only what is listed here, without secrets, within a size. Runs on hosts; changes nothing."""
+
+from __future__ import annotations
+
+import glob
+import json
+import os
+import re
+import time
+from collections.abc import Callable, Iterator, Mapping
+from functools import partial
+from typing import Any
+
+from .._base.local_http import get_answer
+from .._base.problems import HIDDEN
+from .._config.secret_values import is_secret
+from .._host import process_state
+from .._host.journal import run_program
+from .._logs import recent
+from .._logs.range import Range, read_range
+from .read_host import read_secrets
+from .redaction import redact_text
+
+# Never keys, client.properties, the heap dump, the request log, segments or the metadata log, which has the users' credentials.
+KAFKA_FILES = ("log4j2.yaml", "log4j.properties", "loggers.json", "manifest.json", "node.json", "dynamic-keys")
+TEXTFILES = "/var/lib/node_exporter/textfile/*.prom"
+# Their journals may quote the addresses of receivers and data sources, with tokens in them.
+PRIVATE_UNITS = ("alertmanager", "grafana")
+COMMANDS = {
+    "df": ("df", "-hT"),
+    "inodes": ("df", "-i"),
+    "memory": ("free", "-m"),
+    "uptime": ("uptime",),
+    "sockets": ("ss", "-ltn"),
+    "addresses": ("ip", "address"),
+    "routes": ("ip", "route"),
+    "failed_units": ("systemctl", "list-units", "--failed", "--no-pager"),
+}
+JOURNAL = ("journalctl", "--quiet", "--no-pager", "--output=short-iso", "--lines=2000")
+ENVIRONMENT = re.compile(r"(?m)^([ \t]*#?[ \t]*(?:Environment|SetCredential\w*)[ \t]*=)(?:.*\\\n)*.*")
+Source = tuple[str, Callable[[], str]]
+
+
+def collect_files(asked: Mapping[str, Any], most_bytes: int) -> tuple[dict[str, str], list[str]]:
+    """Return texts by their name in the archive, and what is missing or cut. Logs get what the rest leaves, at least half."""
+    since, secrets = time.time() - asked["seconds"], read_secrets(asked["secrets"])
+    files, gaps, left = {}, [], most_bytes // 2 if asked["node"] else most_bytes
+    for name, read in list_sources(asked, since):
+        try:
+            text = redact_text(read(), secrets)
+        except FileNotFoundError:
+            continue
+        except OSError as problem:
+            gaps.append(f"{name}: {problem}")
+            continue
+        files[name] = keep_end(text, left // 2)
+        left -= len(files[name].encode())
+        gaps += [f"{name}: only its end fits"] if files[name] != text else []
+    if asked["node"]:
+        left = most_bytes - sum(len(text.encode()) for text in files.values())
+        logs, cut = _read_logs(asked["node"]["log_dir"], since, left)
+        for name, text in logs:
+            files[f"logs/{name}"] = keep_end(redact_text(text, secrets), left)
+            left -= len(files[f"logs/{name}"].encode())
+        gaps += cut
+    return {name: text for name, text in files.items() if text}, gaps
+
+
+def _read_logs(directory: str, since: float, most_bytes: int) -> tuple[list[tuple[str, str]], list[str]]:
+    try:
+        excerpt = read_range(directory, recent.LOGS, Range(since, float("inf")), most_bytes)
+    except OSError as problem:
+        return [], [f"logs: {problem}"]
+    # Others may write in this directory, and a link there could lead to any file.
+    texts = [(name, text) for name, text in excerpt.texts if not os.path.islink(os.path.join(directory, name))]
+    return texts, ["logs: only the newest events fit"] if excerpt.cut is not None else []
+
+
+def keep_end(text: str, most_bytes: int) -> str:
+    """Return the last whole lines that fit."""
+    data = text.encode()
+    return text if len(data) <= most_bytes else data[len(data) - most_bytes :].partition(b"\n")[2].decode()
+
+
+def list_sources(asked: Mapping[str, Any], since: float) -> Iterator[Source]:
+    """Yield everything but Kafka's logs, what is small and important first."""
+    if asked["node"]:
+        yield "config/server.properties", partial(_describe_config, process_state.CONFIG_FOLDER, asked["secrets"])
+        yield "config/server_as_started.properties", partial(_describe_config, process_state.FOLDER, asked["secrets"])
+        yield from (
+            (f"config/{name}", partial(_read_end, f"{process_state.CONFIG_FOLDER}/{name}")) for name in KAFKA_FILES
+        )
+    yield from ((f"system/{name}", partial(_read_end, f"/etc/{name}")) for name in ("hosts", "os-release"))
+    yield from ((f"system/{name}.txt", partial(run_program, *words)) for name, words in COMMANDS.items())
+    yield from ((f"units/{unit}.service", partial(_show_unit, unit)) for unit in asked["units"])
+    window = f"--since=@{since:.0f}"
+    for unit in (unit for unit in asked["units"] if unit not in PRIVATE_UNITS):
+        yield f"journal/{unit}.log", partial(run_program, *JOURNAL, window, f"--unit={unit}.service")
+    yield "journal/kernel.log", partial(run_program, *JOURNAL, window, "--dmesg", "--priority=warning")
+    if asked["node"]:
+        yield "logs/gc.log", partial(_read_end, os.path.join(asked["node"]["log_dir"], "gc.log"))
+    yield from (
+        (f"metrics/{os.path.basename(path)}", partial(_read_end, path)) for path in sorted(glob.glob(TEXTFILES))
+    )
+    yield from ((f"metrics/{name}.txt", partial(_scrape, port)) for name, port in asked["metrics"].items())
+
+
+def _describe_config(folder: str, secrets: list[str]) -> str:
+    """Return the properties and JVM options as parsed, because a secret may span lines of the files, or stand in a comment."""
+    found = process_state.read_files(folder, reveal=True)
+    properties = {
+        key: HIDDEN if key in secrets or is_secret(key, (value,), None) else value
+        for key, value in found["properties"].items()
+    }
+    lines = [f"{key}={json.dumps(value)[1:-1]}" for key, value in sorted(properties.items())]
+    return "\n".join([*lines, "", "# jvm.options", *found["jvm_options"], ""]) if properties else ""
+
+
+def _read_end(path: str, most_bytes: int = 256 << 10) -> str:
+    # /etc/os-release is a link; in a directory of another user, a link could lead to any file.
+    flags = os.O_RDONLY | os.O_NONBLOCK | (0 if path.startswith("/etc/") else os.O_NOFOLLOW)
+    with open(os.open(path, flags), "rb") as stream:
+        start = stream.seek(max(stream.seek(0, os.SEEK_END) - most_bytes, 0))
+        data = stream.read(most_bytes)
+    return (data.partition(b"\n")[2] if start else data).decode("utf-8", "replace")
+
+
+def _show_unit(unit: str) -> str:
+    return ENVIRONMENT.sub(rf"\1{HIDDEN}", run_program("systemctl", "cat", "--no-pager", "--", f"{unit}.service"))
+
+
+def _scrape(port: int) -> str:
+    for scheme in ("http", "https"):
+        answer = get_answer(f"{scheme}://127.0.0.1:{port}/metrics", timeout=5)
+        if answer and answer.status == 200:
+            return "".join(line for line in answer.text.splitlines(keepends=True) if not line.startswith("#"))
+    raise OSError(f"port {port} serves no metrics")

@@ -1,0 +1,203 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Everything that was read about one cluster, as the rules see it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, fields
+from functools import cached_property
+from typing import Any, Optional
+
+from .._model.model import Model, Node
+from .._model.results import HostResults, RunResults
+from .._model.service import Service
+from .._preflight.access import cause_of, join_answers
+from .questions import KAFKA, Route, list_routes
+from .state import State, read_state
+
+MONITORING = "monitoring"
+
+
+@dataclass(frozen=True)
+class Limits:
+    """The thresholds that the doctor shares with the alerts, under their names."""
+
+    certificate_days: float = 30
+    lag_growing_messages: float = 1000
+    log_dir_free: float = 0.2
+    log_dir_inodes: float = 0.1
+    open_files: float = 0.8
+    retention_headroom: float = 0.1
+    skew: float = 0.3
+    skew_least: float = 20
+
+
+def choose_limits(thresholds: Mapping[str, Any]) -> Limits:
+    """Return the limits with the user's thresholds for alerts."""
+    given = {item.name: thresholds.get(item.name) for item in fields(Limits)}
+    return Limits(**{name: value for name, value in given.items() if isinstance(value, (int, float))})
+
+
+@dataclass(frozen=True)
+class Host:
+    """One host of the inventory. What could not be read is empty."""
+
+    name: str
+    node: Optional[Node]
+    services: list[Service]
+    routes: list[Route]
+    asked: bool = True
+    report: Mapping[str, Any] = field(default_factory=dict)
+    """Of host_info."""
+    symptoms: Mapping[str, Any] = field(default_factory=dict)
+    """Of kafka_symptom_info."""
+    failed: Mapping[str, Any] = field(default_factory=dict)
+    """Ansible's result of the first of them that did not run."""
+
+    @property
+    def is_silent(self) -> bool:
+        """Whether it was asked, and no module ran on it."""
+        return self.asked and not self.report and not self.symptoms
+
+    @property
+    def failure(self) -> str:
+        """Why it was not read."""
+        if "expected time frame" in self.errors or self.failed.get("timedout"):
+            return "did not answer within kafka_doctor_timeout"
+        return cause_of(self.failed).why
+
+    @property
+    def errors(self) -> str:
+        """All that Ansible said about it."""
+        return join_answers(self.failed.get("unread") or self.failed)
+
+    @property
+    def unit(self) -> Mapping[str, Any]:
+        """Kafka's unit; empty also while another installation runs the node."""
+        return {} if self.report.get("others") else dict(self.symptoms.get("units", {}).get(KAFKA, {}))
+
+    @property
+    def runs(self) -> bool:
+        """Whether Kafka has a process."""
+        return bool(self.unit.get("pid"))
+
+    @property
+    def answers(self) -> bool:
+        """Whether its node answers requests from its own host."""
+        return "answer" in self.symptoms and not self.symptoms["answer"]["error"]
+
+    @property
+    def follows(self) -> bool:
+        """Whether its node answers, and follows the active controller."""
+        return self.answers and not self.symptoms["answer"]["astray"]
+
+    @property
+    def has_bad_certificate(self) -> bool:
+        """Whether requests from this host may fail for that alone."""
+        return any(
+            item["flaw"] or item["ends"] < self.symptoms["time"] for item in self.symptoms.get("certificates", [])
+        )
+
+    def read_part(self, name: str, key: str) -> Any:
+        """Return one value of a part of the symptoms; None if that was not read."""
+        return self.symptoms.get(name, {}).get(key)
+
+    def is_listening(self, port: int) -> bool:
+        """Return whether a process is known to listen on a port."""
+        return any(listener["port"] == port for listener in self.report.get("listeners", []))
+
+
+@dataclass(frozen=True)
+class Case:
+    """One cluster; or the monitoring hosts, without any node."""
+
+    name: str
+    hosts: Mapping[str, Host]
+    state: Optional[State] = None
+    no_state: str = ""
+    """Why no broker has described the cluster."""
+    limits: Limits = Limits()
+    seconds: int = 900
+    """How long an event counts as recent."""
+    others: Mapping[str, Host] = field(default_factory=dict)
+    """All hosts of the inventory."""
+
+    @cached_property
+    def nodes(self) -> list[tuple[Host, Node]]:
+        """The hosts that have a node, with it."""
+        return [(host, host.node) for host in self.hosts.values() if host.node]
+
+    @cached_property
+    def quorums(self) -> list[Mapping[str, Any]]:
+        """Each view of a quorum whose leader has a majority."""
+        views = [host.read_part("answer", "quorum") for host in self.hosts.values()]
+        return [view for view in [*views, self.state.quorum if self.state else None] if view]
+
+    @cached_property
+    def lagging(self) -> frozenset[int]:
+        """The brokers that are missing in some ISR."""
+        state = self.state
+        return (
+            frozenset(replica for item in state.partitions for replica in state.find_missing(item))
+            if state
+            else frozenset()
+        )
+
+    def name_nodes(self, ids: Iterable[int]) -> tuple[str, ...]:
+        """Return the inventory names of nodes."""
+        names = {node.node_id: node.name for _host, node in self.nodes}
+        return tuple(names.get(node_id, f"node {node_id}") for node_id in sorted(set(ids)))
+
+
+def open_cases(model: Model, results: RunResults, limits: Limits, seconds: int) -> list[Case]:
+    """Return a case for each cluster with a host in `results`, and one for the monitoring hosts."""
+    hosts = {name: _describe_host(model, name, results.get(name)) for name in [*model.nodes, *model.monitoring]}
+    groups = {name: cluster.nodes for name, cluster in sorted(model.clusters.items())}
+    cases = []
+    for name, members in [
+        *groups.items(),
+        (MONITORING, [host for host in model.monitoring if host not in model.nodes]),
+    ]:
+        if any(hosts[host].asked for host in members):
+            state, why = find_state(results, members)
+            cases.append(Case(name, {host: hosts[host] for host in members}, state, why, limits, seconds, hosts))
+    return cases
+
+
+def find_state(results: RunResults, hosts: Iterable[str]) -> tuple[Optional[State], str]:
+    """Return the cluster as one of some hosts has read it, or why none has."""
+    answers = [
+        found for host in hosts if host in results and (found := results[host].state) and not found.get("skipped")
+    ]
+    if answers and answers[0].get("state"):
+        return read_state(answers[0]["state"]), ""
+    return None, (answers[0].get("reason") or cause_of(answers[0]).why) if answers else "no broker answers"
+
+
+def _describe_host(model: Model, name: str, results: Optional[HostResults]) -> Host:
+    services = [service for service in model.services[name] if service.installed]
+    known = (name, model.nodes.get(name), services, list_routes(model, name))
+    if results is None:
+        return Host(*known, asked=False)
+    reads = {"report": results.report} if name in model.nodes else {}
+    reads["symptoms"] = results.symptoms
+    failed = next((answer for key, answer in reads.items() if key not in answer), {})
+    return Host(*known, True, results.report.get("report", {}), results.symptoms.get("symptoms", {}), failed)
+
+
+def choose_readers(cases: Iterable[Case]) -> dict[str, list[str]]:
+    """Return the host that reads each cluster, with the brokers that it should not ask."""
+    readers = {}
+    for case in cases:
+        brokers = [host for host, node in case.nodes if node.is_broker]
+        good = [host for host in brokers if host.follows] or [host for host in brokers if host.answers]
+        good = good or [host for host in brokers if host.report.get("kafka_active") and not host.symptoms]
+        # A broker that Ansible has not read may still answer another node.
+        able = good or [
+            host for host, _node in case.nodes if "answer" in host.symptoms and not host.has_bad_certificate
+        ]
+        hopeful = [host.name for host in good or [host for host in brokers if not host.symptoms]]
+        if able and hopeful:
+            readers[able[0].name] = [host.name for host in brokers if host.name not in hopeful]
+    return readers

@@ -1,0 +1,119 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Apply all rules, and order what they find: causes before their effects, then risks, then what could not be checked."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+
+from .._base.problems import list_hosts
+from . import rules_clients, rules_cluster, rules_hosts, rules_network, rules_processes
+from .case import Case
+from .rule import Finding, Rule, Stage
+
+FILES = (rules_hosts, rules_processes, rules_network, rules_cluster, rules_clients)
+RULES = sorted(
+    (rule for file in FILES for rule in vars(file).values() if isinstance(rule, Rule)), key=lambda rule: rule.stage
+)
+PARTS = {
+    "units": "the processes",
+    "disks": "the disks",
+    "kernel": "the kernel's messages",
+    "connections": "the ports of other hosts",
+    "certificates": "the certificates",
+    "process": "Kafka's process",
+    "answer": "the node's own answers",
+    "logs": "Kafka's logs",
+    "last_words": "Kafka's last error",
+}
+
+
+@dataclass(frozen=True)
+class Entry:
+    """A finding in the report."""
+
+    cluster: str
+    rule: Rule
+    stage: Stage
+    finding: Finding
+
+
+def apply_rules(cases: Iterable[Case]) -> list[Entry]:
+    """Return the findings of all cases in their order. Whatever is wrong with a monitoring host, Kafka works without it."""
+    entries = [
+        Entry(case.name, rule, rule.stage if case.nodes else Stage.RISK, finding)
+        for case in cases
+        for rule in RULES
+        for finding in merge_findings(rule.check(case))
+    ]
+    return sorted(entries, key=lambda entry: entry.stage)
+
+
+def merge_findings(findings: Iterable[Finding]) -> Iterator[Finding]:
+    """Merge findings that say the same; evidence that only some hosts have gets their names."""
+    same: dict[str, list[Finding]] = {}
+    for finding in findings:
+        same.setdefault(finding.what, []).append(finding)
+    for group in same.values():
+        hosts = list(dict.fromkeys(host for finding in group for host in finding.hosts))
+        owners: dict[str, dict[str, None]] = {}
+        for finding in group:
+            for text in finding.evidence:
+                owners.setdefault(text, {}).update(dict.fromkeys(finding.hosts))
+        evidence = [
+            text if len(names) == len(hosts) else f"{list_hosts(names)}: {text}" for text, names in owners.items()
+        ]
+        yield group[0]._replace(hosts=hosts, evidence=evidence)
+
+
+def find_effects(cause: Entry, entries: Iterable[Entry]) -> list[Entry]:
+    """Return the later findings about the same hosts, which may follow from one."""
+    return [
+        entry
+        for entry in entries
+        if entry.cluster == cause.cluster
+        and cause.stage < entry.stage <= Stage.PARTITION
+        and set(entry.finding.hosts) & set(cause.finding.hosts)
+    ]
+
+
+def list_unchecked(case: Case) -> list[str]:
+    """Return what could not be checked, and why."""
+    hosts: dict[tuple[str, str], list[str]] = {}
+    for host in case.hosts.values():
+        gaps = [(PARTS[part], why) for part, why in host.symptoms.get("unread", {}).items()]
+        if not host.asked or host.is_silent:
+            gaps.append(("everything", host.failure if host.asked else "outside --limit"))
+        elif host.failed:
+            gaps.append(
+                (
+                    "mounts, names and the clock" if host.symptoms else "processes, ports, certificates and logs",
+                    host.failure,
+                )
+            )
+        if host.read_part("logs", "cut"):
+            gaps.append(("older events in Kafka's logs", "there are too many"))
+        for gap in gaps:
+            hosts.setdefault(gap, []).append(host.name)
+    return [
+        *(f"{what} on {list_hosts(names)}: {why}" for (what, why), names in hosts.items()),
+        *_list_cluster_gaps(case),
+    ]
+
+
+def _list_cluster_gaps(case: Case) -> Iterator[str]:
+    if not case.nodes:
+        return
+    if not case.quorums and not rules_cluster.is_quorum_lost(case):
+        yield f"the quorum of {case.name}: no node could be asked"
+    if rules_network.are_clients_apart(case):
+        yield f"the clients' port of {case.name}: it is closed to all brokers, perhaps on purpose"
+    if case.state is None:
+        yield f"partitions, throttles and consumer groups of {case.name}: {case.no_state}"
+        return
+    if case.state.stale:
+        [asked] = case.name_nodes([case.state.asked])
+        yield f"whether the partitions of {case.name} are still as {asked} last knew them: no broker has current metadata"
+    for node_id, why in case.state.silent.items():
+        yield f"disks, throttles and groups of {case.name_nodes([node_id])[0]}: {why}"

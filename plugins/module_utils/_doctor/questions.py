@@ -1,0 +1,86 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Derive from the model what the doctor reads on each host."""
+
+from __future__ import annotations
+
+from typing import Any, NamedTuple
+
+from .._base.endpoint import Endpoint
+from .._base.identity import NODE_FILE, TRUST_FILE
+from .._base.secrets import reference_of
+from .._config.listeners import CLIENT, CLIENT_TLS, PLAINTEXT
+from .._model.model import Model, Node
+
+KAFKA = "kafka"
+CONTROLLER, BROKER, CLIENTS, METRICS = "controller", "broker", "clients'", "metrics"
+
+
+class Route(NamedTuple):
+    """A port of another host that a host should reach."""
+
+    host: str
+    address: str
+    port: int
+    kind: str
+
+    @property
+    def target(self) -> str:
+        """As host:port."""
+        return str(Endpoint(self.address, self.port))
+
+
+def list_routes(model: Model, host: str) -> list[Route]:
+    """Return whom a host must reach: nodes the controllers, brokers each other, and Prometheus what it scrapes."""
+    routes = []
+    if node := model.nodes.get(host):
+        for other in model.nodes_of(node.cluster):
+            routes += _list_ports(other, to_brokers=node.is_broker) if other.name != host else []
+    if host in model.monitoring_nodes and model.monitoring_nodes[host].prometheus_install:
+        routes += [
+            Route(name, service.address, next(iter(service.ports.values())), METRICS)
+            for name in model.nodes
+            for service in model.services[name]
+            if service.scraped and name != host
+        ]
+    return routes
+
+
+def _list_ports(node: Node, to_brokers: bool) -> list[Route]:
+    ports = {Endpoint.parse(node.controller).port: CONTROLLER} if node.controller else {}
+    if node.broker and to_brokers:
+        ports[node.ports[CLIENT if node.step == PLAINTEXT else CLIENT_TLS]] = CLIENTS
+        ports[Endpoint.parse(node.broker).port] = BROKER
+    return [Route(node.name, node.address, port, kind) for port, kind in ports.items()]
+
+
+def list_questions(model: Model, host: str) -> dict[str, Any]:
+    """Return the option `questions` of kafka_symptom_info."""
+    node, services = model.nodes.get(host), [service for service in model.services[host] if service.installed]
+    directories = [node.metadata_log_dir, *node.log_dirs, node.app_log_dir] if node else []
+    directories += [path for service in services for path in service.directories.values()]
+    certificates = []
+    if node and node.step != PLAINTEXT:
+        certificates.append({"path": NODE_FILE, "trust": TRUST_FILE, "host": node.address})
+    if (tls := model.monitoring_tls) and any(service.tls for service in services):
+        certificates.append({"path": tls.certificate, "trust": tls.trust, "host": services[0].address})
+    return {
+        "units": list(dict.fromkeys(service.unit for service in services)),
+        "directories": list(dict.fromkeys([*directories, "/"])),
+        "targets": [route.target for route in list_routes(model, host)],
+        "certificates": certificates,
+        "secrets": [key for key, value in node.properties.items() if reference_of(value)] if node else [],
+        "metrics": {
+            service.component: next(iter(service.ports.values()))
+            for service in services
+            if service.component in ("jmx_exporter", "node_exporter", "kafka_exporter", "mtail")
+        },
+        "node": node
+        and {
+            "node_id": node.node_id,
+            "role": node.role,
+            "broker": node.broker,
+            "controller": node.controller,
+            "log_dir": node.app_log_dir,
+        },
+    }

@@ -1,0 +1,223 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Read what the preflight does not: how processes ended, whom this host reaches, and what its node answers and logs. Changes nothing."""
+
+from __future__ import annotations
+
+import os
+import re
+import socket
+import ssl
+import time
+from collections.abc import Callable, Mapping
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any, Optional
+
+from .._admin.node import AT_ONCE, LIBRARY, AdminError, AdminNode, LibraryError
+from .._base.endpoint import Endpoint
+from .._base.identity import NODE_FILE
+from .._host import journal, process_state
+from .._host.certificate import find_expiry, read_certificate
+from .._host.info import find_container, read_text
+from .._host.mounts import mountpoint_of
+from .._host.node_file import read_invocation
+from .._host.node_probe import find_pending
+from .._host.process import uptime_seconds
+from .._host.recovery import read_recovery
+from .._host.served import read_loaded_expiry
+from .._host.storage import existing_parent, read_mounts
+from .._logging import temporary
+from .._logging.declared_file import read_declared_levels
+from .._logging.levels import VERBOSE, plan_changes
+from .._logs import recent
+from .._logs.range import Range
+from .._rolling.collect import NoViewError, Peers, check_fresh, read_quorum
+from .._rolling.summary import summarize_quorum
+from .._run.lock import read_lock
+from .redaction import list_secret_values, redact_data
+
+CONNECT_SECONDS, TRIES, TIMEOUT_MS = 2.0, 2, 8000
+Questions = Mapping[str, Any]
+# Parts with text that another program has written.
+QUOTING = ("units", "kernel", "logs", "last_words")
+
+
+def read_host(asked: Questions) -> dict[str, Any]:
+    """Return all parts by name, and in `unread` why some are missing. They are read at the same time, since several may wait."""
+    parts: dict[str, Callable[[Questions], Any]] = {
+        "units": read_units,
+        "disks": read_disks,
+        "kernel": read_kernel,
+        "connections": try_connections,
+        "certificates": read_certificates,
+    }
+    if asked["node"]:
+        parts.update(process=read_process, answer=ask_node, logs=read_logs, last_words=read_last_words)
+    found: dict[str, Any] = {"unread": {}, "time": time.time()}
+    with ThreadPoolExecutor(len(parts)) as pool:
+        for name, future in {name: pool.submit(read, asked) for name, read in parts.items()}.items():
+            try:
+                found[name] = future.result()
+            except (OSError, ValueError, LibraryError) as problem:
+                found["unread"][name] = str(problem)
+    secrets = read_secrets(asked["secrets"])
+    return {name: redact_data(part, secrets) if name in QUOTING else part for name, part in found.items()}
+
+
+def read_secrets(names: list[str]) -> set[str]:
+    """Return the secrets in Kafka's files, and in those that it was started with."""
+    files = [
+        process_state.read_files(folder, reveal=True) for folder in (process_state.CONFIG_FOLDER, process_state.FOLDER)
+    ]
+    return {value for found in files for value in list_secret_values(found["properties"], found["jvm_options"], names)}
+
+
+def read_units(asked: Questions) -> dict[str, dict[str, Any]]:
+    """Return the units, each with its last failure if no person has started or stopped it since."""
+    units = journal.read_units(asked["units"])
+    failed = {name for name, unit in units.items() if unit["restarts"] or unit["result"] not in ("success", "")}
+    return {
+        name: {**unit, "end": journal.read_last_end(name) if name in failed else None} for name, unit in units.items()
+    }
+
+
+def read_disks(asked: Questions) -> dict[str, dict[str, Any]]:
+    """Return the file system of each directory."""
+    table, found = read_mounts(), {}
+    for path in asked["directories"]:
+        space = os.statvfs(existing_parent(path))
+        found[path] = {
+            "mountpoint": mountpoint_of(path, table),
+            "size": space.f_frsize * space.f_blocks,
+            "free": space.f_frsize * space.f_bavail,
+            "inodes": space.f_files,
+            "free_inodes": space.f_favail,
+        }
+    return found
+
+
+def read_kernel(asked: Questions) -> dict[str, Any]:
+    """Return the kernel's complaints, and how many processes it has killed for memory since the boot."""
+    kills = re.search(r"^oom_kill (\d+)", read_text("/proc/vmstat"), re.MULTILINE)
+    # A container's kernel also serves others.
+    messages = [] if find_container() else journal.read_kernel_trouble(time.time() - asked["seconds"])
+    return {"messages": messages, "kills": int(kills.group(1)) if kills else 0}
+
+
+def try_connections(asked: Questions) -> dict[str, str]:
+    """Return for each host:port why no connection is possible; empty if it is."""
+    with ThreadPoolExecutor(AT_ONCE) as pool:
+        return dict(zip(asked["targets"], pool.map(_connect, asked["targets"])))
+
+
+def _connect(target: str) -> str:
+    place, reason = Endpoint.parse(target), ""
+    for _attempt in range(TRIES):
+        try:
+            with socket.create_connection((place.host, place.port), CONNECT_SECONDS):
+                return ""
+        except OSError as problem:
+            reason = (problem.strerror or str(problem)).lower()
+    return reason
+
+
+def read_certificates(asked: Questions) -> list[dict[str, Any]]:
+    """Return when each certificate and its authority expire, or why peers reject it."""
+    found = []
+    for item in asked["certificates"]:
+        path, trust = item["path"], item["trust"]
+        try:
+            read_certificate(path, trust, item["host"])
+        except OSError as problem:
+            reason = problem.verify_message if isinstance(problem, ssl.SSLCertVerificationError) else str(problem)
+            found.append({"path": path, "flaw": reason, "ends": 0, "loaded": False})
+        else:
+            expiry = find_expiry(path, trust, item["host"])
+            found += [{"path": name, "flaw": "", "ends": ends, "loaded": False} for name, ends in expiry.items()]
+        if path == NODE_FILE and (loaded := read_loaded_expiry(path)):
+            found.append({"path": path, "flaw": "", "ends": loaded, "loaded": True})
+    return found
+
+
+def read_process(asked: Questions) -> dict[str, Any]:
+    """Return the state of Kafka's process, the cluster's lock, and what waits for a restart."""
+    node, pid = asked["node"], journal.read_units(["kafka"])["kafka"]["pid"]
+    limit = re.search(r"^Max open files +(\d+)", read_text(f"/proc/{pid}/limits"), re.MULTILINE)
+    has_copies = bool(pid) and process_state.read_loaded(process_state.FOLDER, False)["invocation"] == read_invocation()
+    return {
+        "uptime": uptime_seconds(pid) if pid else None,
+        "suspended": read_text(f"/proc/{pid}/stat").rpartition(") ")[2][:1] in ("T", "t"),
+        "files": _count_files(pid),
+        "file_limit": int(limit.group(1)) if limit else 0,
+        "recovery": read_recovery(os.path.join(node["log_dir"], "server.log")) if pid else None,
+        "pending": find_pending(node["role"]) if has_copies else [],
+        "lock": read_lock(),
+    }
+
+
+def _count_files(pid: int) -> int:
+    try:
+        return len(os.listdir(f"/proc/{pid}/fd"))
+    except OSError:
+        return 0
+
+
+def ask_node(asked: Questions) -> dict[str, Any]:
+    """Return whether this host's node answers, its verbose loggers that nobody has declared, and the quorum as it finds it."""
+    node = asked["node"]
+    own = Endpoint.parse(node["broker"] or node["controller"])
+    found: dict[str, Any] = {"error": "", "verbose": {}, "quorum": None, "astray": ""}
+    try:
+        with AdminNode(own, LIBRARY, TIMEOUT_MS) as wire:
+            found["verbose"] = _find_verbose(wire.log_levels(node["node_id"]))
+    except AdminError as problem:
+        found["error"] = str(problem)
+    if node["controller"] or not found["error"]:
+        found["quorum"], found["astray"] = _ask_quorum(node)
+    return found
+
+
+def _find_verbose(live: dict[str, str]) -> dict[str, str]:
+    active = temporary.select_active(temporary.read_state(), time.time(), read_invocation())
+    changes = plan_changes(live, {**read_declared_levels(), **temporary.get_levels(active)})
+    return {change.logger: change.live for change in changes if change.live in VERBOSE}
+
+
+def _ask_quorum(node: Questions) -> tuple[Optional[dict[str, Any]], str]:
+    """Return the quorum if a majority follows its leader, and why this node does not."""
+    try:
+        if node["controller"]:
+            view = read_quorum(Endpoint.parse(node["controller"]), Peers({}, {}, TIMEOUT_MS)).quorum
+        else:
+            with AdminNode(Endpoint.parse(node["broker"]), LIBRARY, TIMEOUT_MS) as wire:
+                view = wire.quorum()
+        if view is None or not view.is_followed():
+            return None, "no majority of the voters follows the leader"
+    except (AdminError, NoViewError) as problem:
+        return None, str(problem)
+    try:
+        check_fresh(view, node["node_id"], Endpoint.parse(node["controller"] or node["broker"]))
+    except NoViewError as problem:
+        return summarize_quorum(view), str(problem)
+    return summarize_quorum(view), ""
+
+
+def read_logs(asked: Questions) -> dict[str, Any]:
+    """Return the errors, denials and failed logins of the last minutes."""
+    events, cut = recent.read_events(asked["node"]["log_dir"], Range(time.time() - asked["seconds"], float("inf")))
+    return {
+        "errors": recent.count_errors(events),
+        "denials": recent.count_denials(events),
+        "logins": recent.count_failed_logins(events),
+        "cut": cut,
+    }
+
+
+def read_last_words(asked: Questions) -> str:
+    """Return the error with which Kafka last ended, however long ago."""
+    end = read_units({"units": ["kafka"]})["kafka"]["end"]
+    if end is None or end["how"] != "exited":
+        return ""
+    return recent.find_last_words(
+        recent.read_events(asked["node"]["log_dir"], Range(end["time"] - 60, end["time"] + 1))[0]
+    )

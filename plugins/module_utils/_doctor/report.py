@@ -1,0 +1,107 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The doctor's report, as data for programs and as text for people."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from .._base.problems import list_hosts
+from .._base.text import count_things
+from .._base.text_block import text_block
+from .case import Case
+from .diagnosis import Entry, apply_rules, find_effects, list_unchecked
+from .rule import PLAYBOOK, Stage
+
+FORMAT, MOST_EVIDENCE, MOST_OF_A_RULE, WIDTH = 1, 5, 10, 120
+# Clients choose the names of groups and users, and so what reaches the terminal.
+CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]")
+
+
+def build_report(cases: Sequence[Case], inventories: Iterable[str], runbook_url: str) -> dict[str, Any]:
+    """Return the report as plain data."""
+    entries = apply_rules(cases)
+    run = " ".join(["ansible-playbook", *(f"-i {shlex.quote(source)}" for source in inventories)])
+    nodes = {case.name: [host.name for host, _node in case.nodes if host.symptoms] for case in cases}
+
+    def describe(entry: Entry) -> dict[str, Any]:
+        finding = entry.finding
+        is_playbook = finding.command.startswith(PLAYBOOK)
+        # Kafka's tools are on the nodes, and not on the host of a consumer.
+        places = nodes[entry.cluster] if finding.command.startswith("sudo kafka-") else finding.hosts
+        return {
+            "cluster": entry.cluster,
+            "rule": entry.rule.name,
+            "hosts": list(finding.hosts),
+            "what": finding.what,
+            "evidence": list(finding.evidence),
+            "effects": [effect.finding.what for effect in find_effects(entry, entries)],
+            "runbook": f"{runbook_url.rstrip('/')}/{entry.rule.runbook}.md",
+            "advice": finding.advice,
+            "command": f"{run} {finding.command}" if is_playbook else finding.command,
+            "run_on": "" if is_playbook else next(iter(places), ""),
+        }
+
+    return {
+        "format": FORMAT,
+        "clusters": [case.name for case in cases if case.nodes],
+        "problems": [describe(entry) for entry in entries if entry.stage != Stage.RISK],
+        "risks": [describe(entry) for entry in entries if entry.stage == Stage.RISK],
+        "unchecked": [text for case in cases for text in list_unchecked(case)],
+    }
+
+
+def summarize_report(report: Mapping[str, Any]) -> str:
+    """Return the outcome in one line."""
+    counts = [
+        count_things(len(report[f"{kind}s"]), kind) if report[f"{kind}s"] else f"no {kind}"
+        for kind in ("problem", "risk")
+    ]
+    gaps = "; not everything could be checked" if report["unchecked"] else ""
+    return f"{', '.join(report['clusters']) or 'monitoring'}: {' and '.join(counts)} found{gaps}."
+
+
+def render_report(report: Mapping[str, Any]) -> list[str]:
+    """Return the report as lines that are wrapped already."""
+    lines, number = [], 0
+    for title, findings in (("PROBLEMS, causes before their effects", report["problems"]), ("RISKS", report["risks"])):
+        lines += [title, ""] if findings else []
+        seen: dict[str, int] = {}
+        for finding in findings:
+            seen[finding["rule"]] = seen.get(finding["rule"], 0) + 1
+            if seen[finding["rule"]] <= MOST_OF_A_RULE:
+                number += 1
+                lines += [*_render_finding(number, finding, len(report["clusters"]) > 1), ""]
+        if more := sum(max(count - MOST_OF_A_RULE, 0) for count in seen.values()):
+            lines += [f"The JSON report has {more} more of these kinds.", ""]
+    if report["unchecked"]:
+        lines += ["NOT CHECKED", "", *(wrap_line(f"  {text}") for text in report["unchecked"]), ""]
+    return [*lines, summarize_report(report)]
+
+
+def _render_finding(number: int, finding: Mapping[str, Any], name_cluster: bool) -> list[str]:
+    hosts = list_hosts(finding["hosts"], 6)
+    where = f"{hosts} ({finding['cluster']})" if hosts and name_cluster else hosts or finding["cluster"]
+    evidence, more = finding["evidence"][:MOST_EVIDENCE], len(finding["evidence"]) - MOST_EVIDENCE
+    prose = [
+        f"{number}. {where}: {finding['what']}",
+        *(f"   evidence: {text}" for text in [*evidence, *([f"and {more} more"] if more > 0 else [])]),
+        *([f"   effects:  {'; '.join(finding['effects'])}"] if finding["effects"] else []),
+        f"   runbook:  {finding['runbook']}",
+        f"   next:     {finding['advice']}." + (f" On {finding['run_on']}:" if finding["run_on"] else ""),
+    ]
+    # A command is copied as a whole, so it is never wrapped.
+    return [*map(wrap_line, prose), " " * 13 + escape_controls(finding["command"])]
+
+
+def wrap_line(line: str) -> str:
+    """Return a line that is safe to print, and fits a terminal."""
+    return text_block([escape_controls(line)], width=WIDTH)
+
+
+def escape_controls(text: str) -> str:
+    """Return a text with escapes in place of control characters."""
+    return CONTROL.sub(lambda found: found.group().encode("unicode_escape").decode(), text)

@@ -1,0 +1,60 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What a rule of the doctor is: a pure function from a case to findings, with its place in the report and its runbook."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from enum import IntEnum
+from typing import NamedTuple
+
+from .case import Case
+
+
+class Stage(IntEnum):
+    """The order of findings. Each can follow from those of an earlier stage."""
+
+    HOST = 1
+    PROCESS = 2
+    NETWORK = 3
+    QUORUM = 4
+    NODE = 5
+    PARTITION = 6
+    CLIENT = 7
+    HARMLESS_NOW = 8
+    RISK = 9
+
+
+class Finding(NamedTuple):
+    """One thing that is wrong. Findings of a rule with the same `what` are merged, so figures of a host belong in `evidence`."""
+
+    hosts: Sequence[str]
+    what: str
+    evidence: Sequence[str]
+    advice: str
+    command: str
+    """For the first of the hosts; or the name of a playbook with its arguments, if it begins with PLAYBOOK."""
+
+
+PLAYBOOK = "kraftops.kafka."
+Check = Callable[[Case], Iterable[Finding]]
+
+
+@dataclass(frozen=True)
+class Rule:
+    """A check, its stage, and the alert whose runbook applies."""
+
+    check: Check
+    stage: Stage
+    runbook: str
+
+    @property
+    def name(self) -> str:
+        """Its name in the JSON report: that of the function, without the verb."""
+        return self.check.__name__.partition("_")[2]
+
+
+def make_rule(stage: Stage, runbook: str) -> Callable[[Check], Rule]:
+    """Turn a function in one of the files `rules_*.py` into a rule. Within a stage, rules keep the order of their file."""
+    return lambda check: Rule(check, stage, runbook)

@@ -1,0 +1,247 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Rules about the quorum, brokers and partitions."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterator
+
+from .._admin.topics import Partition
+from .._balance.cluster import Broker, Layout, Placed, Wishes, crowded_racks, rack_rule
+from .._base.text import count_things, shorten_names
+from .._rolling.snapshot import format_ids
+from .case import Case
+from .rule import PLAYBOOK, Finding, Stage, make_rule
+from .rules_hosts import is_gone
+from .state import State
+
+FIRST = "Remove the causes above"
+
+
+def list_lost_voters(case: Case) -> list[str]:
+    """Return the controllers that are known not to work."""
+    controllers = [host for host, node in case.nodes if node.is_controller]
+    return [
+        host.name
+        for host in controllers
+        if is_gone(case, host) or (host.unit and not host.answers and not host.has_bad_certificate)
+    ]
+
+
+def is_quorum_lost(case: Case) -> bool:
+    """Return whether no controller leads a majority; not if that is only unknown."""
+    if case.quorums or not any(host.unit.get("exists") for host in case.hosts.values()):
+        return False
+    controllers = sum(node.is_controller for _host, node in case.nodes)
+    return any(host.answers for host in case.hosts.values()) or 2 * len(list_lost_voters(case)) >= controllers
+
+
+@make_rule(Stage.QUORUM, "KafkaNoActiveController")
+def find_quorum_lost(case: Case) -> Iterator[Finding]:
+    """Find a quorum without a leader."""
+    if is_quorum_lost(case):
+        controllers, lost = [node.name for _host, node in case.nodes if node.is_controller], list_lost_voters(case)
+        said = [
+            f"{name}: {why}"
+            for name in controllers
+            if name not in lost and (why := case.hosts[name].read_part("answer", "astray"))
+        ]
+        evidence = [
+            f"{len(controllers) - len(lost)} of {len(controllers)} controllers run, and {len(controllers) // 2 + 1} must agree",
+            *said,
+        ]
+        advice = "Bring the controllers back; until then no leader is elected. Only if their disks are lost, use recover_quorum.yml"
+        yield Finding(lost or controllers, "the quorum is lost", evidence, advice, f"{PLAYBOOK}status")
+
+
+@make_rule(Stage.NODE, "KafkaControllerQuorumAtRisk")
+def find_voter_behind(case: Case) -> Iterator[Finding]:
+    """Find controllers that no view of the quorum counts."""
+    if not case.quorums:
+        return
+    good = {voter["node_id"] for view in case.quorums for voter in view["voters"] if voter["caught_up"]}
+    voters = {voter["node_id"]: voter for voter in case.quorums[-1]["voters"]}
+    spare = f"{len(good)} of {len(voters)} voters are caught up, and {len(voters) // 2 + 1} must be"
+    for node_id in voters.keys() - good:
+        advice = f"{FIRST}. Restart no other controller until then"
+        yield Finding(case.name_nodes([node_id]), "the quorum misses a voter", [spare], advice, f"{PLAYBOOK}status")
+    for host, node in case.nodes:
+        if node.is_controller and node.node_id not in voters and host.runs:
+            evidence = [f"the voters are {format_ids(voters)}"]
+            yield Finding([host.name], "the controller is not a voter", evidence, "Let it join", f"{PLAYBOOK}site")
+
+
+@make_rule(Stage.NODE, "KafkaFencedBrokers")
+def find_broker_fenced(case: Case) -> Iterator[Finding]:
+    """Find brokers that answer, although the controllers do not count on them."""
+    state = case.state
+    for host, node in case.nodes if state and not state.stale else ():
+        if state and node.is_broker and host.answers and node.node_id not in state.serving:
+            evidence = [host.read_part("answer", "astray") or "the active controller does not list it as serving"]
+            advice = "Check its way to the controllers, and its pauses in gc.log"
+            yield Finding([host.name], "the broker runs, but is fenced", evidence, advice, f"{PLAYBOOK}logs")
+
+
+def describe_partitions(
+    case: Case, applies: Callable[[State, Partition], bool], words: str, advice: str, playbook: str
+) -> Iterator[Finding]:
+    """Yield one finding for all partitions of a kind, about the brokers that they miss."""
+    state = case.state
+    found = [partition for partition in state.partitions if applies(state, partition)] if state else []
+    if state and found:
+        missing = {
+            replica for item in found for replica in (item.replicas if item.leader < 0 else state.find_missing(item))
+        }
+        first = found[0]
+        evidence = [
+            f"topics: {shorten_names(sorted({item.topic for item in found}))}",
+            f"{first.name} has the replicas {format_ids(first.replicas)}; in sync: {format_ids(first.isr)}",
+        ]
+        what = f"{count_things(len(found), 'partition')} {'is' if len(found) == 1 else 'are'} {words}"
+        yield Finding(case.name_nodes(missing), what, evidence, advice, PLAYBOOK + playbook)
+
+
+def is_under_minimum(state: State, partition: Partition) -> bool:
+    """Return whether a partition has a leader, and rejects acks=all."""
+    return partition.leader >= 0 and len(partition.isr) < state.find_minimum(partition)
+
+
+@make_rule(Stage.PARTITION, "KafkaOfflinePartitions")
+def find_partitions_offline(case: Case) -> Iterator[Finding]:
+    """Find partitions without a leader."""
+    advice = "Bring their brokers back. This playbook only shows which copies are left"
+    return describe_partitions(
+        case, lambda _state, partition: partition.leader < 0, "offline", advice, "recover_partitions"
+    )
+
+
+@make_rule(Stage.PARTITION, "KafkaUnderMinIsrPartitions")
+def find_partitions_under_minimum(case: Case) -> Iterator[Finding]:
+    """Find partitions that reject writes."""
+    return describe_partitions(case, is_under_minimum, "below min.insync.replicas: acks=all fails", FIRST, "status")
+
+
+@make_rule(Stage.PARTITION, "KafkaUnderReplicatedPartitions")
+def find_partitions_under_replicated(case: Case) -> Iterator[Finding]:
+    """Find the other partitions that miss a replica."""
+
+    def applies(state: State, partition: Partition) -> bool:
+        return partition.leader >= 0 and not is_under_minimum(state, partition) and bool(state.find_missing(partition))
+
+    advice = f"{FIRST}. If there are none, the broker is catching up, or its disk or network is too slow"
+    return describe_partitions(case, applies, "under-replicated", advice, "status")
+
+
+@make_rule(Stage.RISK, "KafkaThrottleLeftOver")
+def find_throttle_left(case: Case) -> Iterator[Finding]:
+    """Find throttles without a reassignment."""
+    state = case.state
+    if state and not state.adding and not state.stale and (state.throttled_brokers or state.throttled_topics):
+        evidence = [
+            f"no partition is being moved; throttled topics: {shorten_names(sorted(state.throttled_topics)) or 'none'}"
+        ]
+        advice = "Remove it: it slows down every replica that has to catch up"
+        yield Finding(
+            case.name_nodes(state.throttled_brokers),
+            "a replication throttle was left on",
+            evidence,
+            advice,
+            f"{PLAYBOOK}balance",
+        )
+
+
+@make_rule(Stage.RISK, "KafkaReassignmentStuck")
+def find_partitions_moving(case: Case) -> Iterator[Finding]:
+    """Find reassignments."""
+    if case.state and case.state.adding:
+        hosts = case.name_nodes(replica for adding in case.state.adding.values() for replica in adding)
+        evidence = [shorten_names(sorted(case.state.adding))]
+        yield Finding(
+            hosts, "partitions are being moved", evidence, "Check that they make progress", f"{PLAYBOOK}balance"
+        )
+
+
+@make_rule(Stage.RISK, "KafkaAtMinIsrPartitions")
+def find_no_spare_replica(case: Case) -> Iterator[Finding]:
+    """Find topics that any restart stops. With one broker, that is no news."""
+    state = case.state
+    if state and sum(node.is_broker for _host, node in case.nodes) > 1:
+        weak = [item for item in state.partitions if len(item.replicas) <= state.find_minimum(item)]
+        topics = {item.topic: (len(item.replicas), state.min_isr.get(item.topic, 1)) for item in weak}
+        evidence = [
+            f"{topic}: {count_things(count, 'replica')}, min.insync.replicas {least}"
+            for topic, (count, least) in topics.items()
+        ]
+        if weak:
+            hosts = case.name_nodes(replica for item in weak for replica in item.replicas)
+            what = f"{count_things(len(topics), 'topic')} cannot spare a replica: the loss of one broker stops acks=all"
+            yield Finding(hosts, what, evidence, "Add replicas in kafka_topics", f"{PLAYBOOK}what_if")
+
+
+@make_rule(Stage.RISK, "KafkaPlacementViolated")
+def find_racks_crowded(case: Case) -> Iterator[Finding]:
+    """Find partitions in fewer racks than possible, by the rule of balance.yml."""
+    if case.state is None:
+        return
+    racks = {**{node.node_id: node.rack or "" for _host, node in case.nodes if node.is_broker}, **case.state.racks}
+    layout = Layout({node_id: Broker(node_id, "", rack) for node_id, rack in racks.items()}, ())
+    rule = rack_rule(layout, Wishes())
+    settled = (item for item in case.state.partitions if item.name not in case.state.adding)
+    crowded = {item: found for item in settled if (found := crowded_racks(layout, Placed(*item[:4]), rule))}
+    if crowded:
+        hosts = case.name_nodes(
+            replica for item, found in crowded.items() for replica in item.replicas if racks.get(replica) in found
+        )
+        evidence = [
+            f"{item.name}: {count} of {len(item.replicas)} replicas in rack {rack}"
+            for item, found in crowded.items()
+            for rack, count in found.items()
+        ]
+        what = f"{count_things(len(crowded), 'partition')} in fewer racks than possible"
+        yield Finding(hosts, what, evidence, "Plan the moves", f"{PLAYBOOK}balance")
+
+
+@make_rule(Stage.RISK, "KafkaLeaderSkew")
+def find_skew(case: Case) -> Iterator[Finding]:
+    """Find brokers with far more or fewer leaders or replicas than others. While one is missing, the others must lead more."""
+    state = case.state
+    if state is None or case.lagging or not state.serving:
+        return
+    counts = {
+        "leaders": Counter(item.leader for item in state.partitions),
+        "replicas": Counter(replica for item in state.partitions for replica in item.replicas),
+    }
+    for name, count in counts.items():
+        mean = sum(count[node_id] for node_id in state.serving) / len(state.serving)
+        off = [node_id for node_id in sorted(state.serving) if abs(count[node_id] - mean) > case.limits.skew * mean]
+        if off and mean > case.limits.skew_least:
+            evidence = [
+                f"{host} has {count[node_id]}; the mean is {mean:.0f}"
+                for node_id, host in zip(off, case.name_nodes(off))
+            ]
+            yield Finding(
+                case.name_nodes(off),
+                f"the {name} are spread unevenly",
+                evidence,
+                "Plan the moves",
+                f"{PLAYBOOK}balance",
+            )
+
+
+@make_rule(Stage.RISK, "KafkaNodeNotInInventory")
+def find_node_unknown(case: Case) -> Iterator[Finding]:
+    """Find brokers and voters that no run looks after."""
+    members = {
+        *(case.state.racks if case.state else ()),
+        *(voter["node_id"] for view in case.quorums for voter in view["voters"]),
+    }
+    for node_id in sorted(members - {node.node_id for _host, node in case.nodes}):
+        advice = f"Add it to the inventory, or remove it with remove.yml and -e kafka_remove={node_id}"
+        yield Finding(
+            case.name_nodes([node_id]),
+            "the node is not in the inventory",
+            ["the cluster lists it"],
+            advice,
+            f"{PLAYBOOK}status",
+        )

@@ -1,0 +1,272 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Rules about hosts: whether they answer, their disks, and their clocks and certificates."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Iterator, Mapping
+from dataclasses import asdict
+from statistics import median_low
+from typing import Any
+
+from .._base.units import format_duration, format_size
+from .._logs.events import format_time
+from .._preflight.cluster_identity import check_disks, join_member
+from .._preflight.nodes import MAX_CLOCK_DIFFERENCE, clock_bounds
+from .case import Case, Host
+from .rule import PLAYBOOK, Finding, Stage, make_rule
+
+# A file system with less than both is full: the next segment does not fit.
+FULL_SHARE, FULL_BYTES, FULL_INODES = 0.01, 1 << 30, 10
+NO_SPACE = re.compile(r"No space left on device|No usable temporary directory")
+# From this difference on, certificates and retention go wrong.
+FAR_SECONDS = 60
+DAY = 86400
+
+
+def count_reached(case: Case, host: Host) -> tuple[int, int]:
+    """Return how many connections of other nodes to a host have worked, and how many were tried."""
+    tried = [
+        other.read_part("connections", route.target)
+        for other in case.hosts.values()
+        for route in other.routes
+        if route.host == host.name
+    ]
+    return tried.count(""), sum(reason is not None for reason in tried)
+
+
+def is_gone(case: Case, host: Host) -> bool:
+    """Return whether a host that Ansible cannot read is of no use to the cluster either."""
+    if not host.is_silent or not host.node:
+        return False
+    voters = {voter["node_id"] for view in case.quorums for voter in view["voters"] if voter["caught_up"]}
+    if host.node.is_controller and case.quorums:
+        return host.node.node_id not in voters
+    if host.node.is_broker and case.state and not case.state.stale:
+        return host.node.node_id not in case.state.serving
+    return not case.quorums or not count_reached(case, host)[0]
+
+
+@make_rule(Stage.HOST, "KafkaNodeDown")
+def find_host_down(case: Case) -> Iterator[Finding]:
+    """Find hosts that answer neither Ansible nor the cluster."""
+    for host in case.hosts.values():
+        if is_gone(case, host) and not NO_SPACE.search(host.errors):
+            reached, tried = count_reached(case, host)
+            ports = (
+                f"{reached} of {tried} connections from other nodes work"
+                if tried
+                else "no other node could try its ports"
+            )
+            what = "the host is down, frozen or cut off" if tried else "the host cannot be read"
+            advice = "Check its power, console and network. If it is lost for good, use replace.yml"
+            yield Finding([host.name], what, [f"it {host.failure}".replace("it its ", "its "), ports], advice, "uptime")
+
+
+def list_disks(host: Host) -> Iterator[tuple[str, Mapping[str, Any]]]:
+    """Yield each file system once, with the first directory on it."""
+    seen = set()
+    for path, disk in host.symptoms.get("disks", {}).items():
+        if disk["mountpoint"] not in seen and disk["size"]:
+            seen.add(disk["mountpoint"])
+            yield path, disk
+
+
+def describe_space(disk: Mapping[str, Any]) -> str:
+    """Return how much of a file system is free."""
+    inodes = f", {disk['free_inodes']} of {disk['inodes']} inodes" if disk["inodes"] else ""
+    return f"free on {disk['mountpoint']}: {format_size(disk['free'])} of {format_size(disk['size'])}{inodes}"
+
+
+def is_full(disk: Mapping[str, Any]) -> bool:
+    """Return whether a file system has no room for new files."""
+    return bool(
+        disk["free"] < min(FULL_SHARE * disk["size"], FULL_BYTES)
+        or (disk["inodes"] and disk["free_inodes"] < FULL_INODES)
+    )
+
+
+def list_largest(disk: Mapping[str, Any]) -> str:
+    """Return the command that shows what fills a file system."""
+    return f"sudo du -xah --max-depth=2 {shlex.quote(disk['mountpoint'])} | sort -h | tail"
+
+
+@make_rule(Stage.HOST, "KafkaLogDirSpaceCritical")
+def find_disk_full(case: Case) -> Iterator[Finding]:
+    """Find file systems without space or inodes, also where that keeps Ansible from running."""
+    advice = "Enlarge the disk, or delete files that are not Kafka's. Never delete segments by hand"
+    for host in case.hosts.values():
+        if found := NO_SPACE.search(host.errors):
+            yield Finding(
+                [host.name], "a disk is full", [f"Ansible cannot run there: {found.group()}"], advice, "df -h; df -i"
+            )
+        for path, disk in list_disks(host):
+            if is_full(disk):
+                yield Finding(
+                    [host.name], f"the disk of {path} is full", [describe_space(disk)], advice, list_largest(disk)
+                )
+
+
+@make_rule(Stage.HOST, "KafkaOfflineLogDir")
+def find_directory_unusable(case: Case) -> Iterator[Finding]:
+    """Find directories that are not mounted, read-only, or not this node's, as the preflight does."""
+    for host, node in case.nodes:
+        manifest = host.report.get("manifest") or {}
+        if not manifest.get("started") or manifest.get("removed"):
+            continue
+        member = join_member(asdict(node), dict(host.report), frozenset())
+        for disk in (disk for disk in member.disks if disk.record):
+            problems = [problem for problem in check_disks([member]) if problem.value == disk.path]
+            if not problems:
+                continue
+            moved = disk.record and disk.record["mountpoint"] != disk.found["mountpoint"]
+            what = f"the disk of {disk.path} is not mounted" if moved else f"Kafka cannot use {disk.path}"
+            if not moved and not disk.found["entries"]:
+                what = f"{disk.path} is empty: its disk is not mounted, or has lost its data"
+            elif "ro" in disk.found["options"]:
+                what = f"the disk of {disk.path} is read-only"
+            advice = (
+                problems[0].fix.partition(". If this is intended")[0]
+                + ", then restart Kafka. If the disk is lost, use replace.yml"
+            )
+            evidence = [f"it {problem.why}" for problem in problems]
+            yield Finding([host.name], what, evidence, advice, f"findmnt --target {shlex.quote(disk.path)}; lsblk -f")
+
+
+@make_rule(Stage.HOST, "KafkaOfflineLogDir")
+def find_disk_errors(case: Case) -> Iterator[Finding]:
+    """Find disks that the kernel complains about, or that cannot be read."""
+    for host in case.hosts.values():
+        said = [
+            text
+            for _time, text in host.read_part("kernel", "messages") or []
+            if not re.search("Killed process|conntrack", text)
+        ]
+        said += re.findall(r".*(?:Input/output error|Structure needs cleaning).*", host.errors)
+        if said:
+            advice = "Check the disk. If it is lost, use replace.yml"
+            yield Finding(
+                [host.name], "a disk reports errors", said[-2:], advice, "sudo journalctl --dmesg --priority=err -n 50"
+            )
+
+
+def measure_clocks(case: Case) -> dict[str, float]:
+    """Return by how many seconds each clock is at least ahead of those of most nodes, or behind them."""
+    bounds = {name: clock_bounds(dict(host.report)) for name, host in case.hosts.items() if host.report}
+    if not bounds:
+        return {}
+    low, high = (median_low(ends) for ends in zip(*bounds.values()))
+    return {name: max(least - high, 0) + min(most - low, 0) for name, (least, most) in bounds.items()}
+
+
+def describe_clock(host: str, seconds: float) -> Finding:
+    """Return the finding for a wrong clock."""
+    evidence = (
+        f"it is at least {format_duration(abs(seconds))} {'ahead of' if seconds > 0 else 'behind'} the other nodes"
+    )
+    return Finding(
+        [host], "the clock is wrong", [evidence], "Synchronise it, with chrony or systemd-timesyncd", "timedatectl"
+    )
+
+
+@make_rule(Stage.HOST, "KafkaHostClockSkew")
+def find_clock_far_off(case: Case) -> Iterator[Finding]:
+    """Find clocks that are so wrong that other things break."""
+    yield from (describe_clock(host, off) for host, off in measure_clocks(case).items() if abs(off) >= FAR_SECONDS)
+
+
+@make_rule(Stage.HOST, "KafkaCertificateExpiresVerySoon")
+def find_certificate_invalid(case: Case) -> Iterator[Finding]:
+    """Find certificates that peers reject: in a file, or the one that Kafka was started with."""
+    for host in case.hosts.values():
+        if host.node and not host.unit.get("exists"):
+            continue
+        for item in host.symptoms.get("certificates", []):
+            if item["flaw"]:
+                what = "has expired" if "expired" in item["flaw"] else "is not valid"
+                evidence = f"its peers reject it: {item['flaw']}"
+                command = f"{PLAYBOOK}certificates"
+                yield Finding([host.name], f"the certificate {item['path']} {what}", [evidence], "Renew it", command)
+            elif item["loaded"] and item["ends"] < host.symptoms["time"]:
+                what, evidence = (
+                    "the certificate that Kafka was started with has expired",
+                    f"it ended at {format_time(item['ends'])}",
+                )
+                yield Finding([host.name], what, [evidence], "Restart the node", f"{PLAYBOOK}rolling_restart")
+
+
+@make_rule(Stage.HARMLESS_NOW, "KafkaHostClockSkew")
+def find_clock_off(case: Case) -> Iterator[Finding]:
+    """Find clocks that the preflight would reject."""
+    clocks = measure_clocks(case).items()
+    yield from (describe_clock(host, off) for host, off in clocks if MAX_CLOCK_DIFFERENCE < abs(off) < FAR_SECONDS)
+
+
+@make_rule(Stage.RISK, "KafkaNodeExporterDown")
+def find_host_unreadable(case: Case) -> Iterator[Finding]:
+    """Find hosts that Ansible cannot read, although Kafka misses nothing."""
+    for host in case.hosts.values():
+        if host.is_silent and not is_gone(case, host) and not NO_SPACE.search(host.errors):
+            what = "Ansible cannot read the host" + (
+                ", but its node works" if host.node else ", so alerts may reach no one"
+            )
+            yield Finding([host.name], what, [host.failure], "Check the host, its ssh and sudo", "sudo true")
+
+
+@make_rule(Stage.RISK, "KafkaLogDirSpaceLow")
+def find_disk_filling(case: Case) -> Iterator[Finding]:
+    """Find file systems with little space or few inodes."""
+    for host in case.hosts.values():
+        for path, disk in list_disks(host):
+            is_low = disk["free"] < case.limits.log_dir_free * disk["size"]
+            if not is_full(disk) and (is_low or disk["free_inodes"] < case.limits.log_dir_inodes * disk["inodes"]):
+                advice = "Enlarge the disk, shorten a retention, or move partitions with balance.yml"
+                yield Finding(
+                    [host.name],
+                    f"the disk of {path} is nearly full",
+                    [describe_space(disk)],
+                    advice,
+                    list_largest(disk),
+                )
+
+
+@make_rule(Stage.RISK, "KafkaCertificateExpiresSoon")
+def find_certificate_expiring(case: Case) -> Iterator[Finding]:
+    """Find certificates and authorities that expire soon."""
+    for host in case.hosts.values():
+        soon = [
+            (item, left)
+            for item in host.symptoms.get("certificates", [])
+            if 0 < (left := item["ends"] - host.symptoms["time"]) < case.limits.certificate_days * DAY
+        ]
+        for item, left in soon:
+            evidence = [f"in {format_duration(left)}"]
+            if not item["loaded"]:
+                advice = "Renew it; an authority needs replace_authority.yml"
+                yield Finding(
+                    [host.name],
+                    f"the certificate {item['path']} expires soon",
+                    evidence,
+                    advice,
+                    f"{PLAYBOOK}certificates",
+                )
+            elif not any(other["path"] == item["path"] and not other["loaded"] for other, _left in soon):
+                what = "the certificate that Kafka was started with expires soon"
+                yield Finding(
+                    [host.name],
+                    what,
+                    evidence,
+                    "Restart the node, to load the renewed one",
+                    f"{PLAYBOOK}rolling_restart",
+                )
+
+
+@make_rule(Stage.RISK, "KafkaHostClockNotSynchronised")
+def find_clock_unsynchronised(case: Case) -> Iterator[Finding]:
+    """Find machines without a time server."""
+    for host in case.hosts.values():
+        if host.report and not host.report["clock"]["synchronized"] and not host.report["container"]:
+            advice = "Install and start chrony or systemd-timesyncd"
+            yield Finding([host.name], "the clock is not synchronised", ["the kernel says so"], advice, "timedatectl")

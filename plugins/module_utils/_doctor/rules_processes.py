@@ -1,0 +1,265 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Rules about processes: why they ended, and why those that run do not work."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Optional
+
+from .._base.text import count_things
+from .._base.units import format_duration, format_size
+from .._host.recovery import describe_recovery
+from .._preflight.services import check_ports
+from .._run.lock import describe_lock
+from .case import Case, Host
+from .questions import KAFKA
+from .rule import PLAYBOOK, Finding, Stage, make_rule
+
+JOURNAL = "sudo journalctl -u kafka -n 50"
+START = "sudo systemctl reset-failed kafka; sudo systemctl start kafka"
+# A node that does not answer for so long after its start is no longer just starting.
+START_SECONDS = 180
+
+
+def find_memory_kill(host: Host) -> str:
+    """Return the proof that the kernel has killed Kafka for memory; empty without one."""
+    end = host.unit["end"]
+    if end["out_of_memory"] or host.unit["result"] == "oom-kill":
+        return "systemd reports the kernel's OOM killer"
+    said = (text for moment, text in host.read_part("kernel", "messages") or [] if abs(moment - end["time"]) < 30)
+    return next((text for text in said if "Killed process" in text), "")
+
+
+def explain_end(host: Host) -> Optional[Finding]:
+    """Return why Kafka last failed; None if it has not since a person started or stopped it."""
+    end, node = host.unit.get("end"), host.node
+    if not end or not node:
+        return None
+    evidence = [f"{format_duration(end['seconds'])} ago: {end['how']}, status {end['status']}"]
+    if host.unit["restarts"]:
+        evidence.append(f"systemd has started it again {count_things(host.unit['restarts'], 'time')}")
+    if not host.runs:
+        evidence.append(f"it is not running now ({host.unit['state']})")
+    limit = host.unit["memory_limit"]
+    has = (
+        f"its unit is limited to {format_size(limit)}"
+        if limit
+        else f"the host has {format_size(host.report.get('memory_bytes', 0))}"
+    )
+    memory, more = f"the heap is {node.heap}, and {has}", "Give it more memory, or lower kafka_heap"
+    if any("OutOfMemoryError" in line for line in end["printed"]):
+        advice = "Raise kafka_heap, or find what fills it in heap-dump.hprof beside its logs"
+        return Finding(
+            [host.name], "Kafka ran out of heap memory", [*evidence, end["printed"][-1], memory], advice, JOURNAL
+        )
+    if proof := find_memory_kill(host):
+        return Finding([host.name], "Kafka was killed for lack of memory", [proof, *evidence, memory], more, JOURNAL)
+    if end["status"] == "9/KILL":
+        # With cgroup v1, systemd does not learn of the OOM killer, and a container cannot read the kernel's messages.
+        if limit and host.read_part("kernel", "kills"):
+            return Finding(
+                [host.name], "Kafka was killed, probably for lack of memory", [*evidence, memory], more, JOURNAL
+            )
+        advice = "Find out who sent SIGKILL: a person, systemd after a slow stop, or the kernel for lack of memory"
+        return Finding([host.name], "Kafka was killed", evidence, advice, JOURNAL)
+    said = [host.symptoms["last_words"]] if host.symptoms.get("last_words") else end["printed"]
+    return Finding(
+        [host.name], "Kafka has ended with an error", [*said, *evidence], "Remove the cause, and start it", START
+    )
+
+
+def is_back(case: Case, host: Host) -> bool:
+    """Return whether a node takes its full part in the cluster."""
+    return host.follows and host.node is not None and host.node.node_id not in case.lagging
+
+
+@make_rule(Stage.HOST, "KafkaNodeDown")
+def find_port_taken(case: Case) -> Iterator[Finding]:
+    """Find other programs on Kafka's ports."""
+    for host, _node in case.nodes:
+        services = [service for service in host.services if service.unit == KAFKA]
+        for problem in check_ports(host.name, services, dict(host.report)) if host.report and not host.answers else ():
+            what = f"Kafka cannot open port {problem.value}"
+            yield Finding(
+                [host.name], what, [f"it {problem.why}"], problem.fix, f"sudo ss -ltnp 'sport = {problem.value}'"
+            )
+
+
+@make_rule(Stage.PROCESS, "KafkaNodeDown")
+def find_kafka_failed(case: Case) -> Iterator[Finding]:
+    """Find nodes that have failed, and are not back yet."""
+    for host, _node in case.nodes:
+        found = explain_end(host)
+        if found and not is_back(case, host) and (not host.runs or host.unit["end"]["seconds"] < case.seconds):
+            yield found
+
+
+@make_rule(Stage.PROCESS, "KafkaNodeDown")
+def find_kafka_stopped(case: Case) -> Iterator[Finding]:
+    """Find nodes that were stopped, or never started."""
+    for host, node in case.nodes:
+        unit = host.unit
+        if not unit or host.runs or unit["end"] or (host.report.get("manifest") or {}).get("removed"):
+            continue
+        since = f" for {format_duration(unit['seconds'])}" if unit["seconds"] is not None else ""
+        evidence = [f"kafka.service is {unit['state']}{since}, result {unit['result']}"]
+        if not unit["exists"]:
+            yield Finding(
+                [host.name], "Kafka is not set up", ["there is no kafka.service"], "Set it up", f"{PLAYBOOK}site"
+            )
+        elif unit["masked"] or node.maintenance:
+            why = "its unit is masked" if unit["masked"] else "kafka_maintenance is set"
+            command = f"sudo systemctl unmask --runtime kafka; {START}"
+            yield Finding(
+                [host.name],
+                "Kafka is stopped for maintenance",
+                [why, *evidence],
+                "Start it when the work is done",
+                command,
+            )
+        else:
+            yield Finding(
+                [host.name], "Kafka is stopped", evidence, "Start it, unless someone has stopped it on purpose", START
+            )
+
+
+@make_rule(Stage.PROCESS, "KafkaNodeDown")
+def find_kafka_suspended(case: Case) -> Iterator[Finding]:
+    """Find processes that a signal or a debugger holds."""
+    for host, _node in case.nodes:
+        if host.read_part("process", "suspended"):
+            evidence = [f"process {host.unit.get('pid')} is in state T, as after SIGSTOP"]
+            yield Finding(
+                [host.name], "Kafka is frozen", evidence, "Let it continue", "sudo systemctl kill --signal=CONT kafka"
+            )
+
+
+@make_rule(Stage.PROCESS, "KafkaBrokerNotRunning")
+def find_kafka_recovering(case: Case) -> Iterator[Finding]:
+    """Find brokers that check their logs after an unclean stop."""
+    for host, _node in case.nodes:
+        recovery = host.read_part("process", "recovery")
+        if recovery and recovery["recovering"] and not host.follows:
+            advice = "Wait. Do not restart it: the recovery would begin again"
+            yield Finding(
+                [host.name], "Kafka is recovering its logs", [describe_recovery(recovery)], advice, f"{PLAYBOOK}status"
+            )
+
+
+@make_rule(Stage.PROCESS, "KafkaOfflineLogDir")
+def find_directory_offline(case: Case) -> Iterator[Finding]:
+    """Find data directories that a running broker has given up."""
+    for node_id, paths in case.state.failed_directories.items() if case.state else ():
+        hosts = case.name_nodes([node_id])
+        errors = case.hosts[hosts[0]].read_part("logs", "errors") if hosts[0] in case.hosts else None
+        evidence = ["the broker reports a storage error for it", *(error["text"] for error in (errors or [])[:1])]
+        advice = "Repair the disk or its permissions, and restart the broker"
+        yield Finding(
+            hosts, f"Kafka has taken {', '.join(paths)} offline", evidence, advice, "sudo systemctl restart kafka"
+        )
+
+
+@make_rule(Stage.NODE, "KafkaNodeDown")
+def find_kafka_not_answering(case: Case) -> Iterator[Finding]:
+    """Find processes that run, and do not answer on their own host."""
+    for host, node in case.nodes:
+        error, uptime = host.read_part("answer", "error"), host.read_part("process", "uptime")
+        if not error or uptime is None or host.has_bad_certificate or host.read_part("process", "suspended"):
+            continue
+        evidence = [
+            error,
+            f"it has run for {format_duration(uptime)}",
+            *(item["text"] for item in (host.read_part("logs", "errors") or [])[:1]),
+        ]
+        if "certificate" in error:
+            yield Finding(
+                [host.name],
+                "the administrator's certificate does not work",
+                [error],
+                "Renew it",
+                f"{PLAYBOOK}certificates",
+            )
+        elif uptime < START_SECONDS or not case.quorums:
+            advice = "Wait. A broker opens its ports only after it has reached the quorum"
+            yield Finding(
+                [host.name], "Kafka is starting, or waits for the quorum", evidence, advice, f"{PLAYBOOK}doctor"
+            )
+        else:
+            advice = "Look for long pauses in gc.log and for a lack of CPU. Restart it if it stays so"
+            yield Finding(
+                [host.name],
+                "Kafka runs but does not answer",
+                evidence,
+                advice,
+                f"sudo tail {node.app_log_dir}/gc.log; uptime",
+            )
+
+
+@make_rule(Stage.HARMLESS_NOW, "KafkaNodeRestarted")
+def find_kafka_restarted(case: Case) -> Iterator[Finding]:
+    """Find nodes that have failed a short while ago, and are back."""
+    for host, _node in case.nodes:
+        found = explain_end(host)
+        if found and is_back(case, host) and host.unit["end"]["seconds"] < case.seconds:
+            yield found._replace(what=f"{found.what}, and runs again", command=JOURNAL)
+
+
+@make_rule(Stage.RISK, "KafkaNodeExporterDown")
+def find_service_down(case: Case) -> Iterator[Finding]:
+    """Find monitoring programs that do not run."""
+    for host in case.hosts.values():
+        for name, unit in host.symptoms.get("units", {}).items():
+            if name != KAFKA and unit["exists"] and not unit["pid"]:
+                evidence = [
+                    f"{name}.service is {unit['state']}, result {unit['result']}",
+                    *(unit["end"] or {}).get("printed", [])[-1:],
+                ]
+                advice = "Start it: without it, alerts, graphs or logs are missing"
+                yield Finding([host.name], f"{name} is not running", evidence, advice, f"sudo systemctl restart {name}")
+
+
+@make_rule(Stage.RISK, "KafkaFileDescriptorsHigh")
+def find_files_running_out(case: Case) -> Iterator[Finding]:
+    """Find processes near their limit of open files."""
+    for host, _node in case.nodes:
+        files, limit = host.read_part("process", "files"), host.read_part("process", "file_limit")
+        if limit and files > case.limits.open_files * limit:
+            advice = "Find the client that leaks connections, or raise LimitNOFILE in a drop-in"
+            yield Finding(
+                [host.name],
+                "Kafka is running out of file descriptors",
+                [f"{files} of {limit} are open"],
+                advice,
+                "ss -s",
+            )
+
+
+@make_rule(Stage.RISK, "KafkaRestartPending")
+def find_restart_pending(case: Case) -> Iterator[Finding]:
+    """Find processes whose files have changed."""
+    for host, _node in case.nodes:
+        if pending := host.read_part("process", "pending"):
+            advice = "Look at the plan before an unplanned restart loads the change"
+            yield Finding(
+                [host.name],
+                "a restart is pending",
+                [f"changed since the start: {', '.join(pending)}"],
+                advice,
+                f"{PLAYBOOK}plan",
+            )
+
+
+@make_rule(Stage.RISK, "KafkaNodeRestarted")
+def find_run_in_progress(case: Case) -> Iterator[Finding]:
+    """Find a run that holds the lock, and may be the one that stops nodes."""
+    locks = {lock.get("run"): lock for host, _node in case.nodes if (lock := host.read_part("process", "lock"))}
+    for lock in locks.values():
+        hosts = [
+            host.name
+            for host, _node in case.nodes
+            if (host.read_part("process", "lock") or {"run": ""}).get("run") == lock.get("run")
+        ]
+        what = "a run is changing the cluster" if lock["left_seconds"] else "a run was interrupted"
+        advice = "Ask its owner before you change anything" if lock["left_seconds"] else "See what it has left undone"
+        yield Finding(hosts, what, [f"locked by {describe_lock(lock)}"], advice, f"{PLAYBOOK}plan")

@@ -1,0 +1,122 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Work out what the loss of some nodes would do to a cluster, by the rules of Kafka's controller."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any
+
+from .._admin.topics import Partition
+from .._model.model import Node
+from .state import OFFSETS_TOPIC, State
+
+OFFLINE, UNDER_MINIMUM, UNCLEAN = "offline", "under_min_isr", "unclean"
+
+
+def find_group_partition(group: str, partitions: int) -> int:
+    """Return the partition of __consumer_offsets whose leader coordinates a group: by Java's String.hashCode."""
+    units, code = group.encode("utf-16-be", "surrogatepass"), 0
+    for at in range(0, len(units), 2):
+        code = (31 * code + int.from_bytes(units[at : at + 2], "big")) & 0xFFFFFFFF
+    return min(code, (1 << 32) - code) % (1 << 31) % partitions
+
+
+class Forecast:
+    """Answers many questions about one state; each looks only at the partitions of the lost brokers."""
+
+    def __init__(self, state: State, nodes: Iterable[Node]) -> None:
+        """Index partitions by broker, and groups by what they need."""
+        self.state, self.names = state, {node.node_id: node.name for node in nodes}
+        self.held: dict[int, list[Partition]] = {}
+        for partition in state.partitions:
+            for replica in partition.isr:
+                self.held.setdefault(replica, []).append(partition)
+        self.readers: dict[str, set[str]] = {}
+        for reading in state.readings:
+            self.readers.setdefault(reading.topic, set()).add(reading.group)
+        count = sum(partition.topic == OFFSETS_TOPIC for partition in state.partitions)
+        self.coordinated: dict[str, set[str]] = {}
+        for group in state.groups if count else ():
+            self.coordinated.setdefault(f"{OFFSETS_TOPIC}-{find_group_partition(group, count)}", set()).add(group)
+        self.load = {measure: Counter[int]() for measure in ("leaders", "bytes", "messages")}
+        for partition in state.partitions:
+            self._add_load(self.load, partition, partition.leader)
+
+    def _add_load(self, load: Mapping[str, Counter[int]], partition: Partition, broker: int) -> None:
+        load["leaders"][broker] += 1
+        load["bytes"][broker] += self.state.sizes.get(partition.name, 0)
+        load["messages"][broker] += round(1000 * self.state.rates.get(partition.name, 0))
+
+    def predict_loss(self, lost: Collection[int]) -> dict[str, Any]:
+        """Return what would change if these nodes died now. Partitions that are already as bad are not listed."""
+        quorum, left = self._predict_quorum(lost), self.state.serving - set(lost)
+        hurt: dict[str, list[Partition]] = {OFFLINE: [], UNDER_MINIMUM: [], UNCLEAN: []}
+        load = {measure: Counter(counts) for measure, counts in self.load.items()}
+        touched = {partition for node_id in lost for partition in self.held.get(node_id, ()) if partition.leader >= 0}
+        for partition in sorted(touched):
+            leader, fate = self._predict_partition(partition, left, quorum["survives"])
+            if fate:
+                hurt[fate].append(partition)
+            if leader not in (partition.leader, -1):
+                self._add_load(load, partition, leader)
+        stopped = [*hurt[OFFLINE], *hurt[UNDER_MINIMUM]]
+        return {
+            "hosts": [self.names[node_id] for node_id in sorted(lost)],
+            "hurts": not quorum["survives"] or any(hurt.values()),
+            "quorum": quorum,
+            **{fate: [partition.name for partition in found] for fate, found in hurt.items()},
+            "topics": {fate: dict(Counter(partition.topic for partition in found)) for fate, found in hurt.items()},
+            "groups": {
+                "cannot_read": _collect(self.readers, {partition.topic for partition in hurt[OFFLINE]}),
+                "get_nothing_new": _collect(self.readers, {partition.topic for partition in hurt[UNDER_MINIMUM]}),
+                "cannot_commit": _collect(self.coordinated, {partition.name for partition in stopped}),
+            },
+            "load": [self._describe_load(node_id, load) for node_id in sorted(left)],
+        }
+
+    def _predict_quorum(self, lost: Collection[int]) -> dict[str, Any]:
+        quorum = self.state.quorum or {"voters": [], "leader_id": -1}
+        left = sum(voter["caught_up"] and voter["node_id"] not in lost for voter in quorum["voters"])
+        voters = len(quorum["voters"])
+        return {"voters": voters, "left": left, "survives": 2 * left > voters, "election": quorum["leader_id"] in lost}
+
+    def _predict_partition(self, partition: Partition, left: Collection[int], has_quorum: bool) -> tuple[int, str]:
+        """Return a partition's next leader, and what happens to it; empty if clients can go on."""
+        in_sync = [replica for replica in partition.replicas if replica in partition.isr and replica in left]
+        leader = partition.leader if partition.leader in left else next(iter(in_sync), -1)
+        if not has_quorum:
+            # Nobody elects a leader or shrinks an ISR, so writes wait for the dead replica forever.
+            return (leader, UNDER_MINIMUM) if leader == partition.leader else (-1, OFFLINE)
+        if leader < 0:
+            spare = [replica for replica in partition.replicas if replica in left]
+            return (spare[0], UNCLEAN) if spare and partition.topic in self.state.unclean else (-1, OFFLINE)
+        return leader, UNDER_MINIMUM if len(in_sync) < self.state.find_minimum(partition) <= len(partition.isr) else ""
+
+    def _describe_load(self, node_id: int, after: Mapping[str, Counter[int]]) -> dict[str, Any]:
+        pairs = {measure: [self.load[measure][node_id], after[measure][node_id]] for measure in after}
+        rates = [count / 1000 for count in pairs.pop("messages")]
+        return {"broker": self.names.get(node_id, f"node {node_id}"), **pairs, "messages_per_second": rates}
+
+
+def _collect(groups: Mapping[str, set[str]], keys: Iterable[str]) -> list[str]:
+    return sorted({group for key in keys for group in groups.get(key, ())})
+
+
+def answer_cluster(
+    state: State, nodes: list[Node], hosts: Collection[str], racks: Collection[str]
+) -> list[dict[str, Any]]:
+    """Return the answer for some hosts and racks together; without any, one for every rack and every host."""
+    forecast = Forecast(state, nodes)
+    questions = [(sorted(racks), sorted(hosts))]
+    if not hosts and not racks:
+        questions = [([rack], []) for rack in sorted({node.rack for node in nodes if node.rack})]
+        questions += [([], [node.name]) for node in nodes]
+    return [
+        {
+            "racks": some_racks,
+            **forecast.predict_loss({node.node_id for node in nodes if node.rack in some_racks or node.name in names}),
+        }
+        for some_racks, names in questions
+    ]

@@ -1,0 +1,111 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The answers of what-if as text."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from .._base.problems import list_hosts
+from .._base.text import count_things, shorten_names
+from .._base.units import format_size
+from .._model.model import Node
+from .state import State
+from .what_if import OFFLINE, UNCLEAN, UNDER_MINIMUM
+
+Answer = Mapping[str, Any]
+FATES = {
+    OFFLINE: "offline",
+    UNDER_MINIMUM: "without acks=all writes",
+    UNCLEAN: "losing messages in an unclean election",
+}
+GROUPS = {
+    "cannot_read": "cannot read",
+    "get_nothing_new": "get no new messages",
+    "cannot_commit": "cannot commit or rebalance",
+}
+SHOWN_BROKERS = 10
+
+
+def name_loss(answer: Answer) -> str:
+    """Return what a question takes away."""
+    hosts = list_hosts(answer["hosts"], 6)
+    return f"rack {', '.join(answer['racks'])} ({hosts})" if answer["racks"] else hosts
+
+
+def summarize_answer(answer: Answer) -> str:
+    """Return the outcome in one line."""
+    parts = [] if answer["quorum"]["survives"] else ["the quorum is lost"]
+    parts += [
+        f"{count_things(len(answer[fate]), 'partition')} {words}" for fate, words in FATES.items() if answer[fate]
+    ]
+    return "; ".join(parts) or "clients can go on"
+
+
+def render_answer(cluster: str, answer: Answer) -> list[str]:
+    """Return the whole answer to one question."""
+    quorum = answer["quorum"]
+    then = (
+        "it survives" + (", after an election" * quorum["election"])
+        if quorum["survives"]
+        else "LOST, so no leader is elected"
+    )
+    lines = [
+        f"{cluster} without {name_loss(answer)}: {summarize_answer(answer)}.",
+        f"  quorum: {quorum['left']} of {quorum['voters']} voters are left: {then}",
+    ]
+    for fate, words in FATES.items():
+        if topics := answer["topics"][fate]:
+            lines.append(f"  {words}: {shorten_names((f'{topic} ({count})' for topic, count in topics.items()), 12)}")
+    lines += [
+        f"  groups that {words}: {shorten_names(answer['groups'][key], 12)}"
+        for key, words in GROUPS.items()
+        if answer["groups"][key]
+    ]
+    busiest = sorted(answer["load"], key=lambda load: load["leaders"][0] - load["leaders"][1])
+    moved = [load for load in busiest if load["leaders"][0] != load["leaders"][1]]
+    lines += [
+        "  load on the rest, as leaders:" if moved else "  no other broker leads more",
+        *map(_render_load, moved[:SHOWN_BROKERS]),
+    ]
+    return lines + ([f"    and {len(moved) - SHOWN_BROKERS} more brokers"] if len(moved) > SHOWN_BROKERS else [])
+
+
+def _render_load(load: Answer) -> str:
+    sizes, rates = map(format_size, load["bytes"]), load["messages_per_second"]
+    return "    {}: {} -> {} partitions, {} -> {}, {:.0f} -> {:.0f} messages a second".format(
+        load["broker"], *load["leaders"], *sizes, *rates
+    )
+
+
+def render_survey(cluster: str, answers: Sequence[Answer]) -> list[str]:
+    """Return the racks and hosts whose loss would hurt."""
+    racks = sum(bool(answer["racks"]) for answer in answers)
+    tried = f"{count_things(racks, 'rack')} and {count_things(len(answers) - racks, 'host')}"
+    hurting = [answer for answer in answers if answer["hurts"]]
+    if not hurting:
+        return [f"{cluster}: clients can go on after the loss of any one of {tried}."]
+    lines = [f"{cluster}: of {tried}, the loss of these would hurt:"]
+    for answer in hurting:
+        topics = shorten_names(sorted({topic for found in answer["topics"].values() for topic in found}), 4)
+        lines.append(f"  {name_loss(answer)}: {summarize_answer(answer)}" + (f" ({topics})" if topics else ""))
+    first = hurting[0]
+    example = (
+        f"kafka_what_if_rack={first['racks'][0]}" if first["racks"] else f"kafka_what_if_hosts={first['hosts'][0]}"
+    )
+    return [*lines, f"For groups and load, ask about one: -e {example}"]
+
+
+def render_present(cluster: str, state: State, nodes: Sequence[Node]) -> list[str]:
+    """Return what is wrong already, since the answers come on top of it."""
+    voters = {voter["node_id"] for voter in (state.quorum or {}).get("voters", []) if voter["caught_up"]}
+    down = [node.name for node in nodes if node.node_id not in (state.serving if node.is_broker else voters)]
+    stopped = sum(item.leader < 0 or len(item.isr) < state.find_minimum(item) for item in state.partitions)
+    facts = [f"{list_hosts(down)} out of service"] if down else []
+    facts += [f"{count_things(stopped, 'partition')} offline or without acks=all writes"] if stopped else []
+    silent = [node.name for node in nodes if node.node_id in state.silent]
+    return [
+        *([f"{cluster} already has {' and '.join(facts)}. The rest comes on top; run doctor.yml."] if facts else []),
+        *([f"The groups and the load of {list_hosts(silent)} are missing below: no answer."] if silent else []),
+    ]

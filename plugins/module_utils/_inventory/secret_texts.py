@@ -1,0 +1,43 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""List the secrets in the collection's variables, so that they can be kept out of a bundle."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from typing import Any
+
+from .._base.secrets import SECRET_NAME
+
+# In the receivers of Alertmanager, an address is the secret.
+RECEIVER_KEY = re.compile(r"url$|_key$")
+
+
+def list_secret_texts(hostvars: Mapping[str, Any], hosts: Iterable[str], names: Collection[str]) -> set[str]:
+    """Return the texts of the variables and keys that are named like a secret."""
+    found: set[str] = set()
+    for host in hosts:
+        variables = hostvars[host]
+        for name in (name for name in names if name in variables):
+            found.update(
+                _find_texts(
+                    name, variables[name], name.startswith("alertmanager_") and name != "alertmanager_external_url"
+                )
+            )
+    return found
+
+
+def _find_texts(key: str, value: Any, is_receiver: bool) -> Iterator[str]:
+    if isinstance(value, Mapping):
+        for inner, item in value.items():
+            yield from _find_texts(str(inner), item, is_receiver)
+    elif isinstance(value, (list, tuple)):
+        for item in value:
+            yield from _find_texts(key, item, is_receiver)
+    elif (
+        value
+        and not isinstance(value, bool)
+        and (SECRET_NAME.search(key) or (is_receiver and RECEIVER_KEY.search(key)))
+    ):
+        yield str(value)

@@ -1,0 +1,60 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Count the recent errors, denials and failed logins in a node's own logs. Runs on hosts."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable
+from typing import Any
+
+from .events import Event, group_events
+from .groups import ErrorGroups
+from .range import Range, read_range
+
+LOGS = ["server.log", "controller.log", "state-change.log", "log-cleaner.log", "kafka-authorizer.log"]
+MOST_BYTES, SHOWN, LONGEST = 4 << 20, 3, 300
+DENIAL = re.compile(
+    r"Principal = (.+?) is Denied operation = (\S+) from host = (\S+) on resource = (\w+):\w+:(.*?) for request"
+)
+FAILED_LOGIN = re.compile(r"Failed (?:re-)?authentication with \S*/(\S+?) (?:\(channelId=\S+\) )?\((.*)\) \(")
+
+
+def read_events(directory: str, span: Range) -> tuple[list[Event], bool]:
+    """Return the events of a time range, and whether older ones were left out; raise OSError if the directory is missing."""
+    excerpt = read_range(directory, LOGS, span, MOST_BYTES)
+    events = [event for _name, text in excerpt.texts for event in group_events(text.split("\n"), span.since)]
+    return events, excerpt.cut is not None
+
+
+def count_errors(events: Iterable[Event]) -> list[dict[str, Any]]:
+    """Return the most important kinds of errors, each with an example."""
+    groups = ErrorGroups()
+    for event in events:
+        groups.add("", event)
+    return [{"count": group.count, "text": group.example, "last": group.last} for group in groups.rank()[:SHOWN]]
+
+
+def find_last_words(events: Iterable[Event]) -> str:
+    """Return the first error with which Kafka gave up, or else its last one, with the cause at the bottom of the stack trace."""
+    errors = sorted((event for event in events if event.level in ("ERROR", "FATAL")), key=lambda event: event.time)
+    if not errors:
+        return ""
+    fatal = [event for event in errors if event.fatal and event.time > errors[-1].time - 5]
+    first, *trace = (fatal[0] if fatal else errors[-1]).text.split("\n")
+    causes = [line.removeprefix("Caused by: ") for line in trace if line and not line[0].isspace()]
+    return " / ".join(text[:LONGEST] for text in [first.partition("] ")[2], *causes[-1:]])
+
+
+def count_denials(events: Iterable[Event]) -> list[tuple[str, int]]:
+    """Return who was denied what most often."""
+    found = (DENIAL.search(event.text) for event in events if "Denied" in event.text)
+    texts = ("{} from {} may not {} {} {}".format(*match.group(1, 3, 2, 4, 5))[:LONGEST] for match in found if match)
+    return Counter(texts).most_common(SHOWN)
+
+
+def count_failed_logins(events: Iterable[Event]) -> list[tuple[str, int]]:
+    """Return from where logins failed most often, and why."""
+    found = (FAILED_LOGIN.search(event.text) for event in events if "authentication with" in event.text)
+    return Counter("from {}: {}".format(*match.groups())[:LONGEST] for match in found if match).most_common(SHOWN)

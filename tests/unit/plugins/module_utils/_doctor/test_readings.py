@@ -1,0 +1,146 @@
+"""What the doctor makes of offsets, logs and secrets."""
+
+from __future__ import annotations
+
+import socket
+import tarfile
+
+import pytest
+
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.bundle_archive import write_bundle
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.bundle_files import (
+    ENVIRONMENT,
+    collect_files,
+    keep_end,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.positions import Marks, sum_reading
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.read_host import try_connections
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.redaction import list_secret_values, redact_text
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.secret_texts import list_secret_texts
+from ansible_collections.kraftops.kafka.plugins.module_utils._logs import recent
+from ansible_collections.kraftops.kafka.plugins.module_utils._logs.events import group_events
+
+AT = "[2026-12-26T05:00:00,000Z]"
+
+
+@pytest.mark.parametrize(
+    ("offset", "marks", "expected"),
+    [
+        (100, Marks(0, 100, {60: 100}), (0, 0, 1.0, 0)),
+        (99, Marks(0, 100, {60: 100}), (1, 0, 1.0, 0)),  # the marker of a transaction
+        (0, Marks(0, 100, {60: 50, 900: 0}), (100, 0, 1.0, 60)),  # nothing was ever deleted
+        (55, Marks(50, 150, {60: 150, 900: 60}), (95, 0, 0.05, 900)),
+        (20, Marks(50, 150), (100, 30, 0.0, 0)),
+        (20, Marks(0, 150, {}, 21), (130, 0, 0.0, 0)),
+    ],
+)
+def test_the_position_of_a_group(offset, marks, expected):
+    found = sum_reading("group", "topic", [(offset, marks)], True)
+    assert (found.lag, found.lost, found.headroom, found.waits) == expected
+
+
+def test_the_last_words_are_the_first_fatal_error_with_its_root():
+    lines = [
+        f"{AT} ERROR Earlier (a)",
+        f"{AT} ERROR Exiting Kafka due to fatal exception (kafka.Kafka)",
+        "java.lang.RuntimeException: outer",
+        "\tat Main",
+        "Caused by: java.io.IOException: No space left on device",
+        "\t... 3 more",
+        f"{AT} ERROR Later (a)",
+    ]
+    said = recent.find_last_words(group_events(lines, 0))
+    assert (
+        said
+        == "ERROR Exiting Kafka due to fatal exception (kafka.Kafka) / java.io.IOException: No space left on device"
+    )
+
+
+def test_denials_and_failed_logins_are_counted():
+    denial = "Principal = User:shop is Denied operation = WRITE from host = 10.0.0.9 on resource = Topic:LITERAL:pay for request = Produce"
+    login = "[SocketServer] Failed authentication with /10.0.0.9 (channelId=10.0.0.1:9094-10.0.0.9:5-7) (invalid credentials)"
+    events = list(group_events([f"{AT} INFO {text} (logger)" for text in (denial, denial, login)], 0))
+    assert recent.count_denials(events) == [("User:shop from 10.0.0.9 may not WRITE Topic pay", 2)]
+    assert recent.count_failed_logins(events) == [("from 10.0.0.9: invalid credentials", 1)]
+
+
+def test_a_closed_port_has_a_reason():
+    with socket.create_server(("127.0.0.1", 0)) as server, socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        targets = [f"127.0.0.1:{item.getsockname()[1]}" for item in (server, closed)]
+        assert list(try_connections({"targets": targets}).values()) == ["", "connection refused"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "ssl.key.password = PLANTED and more",
+        '{"saltedPassword":"PLANTED"}',
+        '{\\"api_key\\": \\"PLANTED\\"}',
+        "Record(name='a', salt=[PLANTED], storedKey=[PLANTED])",
+        "Authorization: Basic PLANTED",
+        "ExecStart=/bin/x --sasl-password PLANTED",
+        "https://me:PLANTED@example.org/",
+        "-----BEGIN EC PRIVATE KEY-----\nPLANTED\nPLANTED\n-----END EC PRIVATE KEY-----",
+        "-----BEGIN PRIVATE KEY-----\\nPLANTED",
+        "PLANTED".ljust(64, "A"),
+    ],
+)
+def test_what_looks_like_a_secret_is_hidden(text):
+    found = redact_text(f"[before]\n{text}\n[after]", [])
+    assert "PLANTED" not in found
+    assert (found[:8], found[-7:]) == ("[before]", "[after]")
+
+
+def test_known_secrets_are_hidden_in_each_form():
+    properties = {
+        "sasl.jaas.config": 'X required password="in jaas/1";',
+        "log.dirs": "/var/lib/a",
+        "broker.rack": "vaulted",
+    }
+    secrets = list_secret_values(properties, ["-Dtoken=an-option", "-Xmx1000m"], ["broker.rack"])
+    text = "in jaas/1 in%20jaas%2F1 aW4gamFhcy8x vaulted an-option /var/lib/a -Xmx1000m"
+    assert redact_text(text, secrets) == "(hidden) " * 5 + "/var/lib/a -Xmx1000m"
+
+
+def test_the_environment_of_a_unit_is_hidden():
+    unit = "[Service]\n Environment = A=b \\\n  C=d\n#Environment=OLD=e\nEnvironmentFile=/etc/x\n"
+    assert ENVIRONMENT.sub(r"\1", unit) == "[Service]\n Environment =\n#Environment=\nEnvironmentFile=/etc/x\n"
+
+
+def test_the_secrets_of_an_inventory():
+    variables = {
+        "kafka_users": {"shop": {"password": "one", "produce": ["orders"]}},
+        "alertmanager_receivers": [{"name": "ops", "slack_configs": [{"api_url": "two"}]}],
+        "grafana_admin_password": "three",
+        "grafana_root_url": "https://grafana",
+    }
+    assert list_secret_texts({"a": variables, "b": {}}, "ab", list(variables)) == {"one", "two", "three"}
+
+
+def test_only_whole_lines_are_kept():
+    assert [keep_end("ä1\nä2\nä3\n", size) for size in (0, 7, 12)] == ["", "ä3\n", "ä1\nä2\nä3\n"]
+
+
+def test_a_hosts_part_has_only_listed_files_within_its_size(tmp_path, monkeypatch):
+    monkeypatch.setenv("PATH", "")  # none of this machine's journal
+    (tmp_path / "server.log").write_text(
+        "".join(f"{AT} INFO event {number} (a)\n" for number in range(9000)).replace("2026", "2126")
+    )
+    (tmp_path / "heap-dump.hprof").write_text("PLANTED")
+    for link in ("gc.log", "controller.log"):
+        (tmp_path / link).symlink_to(tmp_path / "heap-dump.hprof")
+    asked = {"seconds": 60, "secrets": [], "units": [], "metrics": {}, "node": {"log_dir": str(tmp_path)}}
+    files, gaps = collect_files(asked, 50_000)
+    assert "PLANTED" not in "".join(files.values())
+    assert sum(len(text.encode()) for text in files.values()) <= 50_000
+    assert files["logs/server.log"].endswith("event 8999 (a)\n")
+    assert any(gap.startswith("logs") and "fit" in gap for gap in gaps)
+
+
+def test_no_name_leads_out_of_the_archive(tmp_path):
+    write_bundle(str(tmp_path / "bundle"), [("host/../../etc/x", "a long-secret")], {"long-secret"})
+    with tarfile.open(tmp_path / "bundle") as archive:
+        assert [(item.name, archive.extractfile(item).read()) for item in archive] == [
+            ("kafka-bundle/host/etc/x", b"a (hidden)")
+        ]

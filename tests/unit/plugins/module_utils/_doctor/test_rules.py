@@ -1,0 +1,319 @@
+"""Each rule of the doctor: with its fault, it gives the first finding, and names the host."""
+
+from __future__ import annotations
+
+from dataclasses import fields
+from pathlib import Path
+
+import pytest
+import yaml
+
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case import Limits, choose_limits, choose_readers
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.diagnosis import RULES
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.report import render_report
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Reading
+from tests.unit.plugins.patient import BROKERS, END, GIB, IDS, NOW, REFUSED, Patient
+
+ROOT = Path(__file__).resolve().parents[5]
+DATA, METADATA = "/var/lib/kafka/data", "/var/lib/kafka/metadata"
+LOCK = {"run": "r", "who": "ben", "since": NOW, "age_seconds": 5, "until": NOW + 9, "left_seconds": 9}
+RECOVERY = {"recovering": True, "logs": 9, "recovered": 2, "directories": [DATA]}
+KILLED = {**END, "how": "killed", "status": "9/KILL"}
+B1, B2, B3, C1, C2 = "broker-1", "broker-2", "broker-3", "controller-1", "controller-2"
+
+
+def put(host, *path, **values):
+    """Return a fault that changes a part of a host's symptoms, or with "report" first, of its report."""
+
+    def fault(patient):
+        found = {**patient.hosts[host], "report": patient.reports.get(host)} if path else patient.hosts[host]
+        for key in path:
+            found = found[key]
+        found.update(values)
+
+    return fault
+
+
+def call(method, *arguments, **values):
+    return lambda patient: getattr(patient, method)(*arguments, **values)
+
+
+def read(state="Stable", **values):
+    return call(
+        "change", groups={"billing": Group(state, ("10.0.0.12",))}, readings=(Reading("billing", "orders", **values),)
+    )
+
+
+def shift_clock(host, seconds):
+    return put(host, "report", "clock", time=NOW + seconds)
+
+
+def certificate(**values):
+    return {"path": "/etc/kafka/tls/node.pem", "flaw": "", "ends": NOW + 9e6, "loaded": False, **values}
+
+
+# The first rule, its hosts, words of the finding, and the faults.
+CASES = [
+    ("host_down", [B1], "0 of 4 connections", [call("stop", B1), call("lose", B1)]),
+    ("host_down", [C1], "timed out", [call("stop", C1), call("lose", C1)]),
+    ("host_unreadable", [B1], "its node works", [call("lose", B1)]),
+    ("host_unreadable", ["monitor-1"], "alerts may reach no one", [call("lose", "monitor-1")]),
+    ("disk_full", [B2], "0 bytes of 100 GiB", [call("stop", B2, end=END), put(B2, "disks", METADATA, free=0)]),
+    ("disk_full", [B2], "3 of 1000 inodes", [put(B2, "disks", METADATA, free_inodes=3)]),
+    ("disk_full", [B2], "Ansible cannot run", [call("stop", B2), call("lose", B2, "mkdir: No space left on device")]),
+    ("disk_filling", [B2], "nearly full", [put(B2, "disks", METADATA, free=2 * GIB)]),
+    (
+        "directory_unusable",
+        [B2],
+        "is not mounted",
+        [call("stop", B2), put(B2, "report", "directories", 1, mountpoint="/", meta=None, entries=0)],
+    ),
+    ("directory_unusable", [B2], "is read-only", [put(B2, "report", "directories", 1, options=["ro"])]),
+    ("directory_unusable", [B2], "another cluster", [put(B2, "report", "directories", 1, "meta", cluster_id="x")]),
+    ("disk_errors", [B3], "sdb", [put(B3, "kernel", messages=[[NOW, "I/O error, dev sdb, sector 8"]])]),
+    (
+        "clock_far_off",
+        [C1],
+        "behind",
+        [shift_clock(C1, -4000), put(C1, certificates=[certificate(flaw="not yet valid")])],
+    ),
+    ("clock_off", [B3], "3 seconds ahead", [shift_clock(B3, 5)]),
+    ("clock_unsynchronised", [B3], "chrony", [put(B3, "report", "clock", synchronized=False)]),
+    (
+        "certificate_invalid",
+        [C2],
+        "has expired",
+        [call("stop", C2), put(C2, certificates=[certificate(flaw="certificate has expired")])],
+    ),
+    (
+        "certificate_invalid",
+        [C2],
+        "started with",
+        [put(C2, certificates=[certificate(), certificate(ends=NOW - 1, loaded=True)])],
+    ),
+    ("certificate_expiring", [C2], "in 1 day", [put(C2, certificates=[certificate(ends=NOW + 86400)])]),
+    (
+        "certificate_expiring",
+        [C2],
+        "rolling_restart",
+        [put(C2, certificates=[certificate(), certificate(ends=NOW + 9, loaded=True)])],
+    ),
+    (
+        "port_taken",
+        [B1],
+        "nginx",
+        [
+            call("stop", B1),
+            put(
+                B1,
+                "report",
+                listeners=[{"port": 9094, "pid": 9, "unit": "nginx.service", "user": "www", "command": "nginx"}],
+            ),
+        ],
+    ),
+    ("kafka_failed", [B3], "killed for lack of memory", [call("stop", B3, end={**KILLED, "out_of_memory": True})]),
+    (
+        "kafka_failed",
+        [B3],
+        "Killed process 7",
+        [call("stop", B3, end=KILLED), put(B3, "kernel", messages=[[NOW - 31, "Killed process 7 (java)"]])],
+    ),
+    (
+        "kafka_failed",
+        [B3],
+        "probably for lack",
+        [call("stop", B3, end=KILLED, memory_limit=GIB), put(B3, "kernel", kills=1)],
+    ),
+    ("kafka_failed", [B3], "who sent SIGKILL", [call("stop", B3, end=KILLED)]),
+    (
+        "kafka_failed",
+        [B3],
+        "out of heap",
+        [call("stop", B3, end={**END, "printed": ["Terminating due to java.lang.OutOfMemoryError"]})],
+    ),
+    (
+        "kafka_failed",
+        [B3],
+        "Invalid value",
+        [call("stop", B3, end={**END, "seconds": 99999}), put(B3, last_words="Invalid value x")],
+    ),
+    ("kafka_failed", [B3], "again 2 times", [call("fence", B3), put(B3, "units", "kafka", end=END, restarts=2)]),
+    ("kafka_restarted", [B3], "runs again", [put(B3, "units", "kafka", end=KILLED, restarts=1)]),
+    ("kafka_stopped", [C1, C2], "the quorum is lost", [call("stop", C1, C2)]),
+    ("kafka_stopped", [B1], "masked", [call("stop", B1, masked=True)]),
+    (
+        "kafka_stopped",
+        [B1],
+        "not set up",
+        [call("stop", B1, exists=False), put(B1, certificates=[certificate(flaw="no file")])],
+    ),
+    (
+        "kafka_suspended",
+        [B1],
+        "SIGSTOP",
+        [call("fence", B1), put(B1, "process", suspended=True), call("block", B1, B2)],
+    ),
+    ("kafka_recovering", [B1], "2 of 9", [call("stop", B1, pid=7), put(B1, "process", recovery=RECOVERY)]),
+    ("directory_offline", [B2], DATA, [call("change", failed_directories={12: [DATA]})]),
+    ("kafka_not_answering", [B1], "gc.log", [call("fence", B1), put(B1, "answer", error=REFUSED)]),
+    ("kafka_not_answering", [B1], "is starting", [put(B1, "answer", error=REFUSED), put(B1, "process", uptime=20)]),
+    (
+        "name_wrong",
+        [B3],
+        "10.0.0.1, but to 10.0.0.11",
+        [put(B3, "report", "names", B1, addresses=["10.0.0.1"]), call("block", B1, B3)],
+    ),
+    ("name_wrong", [B3], "127.0.0.1", [put(B3, "report", "names", B1, addresses=["127.0.0.1"])]),
+    ("name_wrong", [C1], "nothing (unknown)", [put(C1, "report", "names", C2, addresses=[], error="unknown")]),
+    ("port_blocked", [B1, B3], "9096 of broker-1 is blocked for broker-3", [call("block", "broker-1:9096", B3)]),
+    ("port_blocked", [C2], "controller port", [call("block", C2, *IDS), call("fence", C2)]),
+    ("port_blocked", [B2], "reaches no port", [call("block", "", B2), call("block", B2, *IDS), call("fence", B2)]),
+    ("clients_port_blocked", [B3], "9094", [call("block", "broker-3:9094", B1, B2)]),
+    ("scrape_blocked", [B3, "monitor-1"], "9100", [call("block", "broker-3:9100", "monitor-1")]),
+    ("quorum_lost", [C1, C2, "controller-3"], "no active controller", [call("fence", C1, C2)]),
+    ("voter_behind", [C1], "2 of 3 voters", [call("fence", C1)]),
+    ("broker_fenced", [B2], "under-replicated", [call("fence", B2)]),
+    (
+        "partitions_offline",
+        [B1],
+        "single-0",
+        [call("add_topic", "single", (11,)), call("fence", B1), call("change", serving=frozenset((11, 12, 13)))],
+    ),
+    (
+        "partitions_under_minimum",
+        [B1, B2],
+        "6 partitions",
+        [call("fence", B1, B2), call("change", serving=frozenset((11, 12, 13)))],
+    ),
+    (
+        "partitions_under_replicated",
+        [B1],
+        "6 partitions",
+        [call("fence", B1), call("change", serving=frozenset((11, 12, 13)))],
+    ),
+    (
+        "partitions_moving",
+        [B2],
+        "orders-1",
+        [call("change", adding={"orders-1": [12]}, throttled_brokers=frozenset([11]))],
+    ),
+    ("throttle_left", [B1], "balance", [call("change", throttled_brokers=frozenset([11]))]),
+    ("no_spare_replica", [B1, B2], "pair: 2 replicas", [call("add_topic", "pair", (11, 12))]),
+    (
+        "racks_crowded",
+        [B1, "node 14"],
+        "2 of 3 replicas in rack a",
+        [call("add_topic", "t", (11, 14, 12)), call("change", racks={11: "a", 12: "b", 13: "c", 14: "a"})],
+    ),
+    ("skew", BROKERS, "broker-1 has 72", [call("add_topic", "hot", *[(11, 12, 13)] * 70)]),
+    ("node_unknown", ["node 14"], "kafka_remove=14", [call("change", racks={11: "a", 12: "b", 13: "c", 14: "a"})]),
+    ("consumer_stalled", [B2], "commits nothing", [read(lag=50, waits=60, commits=False)]),
+    ("consumer_stalled", [B2], "no members", [read("Empty", lag=50, waits=3600, commits=False)]),
+    ("consumer_abandoned", [B2], "1 day", [read("Empty", lag=50, waits=86400, commits=False)]),
+    ("consumer_overtaken", [B2], "7 were deleted", [read(lag=50, lost=7)]),
+    ("consumer_near_retention", [B2], "retention", [read(lag=50, headroom=0.05)]),
+    ("consumer_lagging", [B2], "5000 messages", [read(lag=5000, waits=60)]),
+    ("log_level_left", [B1], "kafka is TRACE", [put(B1, "answer", verbose={"kafka": "TRACE"})]),
+    ("requests_denied", [B1], "3 x User:a", [put(B1, "logs", denials=[["User:a", 3]])]),
+    ("logins_failed", [B1], "2 x from", [put(B1, "logs", logins=[["from 10.0.0.9: wrong", 2]])]),
+    ("errors_logged", [B1], "Oops", [put(B1, "logs", errors=[{"count": 1, "text": "Oops", "last": NOW}])]),
+    ("service_down", ["monitor-1"], "prometheus", [put("monitor-1", "units", "prometheus", pid=0)]),
+    ("files_running_out", [B1], "900 of 1000", [put(B1, "process", files=900)]),
+    ("restart_pending", [B1], "jvm.options", [put(B1, "process", pending=["jvm.options"])]),
+    ("run_in_progress", [B1], "ben", [put(B1, "process", lock=LOCK)]),
+]
+HARMLESS = {
+    "debian's own name": [put(B1, "report", "names", B1, addresses=["127.0.1.1"])],
+    "a second address": [put(B1, "report", "names", B2, addresses=["10.0.0.12", "fd00::12"])],
+    "a slow answer": [put(B1, "report", "clock", asked=NOW - 30, answered=NOW + 30, time=NOW + 20)],
+    "an old failure": [put(B3, "units", "kafka", end={**KILLED, "seconds": 4000}, restarts=1)],
+    "fresh lag": [read(lag=5000)],
+    "a file system without inodes": [put(B2, "disks", METADATA, inodes=0, free_inodes=0)],
+    "a program that this system lacks": [put(B1, "units", "kafka_mtail", exists=False, pid=0)],
+}
+
+
+def examine(faults, limit=None):
+    patient = Patient()
+    for fault in faults:
+        fault(patient)
+    return patient.examine(limit)
+
+
+@pytest.mark.parametrize(("rule", "hosts", "words", "faults"), CASES, ids=[f"{case[0]}: {case[2]}" for case in CASES])
+def test_the_first_finding_names_the_cause_and_the_host(rule, hosts, words, faults):
+    report = examine(faults)
+    first = [*report["problems"], *report["risks"]][0]
+    assert (first["rule"], first["hosts"]) == (rule, hosts)
+    assert words in str(first)
+    assert first["evidence"]
+    assert first["command"]
+
+
+def test_every_rule_has_a_case_and_a_runbook():
+    assert sorted(rule.name for rule in RULES) == sorted({case[0] for case in CASES})
+    assert [rule.runbook for rule in RULES if not (ROOT / "docs/runbooks" / f"{rule.runbook}.md").exists()] == []
+
+
+@pytest.mark.parametrize("faults", [[], *HARMLESS.values()], ids=["healthy", *HARMLESS])
+def test_no_finding(faults):
+    assert render_report(examine(faults)) == ["orders: no problem and no risk found."]
+
+
+def test_two_causes_come_before_all_effects():
+    report = examine([call("stop", B2, end=END), put(B2, "disks", METADATA, free=0), call("stop", C1)])
+    rules = [item["rule"] for item in report["problems"]]
+    assert rules == ["disk_full", "kafka_failed", "kafka_stopped", "voter_behind", "partitions_under_replicated"]
+    assert report["problems"][0]["effects"] == ["Kafka has ended with an error", "6 partitions are under-replicated"]
+
+
+def test_a_failure_that_is_over_comes_after_a_present_one():
+    report = examine([put(B3, "units", "kafka", end=KILLED, restarts=1), read(lag=50, waits=60, commits=False)])
+    assert [item["rule"] for item in report["problems"]] == ["consumer_stalled", "kafka_restarted"]
+
+
+def test_a_full_monitoring_host_is_no_problem_of_kafka():
+    report = examine([put("monitor-1", "disks", "/var/lib/prometheus", free=0)])
+    assert (report["problems"], [item["rule"] for item in report["risks"]]) == ([], ["disk_full"])
+
+
+def test_a_clients_port_that_no_broker_may_reach_is_unchecked():
+    report = examine([call("block", f"{broker}:9094", *BROKERS) for broker in BROKERS])
+    assert (report["problems"], len(report["unchecked"])) == ([], 1)
+
+
+def test_what_was_not_read_is_listed():
+    report = examine([put(B3, unread={"logs": "no such folder"}), call("change", silent={12: "timed out"})], [B3])
+    assert report["unchecked"] == [
+        "everything on controller-1, controller-2, controller-3 and 2 more: outside --limit",
+        "Kafka's logs on broker-3: no such folder",
+        "disks, throttles and groups of broker-2: timed out",
+    ]
+
+
+def test_a_name_of_a_client_stays_text():
+    name = "a'; rm -rf /\x1b[2J\n{{ 1 }}"
+    stalled = Reading(name, "orders", 9, waits=60, commits=False)
+    report = examine([call("change", groups={name: Group("Stable")}, readings=(stalled,))])
+    assert report["problems"][0]["command"].endswith("--group='a'\"'\"'; rm -rf /\x1b[2J\n{{ 1 }}'")
+    assert "\x1b" not in "".join(render_report(report))
+
+
+def test_a_command_names_the_inventory_of_the_run():
+    [risk] = examine([put(B1, "process", pending=["x"])])["risks"]
+    assert risk["command"] == "ansible-playbook -i 'my inventory' kraftops.kafka.plan"
+
+
+def test_the_cluster_is_read_by_a_broker_that_follows():
+    patient = Patient()
+    patient.stop(B1)
+    patient.hosts[B2]["answer"]["astray"] = "does not follow"
+    assert choose_readers(patient.open_cases()) == {B3: [B1, B2]}
+    assert choose_readers(patient.open_cases([C2])) == {C2: []}
+
+
+def test_the_limits_are_those_of_the_alerts():
+    files = [yaml.safe_load(path.read_text(encoding="utf-8")) for path in (ROOT / "templates/rules").glob("*.yml")]
+    declared = {name: item["default"] for file in files for name, item in file.get("thresholds", {}).items()}
+    assert vars(Limits()) == {item.name: declared[item.name] for item in fields(Limits)}
+    assert choose_limits({"skew": 0.5, "lag_messages": 1}) == Limits(skew=0.5)
