@@ -46,6 +46,7 @@ internal:
     - kafka_common
     - kafka_external
     - kafka_features
+    - kafka_firewall
     - kafka_lock
     - kafka_log_levels
     - kafka_logs
@@ -67,6 +68,7 @@ internal:
     - config_files
     - confirmation_check
     - file_contexts
+    - firewall_rules
     - grafana_data_source_info
     - grafana_password
     - grafana_secret_key
@@ -129,6 +131,9 @@ internal:
     - failure_text
     - feature_plan
     - fetched_logs
+    - firewall_hosts
+    - firewall_obstacle
+    - firewall_ports
     - host_system
     - installed_items
     - joining_controllers

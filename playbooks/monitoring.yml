@@ -24,6 +24,9 @@
 - name: Set up monitoring
   ansible.builtin.import_playbook: stages/set_up_monitoring.yml
 
+- name: Close ports
+  ansible.builtin.import_playbook: stages/close_ports.yml
+
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml
 

@@ -86,5 +86,21 @@
         tasks_from: unregister.yml
       when: inventory_hostname == __kafka_removal.through
 
+- name: Close the ports of the nodes that have left, and to them
+  hosts: "{{ groups['kafka_checked'] | default([]) }}"
+  become: true
+  gather_facts: false
+  tags: [kafka]
+  tasks:
+    - name: Close
+      ansible.builtin.include_role:
+        name: kraftops.kafka.kafka_firewall
+        tasks_from: close.yml
+      vars:
+        __kafka_firewall_leaving: "{{ __kafka_removal.hosts }}"
+      when:
+        - kafka_firewall_enabled | default(false) | bool
+        - __kafka_model.nodes[inventory_hostname].cluster == __kafka_removal.cluster
+
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml

@@ -54,6 +54,9 @@
 - name: Ship the logs
   ansible.builtin.import_playbook: stages/ship_logs.yml
 
+- name: Close ports
+  ansible.builtin.import_playbook: stages/close_ports.yml
+
 - name: Look again
   ansible.builtin.import_playbook: stages/compare_again.yml
 

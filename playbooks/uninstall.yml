@@ -98,6 +98,13 @@
   any_errors_fatal: true
   tags: [kafka]
   tasks:
+    - name: Uninstall | Close the ports
+      kraftops.kafka.component:
+        role: kafka_firewall
+      vars:
+        __kafka_firewall_leaving: "{{ ansible_play_hosts_all }}"
+        __kafka_firewall_opens: false
+
     - name: Uninstall
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_uninstall

@@ -19,6 +19,7 @@
         users: "{{ __preflight.users }}"
         certificates: "{{ __preflight.certificates }}"
         system: "{{ __preflight.system }}"
+        sources: "{{ __preflight.sources }}"
         roles: "{{ 'monitoring' | kraftops.kafka.tagged_components(ansible_run_tags, ansible_skip_tags) }}"
       vars:
         __preflight: "{{ __kafka_model | kraftops.kafka.preflight_questions(inventory_hostname, 'monitoring') }}"

@@ -15,6 +15,17 @@
         name: kraftops.kafka.host
         tasks_from: set_up.yml
 
+- name: Open ports
+  hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.firewall_hosts(hostvars | default({}), 'changed') }}"
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tags: [firewall]
+  tasks:
+    - name: Firewall
+      ansible.builtin.import_role:
+        name: kraftops.kafka.kafka_firewall
+
 # The agent is part of Kafka's process, which does not start without it. If a running agent rejects new rules, the role has restored the
 # previous ones, and Kafka continues with them.
 - name: Install the JMX exporter

@@ -10,6 +10,7 @@
   vars:
     __kafka_differing: >-
       {{ 'monitoring' | kraftops.kafka.tagged_components(['all']) | kraftops.kafka.differing_components(__kafka_compared | default({})) }}
+    __kafka_firewall_closes: false # close_ports.yml does
     __kafka_exporters: "{{ 'monitoring' | kraftops.kafka.tagged_components(['exporters']) }}"
   tasks:
     - name: Set up this host

@@ -99,6 +99,7 @@ from ..module_utils._preflight import cluster_identity as _identity
 from ..module_utils._preflight.answers import find_causes, find_reports, gather_answers, select_done, select_reports
 from ..module_utils._preflight.authorities import judge_certificates
 from ..module_utils._preflight.empty_starts import plan_questions
+from ..module_utils._preflight.firewall import check_firewalls
 from ..module_utils._preflight.machines import check_machines
 from ..module_utils._preflight.maintenance import advise_maintenance, left_alone
 from ..module_utils._preflight.monitoring import check_monitors
@@ -149,6 +150,7 @@ class Verdict:
         self.monitors = select_done({host: monitor.monitoring_report for host, monitor in monitors.items()})
         self.problems: list[Problem] = []
         self.warnings: list[Problem] = []
+        self.steps: dict[str, int] = {}
         self.security: dict[str, Any] = {"lines": [], "next": [], "voters": {}}
 
     def add(self, found: tuple[Iterable[Problem], Iterable[Problem]]) -> None:
@@ -189,6 +191,11 @@ class Verdict:
                 [] if report["manifest"] else self.typed.missing_programs.get(name, {}).get("blank", [])
             )
             self.problems += [Problem(**problem) for problem in missing]
+
+    def check_firewalls(self) -> None:
+        """Check the firewalls of all hosts, for the listeners that the nodes have after this run."""
+        staying = {name: report for name, report in self.reports.items() if name not in self.leaving}
+        self.add(check_firewalls(self.typed, self.steps, staying, find_reports(self.monitors)))
 
     def check_cluster(self, cluster: dict[str, Any], accepted: frozenset[str], lost: Any = ()) -> dict[str, Any]:
         """Check one cluster; return the decision for each of its nodes. `lost` is the data loss that the operator has confirmed."""
@@ -244,6 +251,7 @@ class Verdict:
         cluster = self.typed.clusters[name]
         reports = select_reports(self.reports, cluster.nodes)
         course = plan_course(cluster, reports, secure)
+        self.steps.update(course.after)
         self.add(check_course(cluster, course, reports, self.outside, confirmed))
         self.security["voters"][name] = find_voter_endpoints(cluster, course, self.typed.controllers_of(name))
         if secure:
@@ -279,6 +287,7 @@ def preflight(
             verdict.check_security(cluster["name"], bool(secure), str(untag_value(confirm_security)))
             verdict.check_nodes(cluster["name"])
             decisions.update(verdict.check_cluster(cluster, accepted, untag_value(confirm_data_loss)))
+    verdict.check_firewalls()
     result = {
         "problems": merge_findings([dataclasses.asdict(problem) for problem in verdict.problems]),
         "warnings": merge_findings([dataclasses.asdict(warning) for warning in verdict.warnings]),

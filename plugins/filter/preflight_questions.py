@@ -34,7 +34,8 @@ _value:
   description: >-
     C(directories) (the metadata log's first), C(log_dir) (of a node), C(ports), C(names) that the host must resolve, C(users) that
     the roles create there, C(tls_dir) of the cluster, C(certificates) from another authority, C(plaintext_port) of a broker, and for a
-    monitoring host C(units) that may listen. C(system) is what the inventory adds to the table of systems.
+    monitoring host C(units) that may listen. C(system) is what the inventory adds to the table of systems, and
+    C(sources) connect to the host.
   type: dict
 """
 
@@ -43,6 +44,7 @@ from typing import Any
 
 from ..module_utils._config.certificate_owners import EXPORTER, find_owners
 from ..module_utils._config.listeners import CLIENT
+from ..module_utils._firewall.openings import list_sources
 from ..module_utils._model.model import from_plain
 from ..module_utils._preflight.cluster_identity import directories_of
 from ..module_utils._preflight.monitoring import monitor_names
@@ -52,7 +54,7 @@ from ..module_utils._preflight.services import find_installed, port_owners
 def preflight_questions(model: Any, host: str, part: str = "kafka") -> dict[str, Any]:
     """Return the options for one host; see DOCUMENTATION."""
     typed = from_plain(model)
-    common = {"system": typed.systems.get(str(host), {})}
+    common = {"system": typed.systems.get(str(host), {}), "sources": list_sources(typed, str(host))}
     if part == "components":
         services = [service for service in typed.services[str(host)] if service.installed]
         return {

@@ -70,6 +70,11 @@ options:
     type: list
     elements: str
     default: []
+  sources:
+    description: Names, addresses and networks that connect to this host. They are resolved only if a firewall runs.
+    type: list
+    elements: str
+    default: []
   packages:
     description: Packages as the roles name them. The package manager is asked whether it could install those that are missing.
     type: list
@@ -105,6 +110,10 @@ report:
       description: Whether C(selinux), C(fapolicyd) and C(fips) restrict the host, and C(noexec), the mount point of each such folder.
       type: dict
       returned: if any of them does
+    firewall:
+      description: The C(running) firewalls with their zones and rules, the C(routes), and the networks of C(sources); or an C(error).
+      type: dict
+      returned: if firewalld or ufw runs
     machine: {description: The kernel's name of the architecture., type: str}
     identity:
       description: >-
@@ -158,6 +167,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._base.identity import NODE_FILE, TRUST_FILE, list_certificates
 from ..module_utils._base.monitoring_tls import WEB_FILE
+from ..module_utils._firewall.host import report_firewalls
 from ..module_utils._host import info as _node_report
 from ..module_utils._host import log_filesystem as _log_filesystem
 from ..module_utils._host import process_state as _loaded_state
@@ -211,6 +221,7 @@ def report(module: AnsibleModule) -> dict[str, Any]:
         "system": module.params["system"],
         "roles": module.params["roles"],
         "packages": read_packages(system, module.params["packages"]) if system else {},
+        "firewall": report_firewalls(module.params["sources"]),
         "hardening": hardening if any(hardening.values()) else {},
     }
     return {
@@ -262,6 +273,7 @@ def main() -> None:
             "java_home": {"type": "str", "default": ""},
             "system": {"type": "dict", "default": {}},
             "roles": {"type": "list", "elements": "str", "default": []},
+            "sources": {"type": "list", "elements": "str", "default": []},
             "packages": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,

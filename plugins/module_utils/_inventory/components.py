@@ -170,6 +170,7 @@ COMPONENTS = (
         each_cluster=True,
         tags=("exporters",),
     ),
+    Component("kafka_firewall", (KAFKA, EXTERNAL, MONITORING), tags=("firewall",)),
 )
 
 

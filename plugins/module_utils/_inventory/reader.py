@@ -14,7 +14,7 @@ from .._base.problems import HIDDEN, Findings
 from .._base.secrets import SECRET_NAME
 from .._base.untag import words_behind
 from .._config.property_check import BadElementsError
-from . import external_variables, system_variables
+from . import external_variables, firewall_variables, system_variables
 from . import reserved_properties as rules
 from .components import COMPONENTS
 from .limits import check_size
@@ -46,6 +46,7 @@ ADDRESSES: Readable = {
 READERS: Readable = {
     **ADDRESSES,
     **external_variables.READERS,
+    **firewall_variables.READERS,
     **system_variables.READERS,
     **{name: how for component in COMPONENTS for name, how in component.read_settings().items()},
     "alertmanager_urls": (values.parse_urls, []),

@@ -22,7 +22,7 @@ from .._config.listeners import PORTS, find_client_protocol, target_step
 from .._config.synonyms import head_of
 from .._model.external import ExternalNode
 from .._model.model import UNKNOWN_ID, Cluster, Model, MonitoringNode, Node
-from . import conflicts, external, system_variables
+from . import conflicts, external, firewall_variables, system_variables
 from .components import BROKERS, COMPONENTS, CONTROLLERS, EXTERNAL, KAFKA, Settings, find_services
 from .exporter_ports import VARIABLE as EXPORTER_PORT
 from .exporter_ports import number_clusters
@@ -91,6 +91,7 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
             external_clusters=watched,
             external_nodes=outside,
             numbered_exporters=numbered,
+            firewalls=_read_declared(readers, firewall_variables.VARIABLES),
             systems=_read_declared(readers, system_variables.VARIABLES),
         )
     )

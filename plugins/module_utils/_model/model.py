@@ -172,6 +172,8 @@ class Model:
     """If several clusters set no port for their lag exporter, their names. A port on the monitoring host counts before the model's."""
     systems: dict[str, dict[str, Any]] = field(default_factory=dict)
     """By host, what the inventory adds to the table of systems; only for hosts where it adds something."""
+    firewalls: dict[str, dict[str, Any]] = field(default_factory=dict)
+    """By host, whether its ports are to be opened (`enabled`), and the declared networks; only what the inventory sets."""
 
     @property
     def monitored_clusters(self) -> dict[str, Cluster | ExternalCluster]:
@@ -198,7 +200,16 @@ class Model:
 
 # Only the strings of JSON can have these. Before 2.19, ansible-core would take them for templates in a fact.
 _OPENING = re.compile(r"\{(?=[{%#])")
-_ONLY_FOR_PYTHON = {"services", "systems", "missing_programs", "properties", "log_levels", "listeners", "ports"}
+_ONLY_FOR_PYTHON = {
+    "services",
+    "systems",
+    "firewalls",
+    "missing_programs",
+    "properties",
+    "log_levels",
+    "listeners",
+    "ports",
+}
 
 
 def to_plain(model: Model) -> dict[str, Any]:

@@ -14,6 +14,7 @@ from .._model.model import Model
 from .._model.results import HostResults
 from .access import cause_of
 from .external import check_agent_port, check_process
+from .firewall import check_firewall
 from .nodes import check_unread
 from .services import check_ports
 from .system import check_host
@@ -50,8 +51,8 @@ def check_components(
         problems += check_trust(host, report["certificates"])
     if node := model.external_nodes.get(host):
         processes = results.installations.get("processes", [])
-        found, warned = check_process(node, processes)
-        problems, warnings = problems + found, warnings + warned
+        for found, warned in (check_process(node, processes), check_firewall(model, host, report)):
+            problems, warnings = problems + found, warnings + warned
         for port in (port for service in services if service.component == AGENT for port in service.open_ports):
             problems += check_agent_port(node, port, report, processes)
         services = [service for service in services if service.component != AGENT]

@@ -18,6 +18,7 @@ from . import (
     certificates,
     config_files,
     file_contexts,
+    firewall_rules,
     grafana_data_source,
     grafana_password,
     grafana_secret_key,
@@ -116,6 +117,9 @@ KINDS = {
     "fail": Kind({"msg": {"type": "str", "required": True}}, refuse_step, lambda _arguments, _result: []),
     "file_contexts": Kind(
         file_contexts.ARGUMENTS, file_contexts.set_contexts, lambda _arguments, result: result["actions"]
+    ),
+    "firewall_rules": Kind(
+        firewall_rules.ARGUMENTS, firewall_rules.settle_rules, lambda _arguments, result: result["actions"]
     ),
     "grafana_data_source_info": Kind(
         grafana_data_source.ARGUMENTS, compare_data_source, lambda _arguments, result: [result["msg"]]

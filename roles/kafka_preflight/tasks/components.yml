@@ -8,6 +8,7 @@
     users: "{{ __preflight.users }}"
     certificates: "{{ __preflight.certificates }}"
     system: "{{ __preflight.system }}"
+    sources: "{{ __preflight.sources }}"
     roles: "{{ __kafka_roles }}"
   vars:
     __preflight: "{{ __kafka_model | kraftops.kafka.preflight_questions(inventory_hostname, 'components') }}"

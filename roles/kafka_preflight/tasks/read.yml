@@ -10,6 +10,7 @@
     tls_dir: "{{ __preflight.tls_dir }}"
     certificates: "{{ __preflight.certificates }}"
     system: "{{ __preflight.system }}"
+    sources: "{{ __preflight.sources }}"
     roles: "{{ 'kafka' | kraftops.kafka.tagged_components(ansible_run_tags, ansible_skip_tags) if __kafka_take_over | default(false) else [] }}"
     java_home: "{{ kafka_java_home | default('') }}"
   vars:

@@ -10,6 +10,7 @@
     tls_dir: "{{ __preflight.tls_dir }}"
     certificates: "{{ __preflight.certificates }}"
     system: "{{ __preflight.system }}"
+    sources: "{{ __preflight.sources }}"
   vars:
     __preflight: "{{ __kafka_model | kraftops.kafka.preflight_questions(item) }}"
   delegate_to: "{{ item }}"

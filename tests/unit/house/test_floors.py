@@ -15,6 +15,7 @@ FLOORS = (
     ("_guard",),
     ("_artifact", "_balance", "_config", "_log_shipping", "_logs", "_monitoring", "_rolling"),
     ("_host",),
+    ("_firewall",),
     ("_logging", "_preflight", "_recovery", "_run"),
     ("_doctor", "_steps"),
     ("_planning",),

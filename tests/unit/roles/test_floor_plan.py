@@ -24,7 +24,12 @@ def load(role: str, path: str) -> Any:
 
 
 # Roles that act on a running cluster: each task file is a step that playbooks call.
-RUNNING = {name for name in NAMES if name.startswith("kafka_")} - {COMMON, "kafka_exporter", "kafka_tls"}
+RUNNING = {name for name in NAMES if name.startswith("kafka_")} - {
+    COMMON,
+    "kafka_exporter",
+    "kafka_firewall",
+    "kafka_tls",
+}
 COMMANDS = {f"files/{name}" for name in load("kafka", "vars/main.yml")["__kafka_commands"]}
 BESIDES = {
     # A node's turn in a roll, and what a plan needs.
@@ -39,6 +44,7 @@ BESIDES = {
     "grafana": {"tasks/set_up.yml"},
     "host": {"tasks/set_up.yml"},
     "jmx_exporter": {"tasks/show_line.yml"},
+    "kafka_firewall": {"tasks/close.yml"},
     "kafka_tls": {"tasks/renew.yml"},
     "log_shipper": {"files/log-shipper", "tasks/remove.yml"},
     "prometheus": {"tasks/validate.yml"},

@@ -22,6 +22,7 @@ def test_questions(fleet: Any, name: str, ports: list[int]) -> None:
     directories = ["/var/lib/kafka/metadata"] + ["/var/lib/kafka/data"] * (name != "controller-1")
     orders = ["broker-1", "broker-2", "broker-3", "controller-1", "controller-2", "controller-3"]
     names = ["node-1"] if name == "node-1" else orders
+    questions["sources"].sort()
     assert questions == {
         "directories": directories,
         "log_dir": "/var/log/kafka",
@@ -32,6 +33,7 @@ def test_questions(fleet: Any, name: str, ports: list[int]) -> None:
         "tls_dir": "/srv/tls",
         "certificates": [],
         "system": {},
+        "sources": [other for other in names if other != name],
     }
 
 

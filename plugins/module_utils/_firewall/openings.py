@@ -1,0 +1,110 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Which ports of a host must be open, and to whom."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from .._config.listeners import CONTROLLER, CONTROLLER_TLS, INTERNAL, listener_ports
+from .._model.model import Model
+from .._model.service import Service
+
+ROLE = "kafka_firewall"
+CLIENTS, VIEWERS, SCRAPERS, NODES = "clients", "viewers", "scrapers", "nodes"
+# Components with pages for people.
+PAGES = ("alertmanager", "grafana", "prometheus")
+
+
+@dataclass(frozen=True)
+class Opening:
+    """A port and those who connect to it: `hosts` of the inventory by their addresses, and declared `networks`."""
+
+    port: int
+    protocol: str
+    hosts: list[str]
+    networks: list[str]
+    public: str = ""
+    """For a port that is there for applications or people: the key of their networks."""
+    declared: bool = False
+    """Whether the inventory has any of those."""
+
+    @property
+    def sources(self) -> list[str]:
+        """All who connect."""
+        return list(dict.fromkeys([*self.hosts, *self.networks]))
+
+
+def is_managed(model: Model, host: str) -> bool:
+    """Return whether the inventory asks for the ports of a host to be opened."""
+    return bool(model.firewalls.get(host, {}).get("enabled"))
+
+
+def list_services(model: Model, host: str, leaving: Collection[str] = ()) -> list[Service]:
+    """Return the services that the collection runs on a host. A node that leaves keeps only those of a monitoring host."""
+    services = [service for service in model.services[host] if service.installed]
+    if host not in leaving:
+        return services
+    staying = [service for service in services if service.group == "monitoring" or service.component == "node_exporter"]
+    return staying if host in model.monitoring else []
+
+
+def find_openings(model: Model, host: str, leaving: Collection[str] = ()) -> list[Opening]:
+    """Return the openings of a host, once the `leaving` nodes are gone."""
+    declared = model.firewalls.get(host, {})
+    monitors = [model.monitoring_nodes[name].address for name in model.monitoring if name != host]
+    found = list(_open_listeners(model, host, leaving)) if host in model.nodes and host not in leaving else []
+    for service in list_services(model, host, leaving):
+        if service.component != "kafka" and service.open_ports:
+            local = bool(service.cluster) and model.lag_exporter_local
+            found += _open_service(service, monitors, declared, service.scraped and not local)
+    return found
+
+
+def _open_listeners(model: Model, host: str, leaving: Collection[str]) -> Iterator[Opening]:
+    node, declared = model.nodes[host], model.firewalls.get(host, {})
+    peers = [
+        other.address for other in model.nodes_of(node.cluster) if other.name != host and other.name not in leaving
+    ]
+    # What reads and writes messages for the monitoring runs on its first host.
+    readers = [model.monitoring_nodes[name].address for name in model.monitoring[:1] if name != host]
+    inside, clients = declared.get(NODES, []), declared.get(CLIENTS, [])
+    for name, port in listener_ports(node).items():
+        if name in (CONTROLLER, CONTROLLER_TLS):
+            yield Opening(port, "tcp", peers, inside)
+        elif name == INTERNAL:
+            yield Opening(port, "tcp", peers + readers, inside)
+        else:
+            yield Opening(port, "tcp", peers + readers, inside + clients, CLIENTS, bool(clients))
+
+
+def _open_service(
+    service: Service, monitors: list[str], declared: Mapping[str, Any], scraped: bool
+) -> Iterator[Opening]:
+    first, *for_peers = service.open_ports
+    networks = declared.get(SCRAPERS, []) if scraped else []
+    networks = networks + (declared.get(VIEWERS, []) if service.component in PAGES else [])
+    public = VIEWERS if service.component == "grafana" else ""
+    yield Opening(first, "tcp", monitors if scraped else [], networks, public, bool(networks))
+    yield from (Opening(port, protocol, monitors, []) for port in for_peers for protocol in ("tcp", "udp"))
+
+
+def list_sources(model: Model, host: str) -> list[str]:
+    """Return all who connect to a host."""
+    return list(dict.fromkeys(source for opening in find_openings(model, host) for source in opening.sources))
+
+
+def explain_strangers(model: Model, host: str, summary: Mapping[str, Any], leaving: Collection[str] = ()) -> str:
+    """Return why no rule of a node may be removed, given the summary of its cluster; or an empty string.
+
+    A node that was only deleted from the inventory would be cut off while it still has replicas or a vote.
+    """
+    if not summary:
+        return "the cluster did not answer, so it is unknown which nodes it has. Run again when it runs"
+    known = {node.node_id for node in model.nodes_of(model.nodes[host].cluster) if node.name not in leaving}
+    members = [*summary["brokers"], *(summary["quorum"] or {}).get("voters", ())]
+    strangers = ",".join(map(str, sorted({member["node_id"] for member in members} - known)))
+    advice = f"Put it back into the inventory, or run remove.yml with kafka_remove={strangers}"
+    return f"the cluster still has node {strangers}, which would be cut off. {advice}" if strangers else ""

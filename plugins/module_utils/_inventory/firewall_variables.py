@@ -1,0 +1,41 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Read whether the collection opens ports in a host's firewall, and to which networks."""
+
+from __future__ import annotations
+
+from ipaddress import ip_network
+from typing import Any
+
+from .._base.values import BadValueError, parse_elements, yes_or_no
+from .._firewall.openings import CLIENTS, NODES, ROLE, SCRAPERS, VIEWERS
+
+EXAMPLE = "Use a network such as 10.20.0.0/16, or an IP address"
+
+
+def parse_network(value: Any) -> str:
+    """Return a network in its usual spelling. One with bits of a host is refused: it may be a typo that opens too much."""
+    try:
+        network = ip_network(value.strip() if isinstance(value, str) and "%" not in value else "", strict=False)
+    except ValueError as problem:
+        raise BadValueError("not a network", EXAMPLE) from problem
+    try:
+        ip_network(value.strip())
+    except ValueError as problem:
+        raise BadValueError("an address inside a network", f"Use {network}, or the address alone") from problem
+    if network.is_loopback:
+        raise BadValueError("the host itself, which no firewall keeps out", "Leave it out")
+    return str(network)
+
+
+def parse_networks(value: Any) -> list[str]:
+    """Return a list of networks."""
+    return parse_elements(value, parse_network, "networks", '["10.20.0.0/16"]')
+
+
+# By the key in the model: the variable, its parser, and the value that changes nothing.
+VARIABLES: dict[str, tuple[str, Any, Any]] = {
+    "enabled": (f"{ROLE}_enabled", yes_or_no, False),
+    **{key: (f"{ROLE}_{key}", parse_networks, []) for key in (CLIENTS, VIEWERS, SCRAPERS, NODES)},
+}
+READERS = {variable: (parse, nothing) for variable, parse, nothing in VARIABLES.values()}

@@ -1,0 +1,152 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Say which of our ports a running firewall closes, and to whom."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from .._base.problems import Problem
+from .._base.text import shorten_names
+from .._config.listeners import listener_ports
+from .._firewall.openings import ROLE, Opening, find_openings, is_managed
+from .._firewall.rules import Firewall, is_open, place_rule, read_firewall, with_own
+from .._model.model import Model
+
+Report = dict[str, Any]
+
+SWITCH = f"{ROLE}_enabled"
+# An address for documentation (RFC 5737), which no rule names: what is open to it is open to everyone.
+STRANGER = "203.0.113.113/32"
+
+
+class HostFirewall:
+    """One firewall of a host, as it is after this run."""
+
+    def __init__(self, firewall: Firewall, found: Mapping[str, Any], openings: Sequence[Opening], opens: bool) -> None:
+        """Add the rules of the run, if it `opens` the ports."""
+        self.routes, self.sources, self.openings = found["routes"], found["sources"], openings
+        placed = (
+            entry
+            for item in openings
+            for source in item.sources
+            for network in self.sources.get(source, ())
+            for entry in place_rule(firewall, self.routes, item.port, item.protocol, network)
+        )
+        self.firewall = with_own(firewall, placed) if opens else firewall
+
+    def find_closed(self) -> dict[tuple[str, ...], list[Opening]]:
+        """Return the openings that do not work, by the sources that they keep out. One address of a name is enough."""
+        closed: dict[tuple[str, ...], list[Opening]] = {}
+        for item in self.openings:
+            known = {source: self.sources[source] for source in item.sources if self.sources.get(source)}
+            if out := [
+                source for source, own in known.items() if not any(self.lets_in(item, network) for network in own)
+            ]:
+                closed.setdefault(tuple(out), []).append(item)
+        return closed
+
+    def lets_in(self, opening: Opening, network: str) -> bool:
+        """Return whether a network reaches a port."""
+        return is_open(self.firewall, self.routes, opening.port, opening.protocol, network)
+
+    def has_rule(self, opening: Opening) -> bool:
+        """Return whether the administrator has opened a port to anyone."""
+        rules = (rule for zone in self.firewall.zones for rule in zone.rules if rule.allows and not rule.own)
+        return self.lets_in(opening, STRANGER) or any(rule.covers(opening.port, opening.protocol) for rule in rules)
+
+
+def name_ports(openings: Sequence[Opening]) -> str:
+    """Return ports for people."""
+    return ", ".join(f"{item.port}/{item.protocol}" for item in openings)
+
+
+def check_firewalls(
+    model: Model, steps: Mapping[str, int], nodes: Mapping[str, Report], monitors: Mapping[str, Report]
+) -> tuple[list[Problem], list[Problem]]:
+    """Return problems and warnings of the hosts that were read; `steps` are those of the nodes after this run."""
+    model = replace(
+        model, nodes={name: replace(node, step=steps.get(name, node.step)) for name, node in model.nodes.items()}
+    )
+    joining = {
+        model.nodes[name].address
+        for name, report in nodes.items()
+        if "kafka" in report.get("roles", ()) and not report["manifest"]
+    }
+    problems: list[Problem] = []
+    warnings: list[Problem] = []
+    for host, report in {**monitors, **nodes}.items():
+        roles = [*report.get("roles", ()), *monitors.get(host, {}).get("roles", ())]
+        found, warned = check_firewall(model, host, {**report, "roles": roles}, joining)
+        problems, warnings = problems + found, warnings + warned
+    return problems, warnings
+
+
+def check_firewall(
+    model: Model, host: str, report: Report, joining: Collection[str] = ()
+) -> tuple[list[Problem], list[Problem]]:
+    """Return problems and warnings of one host; `joining` are the addresses of the new nodes that this run starts.
+
+    Rules can be too involved to judge, so only one thing stops a run: a new node that our own rules would keep out.
+    """
+    found, managed = report.get("firewall") or {}, is_managed(model, host)
+    opens = managed and ROLE in report.get("roles", ())
+    if "running" not in found:
+        return _check_silent(host, found.get("error", ""), opens)
+    openings = find_openings(model, host)
+    kafka = listener_ports(model.nodes[host]).values() if host in model.nodes else ()
+    problems: list[Problem] = []
+    warnings = list(_warn_unresolved(host, found["sources"])) if managed else []
+    for plain in found["running"]:
+        view = HostFirewall(read_firewall(plain), found, openings, opens)
+        for sources, closed in view.find_closed().items():
+            why = f"closes {name_ports(closed)} to {shorten_names(sources)}"
+            stops = managed and not opens and set(sources) & set(joining) and any(item.port in kafka for item in closed)
+            (problems if stops else warnings).append(Problem(host, plain["name"], "", why, _advise(managed, opens)))
+        warnings += _warn_public(host, view, managed)
+    return problems, warnings
+
+
+def _advise(managed: bool, opens: bool) -> str:
+    if opens:
+        return "A rule or zone of the administrator does that, and the run leaves it unchanged. Change it, unless that is intended"
+    if managed:
+        return "This run does not open ports on this host. Run site.yml with --tags firewall,monitoring and without --limit first"
+    return f"Open them, or set {SWITCH}: true to have the run do it (docs/firewall.md)"
+
+
+def _check_silent(host: str, error: str, opens: bool) -> tuple[list[Problem], list[Problem]]:
+    if error:
+        finding = Problem(host, "firewall", "", f"runs, but its rules cannot be read: {error.rstrip('.')}", "Repair it")
+        return ([finding], []) if opens else ([], [finding])
+    why = "neither firewalld nor ufw runs, so no port is opened or closed"
+    return [], [
+        Problem(host, SWITCH, "true", why, "Start one with ssh allowed, and run again at once")
+    ] if opens else []
+
+
+def _warn_unresolved(host: str, sources: Mapping[str, list[str]]) -> Iterator[Problem]:
+    if unknown := [source for source, networks in sources.items() if not networks]:
+        why = f"this host finds no address of {shorten_names(unknown)}, so no port is opened to that, and none is closed to any host"
+        yield Problem(
+            host, SWITCH, "true", why, "Make the name resolve here, or set its kafka_address to an IP address"
+        )
+
+
+def _warn_public(host: str, view: HostFirewall, managed: bool) -> Iterator[Problem]:
+    """Yield the ports that no application or person can reach, and those that everyone can but should not."""
+    name, declared = view.firewall.name, "" if managed else f"{SWITCH}: true and "
+    lonely = [item for item in view.openings if item.public and not item.declared and not view.has_rule(item)]
+    for key in sorted({item.public for item in lonely}):
+        why = f"closes {name_ports([item for item in lonely if item.public == key])} to all {key}"
+        yield Problem(host, name, "", why, f"Open that to their networks, or set {declared}{ROLE}_{key}")
+    exposed = [
+        item
+        for item in view.openings
+        if not item.public and view.lets_in(item, STRANGER) and "0.0.0.0/0" not in item.networks
+    ]
+    if managed and exposed:
+        why = f"leaves {name_ports(exposed)} open to everyone, by a rule or policy that is not the collection's"
+        yield Problem(host, name, "", why, "Remove that, unless it is intended; firewalld's service cockpit opens 9090")

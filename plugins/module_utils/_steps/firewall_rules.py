@@ -1,0 +1,86 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Make the collection's own rules in each running firewall those that are wanted. No other rule is touched."""
+
+from __future__ import annotations
+
+import subprocess
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from .._base.text import shorten_names
+from .._firewall.host import KINDS, read_routes, resolve_sources
+from .._firewall.rules import Entry, FirewallError, list_own, place_rule, show_network
+from .._host.info import listening_sockets, user_name
+from .step import Result
+
+PORT = {
+    "port": {"type": "int", "required": True},
+    "protocol": {"type": "str", "choices": ["tcp", "udp"], "default": "tcp"},
+    "sources": {"type": "list", "elements": "str", "default": []},
+}
+ARGUMENTS = {
+    "ports": {"type": "list", "elements": "dict", "default": [], "options": PORT},
+    "users": {"type": "list", "elements": "str", "default": []},
+    "open": {"type": "bool", "default": True},
+    "close": {"type": "bool", "default": True},
+}
+
+
+def describe_entries(verb: str, entries: Iterable[Entry], names: Mapping[str, str]) -> list[str]:
+    """Return a line for all ports with the same sources."""
+    sources: dict[str, dict[str, None]] = {}
+    for entry in sorted(entries, key=lambda entry: entry[1:]):
+        sources.setdefault(f"{entry.port}/{entry.protocol}", {})[
+            names.get(entry.source) or show_network(entry.source)
+        ] = None
+    ports: dict[str, list[str]] = {}
+    for port, own in sources.items():
+        ports.setdefault(shorten_names(own), []).append(port)
+    return [f"{verb} {', '.join(own)} to {whom}" for whom, own in ports.items()]
+
+
+def find_used(params: Mapping[str, Any]) -> set[int]:
+    """Return the ports that are no longer wanted, and that a service still listens on until its restart."""
+    used = {port for port, user in listening_sockets(None).values() if user_name(user) in params["users"]}
+    return used - {item["port"] for item in params["ports"]}
+
+
+def settle_firewall(kind: Any, params: Mapping[str, Any], check_mode: bool) -> tuple[list[str], list[str]]:
+    """Return what was done in one firewall, and what is left to close."""
+    sources = resolve_sources({source for item in params["ports"] for source in item["sources"]})
+    firewall, routes = kind.read_rules(), read_routes()
+    wanted = {
+        entry
+        for item in params["ports"]
+        for source in item["sources"]
+        for network in sources[source]
+        for entry in place_rule(firewall, routes, item["port"], item["protocol"], network)
+    }
+    stores = {store: list_own(kind.read_rules(store) if store else firewall) for store in kind.STORES}
+    missing = {store: wanted - own if params["open"] else set() for store, own in stores.items()}
+    stale = set().union(*stores.values()) - wanted
+    # Any rule for a single address may be that of a name that cannot be resolved just now.
+    unsure, used = not all(sources.values()), find_used(params)
+    kept = {entry for entry in stale if entry.port in used or (unsure and "/" not in show_network(entry.source))}
+    closing = stale - kept if params["close"] else set()
+    for add, changes in ((True, missing), (False, {store: closing & own for store, own in stores.items()})):
+        for store, entries in () if check_mode else changes.items():
+            kind.change_rules(store, entries, add)
+    names = {network: source for source, networks in sorted(sources.items()) for network in networks}
+    done = describe_entries("open", set().union(*missing.values()), names) + describe_entries("close", closing, names)
+    waiting = {entry for entry in stale if entry in closing or entry.port in used}
+    return [f"{kind.NAME}: {line}" for line in done], describe_entries("close", waiting, names)
+
+
+def settle_rules(module: AnsibleModule) -> Result:
+    """Add and remove our rules; nothing happens where no firewall runs."""
+    try:
+        results = [settle_firewall(kind, module.params, module.check_mode) for kind in KINDS if kind.is_running()]
+    except (FirewallError, subprocess.TimeoutExpired) as problem:
+        module.fail_json(msg=f"{problem}. Repair the firewall, and run again.")
+    actions = [line for done, _waiting in results for line in done]
+    held = [line for _done, waiting in results for line in waiting]
+    return {"changed": bool(actions), "actions": actions, "held": held, "diff": {"prepared": "".join(f"{line}\n" for line in actions)}}

@@ -1,0 +1,11 @@
+---
+# A run opens ports before anything listens on them, and closes others at its end (tasks/close.yml), when nothing needs them any more.
+- name: Open and close ports
+  when: kafka_firewall_enabled | bool
+  vars:
+    __kafka_firewall_wanted: "{{ __kafka_firewall_wanted }}"
+  firewall_rules:
+    ports: "{{ __kafka_firewall_wanted.ports }}"
+    users: "{{ __kafka_firewall_wanted.users }}"
+    open: "{{ __kafka_firewall_opens | default(true) }}"
+    close: "{{ __kafka_firewall_closes | default(true) }}"
