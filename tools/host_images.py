@@ -36,6 +36,11 @@ def find_image(choice: str, hardened: bool = False) -> str:
     return derive_image(HARDENED, image, "hardened_host.sh") if hardened else image
 
 
+def has_dnf(image: str) -> bool:
+    """Return whether an image is of a family without a package of mtail."""
+    return bool(docker("run", "--rm", image, "sh", "-c", "command -v dnf || true").strip())
+
+
 def derive_image(repository: str, base: str, script: str, with_python: bool = False) -> str:
     """Return the image that a script of tools/ makes of another one."""
     text = (TOOLS / script).read_text()

@@ -201,7 +201,8 @@ class Live:
     def units(self, name: str) -> list[str]:
         """The units that the collection runs on a host."""
         if name in self.nodes:
-            return ["kafka.service", "node_exporter.service", "kafka_mtail.service"]
+            counts = any(service.component == "mtail" and service.installed for service in self.model.services[name])
+            return ["kafka.service", "node_exporter.service", *(["kafka_mtail.service"] if counts else [])]
         return [
             "node_exporter.service",
             f"kafka_exporter-{self.cluster}.service",

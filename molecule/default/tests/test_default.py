@@ -24,8 +24,13 @@ def test_a_client_reads_what_it_wrote(live):
     with Wire(live.brokers[0].endpoint) as wire:
         wire.create_topic(topic, 1)
     try:
-        live.run(client, f"echo hello | {live.kcat} -P -t {topic} -X acks=all")
-        assert live.run(client, f"timeout 120 {live.kcat} -C -q -t {topic} -o beginning -c 1") == "hello\n"
+        if live.hosts[client].exists("kcat"):
+            write, read = f"{live.kcat} -P -t {topic} -X acks=all", f"{live.kcat} -C -q -t {topic} -o beginning -c 1"
+        else:  # a distribution's own image
+            client, write = live.brokers[0].name, f"kafka-console-producer --topic {topic}"
+            read = f"kafka-console-consumer --topic {topic} --from-beginning --max-messages 1"
+        live.run(client, f"echo hello | {write}")
+        assert "hello" in live.run(client, f"timeout 120 {read}").splitlines()
     finally:
         with Wire(live.brokers[0].endpoint) as wire:
             wire.delete_topic(topic)
