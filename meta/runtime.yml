@@ -4,6 +4,7 @@ requires_ansible: ">=2.16.0"
 # For module_defaults. Each group is named after the option that tells its modules where the cluster is.
 action_groups:
   bootstrap:
+    - kafka_canary
     - kafka_features
     - kafka_offline_info
     - kafka_partition_balance

@@ -43,6 +43,7 @@ internal:
     - kafka_adoption
     - kafka_backup
     - kafka_balance
+    - kafka_canary
     - kafka_common
     - kafka_external
     - kafka_features
@@ -80,6 +81,9 @@ internal:
     - json_document
     - kafka_authority
     - kafka_backup
+    - kafka_canary
+    - kafka_canary_gate
+    - kafka_canary_password
     - kafka_certificate_reload
     - kafka_certificate_request
     - kafka_certificates
@@ -117,6 +121,8 @@ internal:
     - adoption_plan
     - advertised_address
     - alertmanager_config
+    - canary_hosts
+    - canary_settings
     - changing_hosts
     - cluster_plans
     - cluster_status

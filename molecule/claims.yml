@@ -36,6 +36,7 @@ clusters:
   K16: {hosts: "`molecule/release/inventory`, Debian 13, with TLS, logins and ACLs"}
   K17: {hosts: "`molecule/alone/hosts`, Debian 13, hardened; one Kafka set up without this collection"}
   K21: {hosts: "`inventories/example` with the demo's traffic, Debian 13"}
+  K22: {hosts: "`molecule/canary/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
 
 claims:
   cluster:
@@ -299,3 +300,14 @@ claims:
     shows: >-
       the demo has no finding but its lagging group; for thirteen faults, two of them at once, the doctor's first finding names the cause and
       the host; no planted secret is in the bundle; what `what_if.yml` predicts for a rack is what Kafka reports when it has died
+  canary:
+    cluster: K22
+    minutes: 8
+    limit: 30
+    affected_by:
+      [playbooks/stages/set_up_canary.yml, playbooks/stages/tasks/take_turn.yml, roles/kafka_canary/*, roles/kafka_roll/*,
+       plugins/module_utils/_canary/*, plugins/module_utils/_admin/client.py, plugins/modules/kafka_canary*, templates/rules/canary.yml]
+    shows: >-
+      the canary writes, reads and commits with rights to one topic, and is in no graph of messages or lag; with one broker's port for clients
+      blocked, the alert names that broker and the stage, and a rolling restart stops; a broker that leads nothing is not probed until a run gives it
+      a partition; switched off it is gone, and no node restarts

@@ -35,6 +35,11 @@
 - name: Manage users
   ansible.builtin.import_playbook: stages/manage_users.yml
 
+- name: Fit the canary's topic to the brokers
+  ansible.builtin.import_playbook: stages/set_up_canary.yml
+  vars:
+    __kafka_canary_monitors: []
+
 - name: Change running nodes
   ansible.builtin.import_playbook: stages/change.yml
 

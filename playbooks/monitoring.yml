@@ -24,6 +24,9 @@
 - name: Set up monitoring
   ansible.builtin.import_playbook: stages/set_up_monitoring.yml
 
+- name: Set up the canary
+  ansible.builtin.import_playbook: stages/set_up_canary.yml
+
 - name: Close ports
   ansible.builtin.import_playbook: stages/close_ports.yml
 

@@ -42,6 +42,9 @@
 - name: Switch the exporters between HTTP and TLS
   ansible.builtin.import_playbook: stages/switch_exporters.yml
 
+- name: Set up the canary
+  ansible.builtin.import_playbook: stages/set_up_canary.yml
+
 - name: Change running nodes
   ansible.builtin.import_playbook: stages/change.yml
 

@@ -67,6 +67,18 @@
       changed_when: false
       run_once: true
 
+- name: Remove the canary
+  hosts: "{{ (groups['kafka_retired_first'] | default([]))[:1] }}"
+  become: true
+  gather_facts: false
+  tags: [kafka]
+  tasks:
+    - name: Remove
+      ansible.builtin.include_role:
+        name: kraftops.kafka.kafka_canary
+        tasks_from: remove.yml
+      when: __kafka_model.clusters[__kafka_model.nodes[inventory_hostname].cluster].canary
+
 - name: Stop the brokers
   hosts: "{{ groups['kafka_retired_first'] | default([]) }}"
   become: true

@@ -154,7 +154,7 @@ def how_to(name: str, inventory: str, artifacts: Path, cluster: Cluster) -> str:
     broker, secrets = cluster.brokers[0], f"{inventory}/.kafka_tls"
     run = CACHE / "run" / name
     shell = f"docker exec -it kraftops-{name}-{broker}"
-    again = f"-i {inventory} -i {run}/connection.yml -e @{artifacts}/vars.yml"
+    again = f"-i {inventory} -i tools/demo_inventory.yml -i {run}/connection.yml -e @{artifacts}/vars.yml"
     return f"""
 a client     bootstrap.servers={",".join(cluster.client_servers)}
              security.protocol=SASL_SSL  sasl.mechanism=SCRAM-SHA-512  sasl.username=demo

@@ -9,7 +9,8 @@
   gather_facts: false
   vars:
     __kafka_differing: >-
-      {{ 'monitoring' | kraftops.kafka.tagged_components(['all']) | kraftops.kafka.differing_components(__kafka_compared | default({})) }}
+      {{ 'monitoring' | kraftops.kafka.tagged_components(['all']) | reject('eq', 'kafka_canary') | list
+         | kraftops.kafka.differing_components(__kafka_compared | default({})) }}
     __kafka_firewall_closes: false # close_ports.yml does
     __kafka_exporters: "{{ 'monitoring' | kraftops.kafka.tagged_components(['exporters']) }}"
   tasks:

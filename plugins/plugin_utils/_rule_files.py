@@ -96,6 +96,8 @@ def _each(kind: str, model: Model) -> Iterator[tuple[dict[str, str], dict[str, A
         if kind == "cluster" or (kind == "external" and name in model.external_clusters):
             counts = {"controllers": len(cluster.controllers), "brokers": len(cluster.brokers)}
             yield {"cluster": name}, counts
+        if kind == "canary" and name in model.clusters and model.clusters[name].canary:
+            yield {"cluster": name}, {}
         if kind == "node":
             for host in cluster.nodes:
                 yield _node_labels(nodes[host]), {}

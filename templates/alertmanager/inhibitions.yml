@@ -66,3 +66,11 @@
 - source: KafkaCertificateExpiresVerySoon
   equal: [cluster, instance]
   hides: [KafkaCertificateExpiresSoon]
+
+# The canary names the broker and the stage; its burn rates would say the same without them.
+- source: KafkaCanaryFailing
+  equal: [cluster]
+  hides: [KafkaCanaryErrorBudgetFastBurn, KafkaCanaryErrorBudgetSlowBurn]
+- source: KafkaCanaryErrorBudgetFastBurn
+  equal: [cluster]
+  hides: [KafkaCanaryErrorBudgetSlowBurn]

@@ -11,6 +11,9 @@ groups:
       - record: kafka:cluster:external
         each: external
         expr: vector(1)
+      - record: kafka:canary:expected
+        each: canary
+        expr: vector(1)
       - record: kafka:controllers:expected
         each: cluster
         expr: vector([[ controllers ]])

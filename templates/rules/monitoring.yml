@@ -38,7 +38,8 @@ groups:
         since: "3.9"
         dashboard: kafka-monitoring
         expr: >-
-          (max by (cluster) (max_over_time(kafka_controller_kafkacontroller_globaltopiccount[15m])) > [[ internal_topics ]]
+          (max by (cluster) (max_over_time(kafka_controller_kafkacontroller_globaltopiccount[15m]))
+          - on (cluster) (kafka:canary:expected or 0 * kafka:cluster:expected) > [[ internal_topics ]]
           and on (cluster) up{job="kafka_exporter"} == 1) unless on (cluster) kafka:topic_partition:head
         for: 5m
         summary: "The lag exporter of {{ $labels.cluster }} returns no offsets"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from tools.dashboards.canary import CANARY
 from tools.dashboards.panels import (
     BAD,
     BELOW,
@@ -351,5 +352,5 @@ DASHBOARD = Dashboard(
     description="Health, traffic, consumer lag and free space of the cluster.",
     variables=(CLUSTERS, TOPICS, GROUPS),
     events=EVENTS,
-    rows=(Row("", FIRST), Row("Requests", REQUESTS), Row("Traffic and disk space", ROOM)),
+    rows=(Row("", FIRST), Row("Canary", CANARY), Row("Requests", REQUESTS), Row("Traffic and disk space", ROOM)),
 )

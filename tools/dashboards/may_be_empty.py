@@ -12,7 +12,15 @@ _NO_YESTERDAY = "Prometheus has no data from yesterday"
 _NO_ALERT = "No alert is pending or firing"
 _NO_TLS = "No node reports a certificate"
 _NONE_DRAINS = "No group is catching up with a lag"
+_NO_CANARY = "No canary runs: see kafka_canary_enabled"
 MAY_BE_EMPTY: Mapping[tuple[str, str], str] = {
+    (OVERVIEW, "Availability"): "no canary",
+    (OVERVIEW, "Error budget left"): "no canary",
+    (OVERVIEW, "Fast enough"): "no canary",
+    (OVERVIEW, "Latency budget left"): "no canary",
+    (OVERVIEW, "Probes, by broker"): _NO_CANARY,
+    (OVERVIEW, "Failed probes"): "No probe has failed, or no canary runs",
+    (OVERVIEW, "Round trip"): _NO_CANARY,
     (OVERVIEW, "Alerts"): _NO_ALERT,
     (OVERVIEW, "Nodes that do not serve"): "All nodes serve",
     (OVERVIEW, "Unhealthy partitions"): "None at the last check",

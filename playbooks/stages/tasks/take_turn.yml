@@ -16,6 +16,14 @@
     - name: Restart the node
       when: __kafka_deferred is skipped
       block:
+        - name: Check that clients can spare the node
+          ansible.builtin.include_role:
+            name: kraftops.kafka.kafka_roll
+            tasks_from: canary.yml
+          vars:
+            __kafka_canary_gate: before
+          when: __kafka_cluster.canary and not ansible_check_mode
+
         - name: Silence its alerts
           ansible.builtin.import_role:
             name: kraftops.kafka.kafka_roll
@@ -32,6 +40,14 @@
               ansible.builtin.import_role:
                 name: kraftops.kafka.kafka_roll
                 tasks_from: wait.yml
+
+            - name: Check that clients can log in
+              ansible.builtin.include_role:
+                name: kraftops.kafka.kafka_roll
+                tasks_from: canary.yml
+              vars:
+                __kafka_canary_gate: back
+              when: __kafka_cluster.canary and 'broker' in __kafka_node.roles and not ansible_check_mode
           rescue:
             - name: Roll back
               ansible.builtin.import_role:
@@ -42,6 +58,14 @@
           ansible.builtin.import_role:
             name: kraftops.kafka.kafka_roll
             tasks_from: return_leaders.yml
+
+        - name: Check that clients can write and read
+          ansible.builtin.include_role:
+            name: kraftops.kafka.kafka_roll
+            tasks_from: canary.yml
+          vars:
+            __kafka_canary_gate: after
+          when: __kafka_cluster.canary and not ansible_check_mode
 
         - name: End the silence
           ansible.builtin.import_role:

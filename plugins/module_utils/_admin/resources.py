@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional, TypeVar
 
 from .topics import BATCH, TOPIC, UNKNOWN_TOPIC, BrokerNode
@@ -35,6 +35,8 @@ class NewTopic(NamedTuple):
     partitions: int = -1
     factor: int = -1
     configs: Mapping[str, str] = {}
+    replicas: Sequence[Sequence[int]] = ()
+    """The brokers of each partition, in place of both numbers."""
 
 
 class ResourcesNode(BrokerNode):
@@ -80,19 +82,25 @@ class ResourcesNode(BrokerNode):
         refused = {}
         for batch in _by_partitions(topics):
             wanted: list[Any] = [
-                (topic.name, topic.partitions, topic.factor, [], list(topic.configs.items())) for topic in batch
+                (topic.name, topic.partitions, topic.factor, [*enumerate(topic.replicas)], [*topic.configs.items()])
+                for topic in batch
             ]
             request = CreateTopicsRequest(topics=wanted, timeout_ms=self.timeout_ms, validate_only=validate_only)
             refused.update({topic.name: _said(topic) for topic in self._ask(request).topics if topic.error_code})
         return refused
 
-    def grow(self, counts: Mapping[str, int], validate_only: bool = False) -> dict[str, str]:
-        """Add partitions to topics; return the rejected changes by name."""
+    def grow(
+        self,
+        counts: Mapping[str, int],
+        validate_only: bool = False,
+        replicas: Optional[Mapping[str, Sequence[Sequence[int]]]] = None,
+    ) -> dict[str, str]:
+        """Add partitions to topics, on the brokers that Kafka or `replicas` chooses; return the rejected changes by name."""
         from kafka.protocol.admin import CreatePartitionsRequest
 
-        refused = {}
+        refused, chosen = {}, {name: [(list(ids),) for ids in new] for name, new in (replicas or {}).items()}
         for batch in split_batches(sorted(counts), BATCH):
-            wanted: list[Any] = [(name, counts[name], None) for name in batch]
+            wanted: list[Any] = [(name, counts[name], chosen.get(name)) for name in batch]
             request = CreatePartitionsRequest(topics=wanted, timeout_ms=self.timeout_ms, validate_only=validate_only)
             refused.update({result.name: _said(result) for result in self._ask(request).results if result.error_code})
         return refused

@@ -13,6 +13,7 @@ from bisect import bisect_left, insort
 from collections.abc import Iterable, Iterator
 from itertools import chain
 
+from .._base.canary import TOPIC as CANARY
 from .cluster import Layout, Wishes, rack_rule
 from .fair_shares import fair_shares, taking_part, tolerated_band, whole_band
 
@@ -39,7 +40,8 @@ class Bench:
         taking = set(taking_part(layout, wishes))
         self.takes = [node in taking for node in self.ids]
         self.drained = [node in wishes.drain for node in self.ids]
-        self.stays = [wishes.leaves(partition.topic) for partition in self.partitions]
+        # Each broker must go on leading a partition of the canary, so those move only off drained brokers and out of crowded racks.
+        self.stays = [partition.topic == CANARY or wishes.leaves(partition.topic) for partition in self.partitions]
         self.replicas = [[index[node] for node in partition.replicas] for partition in self.partitions]
         self.original = [frozenset(replicas) for replicas in self.replicas]
         self._count()

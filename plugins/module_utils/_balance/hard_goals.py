@@ -30,7 +30,8 @@ def drain_brokers(bench: Bench) -> list[str]:
     left = []
     for source in [broker for broker, drained in enumerate(bench.drained) if drained]:
         for number in reversed(bench.held[source][:]):
-            target = None if bench.stays[number] else best_target(bench, number, source)
+            excluded = bench.wishes.leaves(bench.partitions[number].topic)
+            target = None if excluded else best_target(bench, number, source)
             if target is None:
                 left.append(bench.partitions[number].name)
             else:
@@ -73,7 +74,7 @@ def spread_racks(bench: Bench) -> list[str]:
     left = []
     for number in reversed(range(len(bench.partitions))):
         faults = bench.faults(number, bench.replicas[number])
-        while faults and not bench.stays[number]:
+        while faults and not bench.wishes.leaves(bench.partitions[number].topic):
             found = _out_of_the_crowd(bench, number, faults)
             if found is None:
                 left.append(bench.partitions[number].name)
@@ -88,7 +89,7 @@ def _out_of_the_crowd(bench: Bench, number: int, faults: int) -> Optional[tuple[
     replicas = bench.replicas[number]
     racks = [bench.rack[broker] for broker in replicas]
     options = []
-    for source in replicas:
+    for source in replicas[1:] if bench.stays[number] else replicas:
         if not bench.takes[source] or racks.count(bench.rack[source]) == 1:
             continue
         target = best_target(bench, number, source)

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from typing import Any
 
+from .._base.canary import TOPIC as CANARY
 from .cluster import Layout, Wishes, crowded_racks, rack_rule
 from .fair_shares import Shares, fair_shares, most_leaders, taking_part, tolerated_band, whole_band
 
@@ -94,7 +95,7 @@ def _topics(layout: Layout, wishes: Wishes, loads: Loads) -> list[dict[str, Any]
     for topic, led in loads.topics.items():
         share = loads.several[topic] / max(len(taking), 1)
         broker, most = min(led.items(), key=lambda item: (-item[1], item[0]))
-        if most > most_leaders(loads.several[topic], len(taking)) and not wishes.leaves(topic):
+        if most > most_leaders(loads.several[topic], len(taking)) and not wishes.leaves(topic) and topic != CANARY:
             found.append(
                 {
                     "topic": topic,

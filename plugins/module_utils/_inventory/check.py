@@ -26,6 +26,7 @@ from . import unread_variables as _unread_variables
 from . import users as _users_input
 from . import variable_types as _variable_types
 from .authority_folders import check_folders
+from .canary import check_canary
 from .components import EXTERNAL
 from .fault_tolerance import describe_tolerance
 from .quorum import check_quorum
@@ -67,6 +68,7 @@ def inventory_check(
     _topics_input.check_topics(model, readers, refused, run)
     _users_input.check_users(model, readers, refused, run)
     _alertmanager_input.check_receivers(model.monitoring_nodes, readers, refused, run)
+    check_canary(model, readers, run)
     check_folders(model, readers, run)
     properties = _check_properties(model)
     _loggers.warn_unknown(model, readers, log_levels["override"], run)

@@ -170,6 +170,8 @@ COMPONENTS = (
         each_cluster=True,
         tags=("exporters",),
     ),
+    # It opens no port, and connects to the brokers' port for clients.
+    Component("kafka_canary", (MONITORING,), tags=("exporters",)),
     Component("kafka_firewall", (KAFKA, EXTERNAL, MONITORING), tags=("firewall",)),
 )
 

@@ -59,6 +59,7 @@ READERS: Readable = {
     "kafka_address": (values.parse_address, ""),
     "kafka_app_log_dir": (values.parse_directory, ""),
     "kafka_broker_properties": (values.parse_mapping, {}),
+    "kafka_canary_enabled": (values.yes_or_no, False),
     "kafka_cluster_name": (values.cluster_name, ""),
     "kafka_controller_properties": (values.parse_mapping, {}),
     "kafka_extra_properties_allowed": (values.property_patterns, []),

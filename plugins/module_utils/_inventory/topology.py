@@ -45,6 +45,7 @@ CLUSTER_WIDE = (
     "kafka_tls_days",
     "kafka_super_users",
     "kafka_monitor_principal",
+    "kafka_canary_enabled",
 )
 GROUPS = tuple(
     dict.fromkeys([KAFKA, CONTROLLERS, BROKERS, *(group for component in COMPONENTS for group in component.groups)])
@@ -364,6 +365,7 @@ def _cluster(inside: list[Node], readers: Readers, exporter_port: int, findings:
         monitor_principal=common["kafka_monitor_principal"] or format_principal(MONITOR, name),
         listener_names=common["kafka_listener_names"],
         quorum_voters=common["kafka_quorum_voters"],
+        canary=common["kafka_canary_enabled"],
     )
 
 

@@ -112,6 +112,8 @@ class Cluster:
     """The voters of a static quorum, as Kafka takes them; empty if the quorum is dynamic."""
     client_protocol: str = "SASL_SSL"
     """Of the listener CLIENT_TLS: SASL_SSL if clients have passwords, SSL if they have certificates."""
+    canary: bool = False
+    """Whether the canary probes it, from the first monitoring host."""
 
 
 @dataclass(frozen=True)

@@ -16,6 +16,7 @@ BESIDE = {
     "monitoring": "monitoring is not set up",
     "jmx": "JMX exporter still uses the old rules",
     "exporters": "exporters are not set up",
+    "canary": "the canary is not set up",
     "firewall": "old firewall rules are not removed",
     "topics": "missing topics are not created",
     "shipping": "logs are not shipped",

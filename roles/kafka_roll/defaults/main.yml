@@ -10,3 +10,6 @@ kafka_roll_strict: false
 
 # Topics without a spare replica: warn reports them and continues, refuse stops.
 kafka_roll_unsafe_topics: warn
+
+# With kafka_canary_enabled, if clients cannot use a broker: stop ends the rolling restart, warn reports it and continues.
+kafka_roll_canary: stop

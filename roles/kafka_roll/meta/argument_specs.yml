@@ -28,3 +28,10 @@ argument_specs:
         choices:
           - warn
           - refuse
+      kafka_roll_canary:
+        description: 'With kafka_canary_enabled, if clients cannot use a broker: stop ends the rolling restart, warn reports it and continues.'
+        type: str
+        default: stop
+        choices:
+          - stop
+          - warn

@@ -12,7 +12,7 @@ UTILS = Path(__file__).resolve().parents[3] / "plugins" / "module_utils"
 FLOORS = (
     ("_base",),
     ("_admin", "_files", "_model"),
-    ("_guard",),
+    ("_canary", "_guard"),
     ("_artifact", "_balance", "_config", "_log_shipping", "_logs", "_monitoring", "_rolling"),
     ("_host",),
     ("_firewall",),

@@ -256,7 +256,7 @@ DIFFERING = {
     "broker-3": "mtail",
     "monitor-1": "prometheus",
 }
-MONITORING = {"monitoring", "node_exporter", "kafka_exporter", "alertmanager", "prometheus", "grafana"}
+MONITORING = {"kafka_canary", "monitoring", "node_exporter", "kafka_exporter", "alertmanager", "prometheus", "grafana"}
 
 
 def test_only_the_component_that_differs_is_set_up(replay: Callable[..., Replayed]) -> None:

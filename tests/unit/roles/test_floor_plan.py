@@ -26,6 +26,7 @@ def load(role: str, path: str) -> Any:
 # Roles that act on a running cluster: each task file is a step that playbooks call.
 RUNNING = {name for name in NAMES if name.startswith("kafka_")} - {
     COMMON,
+    "kafka_canary",
     "kafka_exporter",
     "kafka_firewall",
     "kafka_tls",
@@ -44,6 +45,7 @@ BESIDES = {
     "grafana": {"tasks/set_up.yml"},
     "host": {"tasks/set_up.yml"},
     "jmx_exporter": {"tasks/show_line.yml"},
+    "kafka_canary": {"files/kafka-canary", "tasks/prepare.yml", "tasks/remove.yml"},
     "kafka_firewall": {"tasks/close.yml"},
     "kafka_tls": {"tasks/renew.yml"},
     "log_shipper": {"files/log-shipper", "tasks/remove.yml"},

@@ -25,6 +25,8 @@ SEVERITIES = {"critical", "warning", "info", "none"}
 MOST_CORE, MOST_CRITICAL = 35, 12
 # TLS adds these: each announces an outage that no other alert sees coming.
 CORE_WITH_TLS = {"KafkaCertificateExpiresSoon", "KafkaCertificateExpiresVerySoon", "KafkaControllerLoginFailing"}
+# Only those who switch the canary on get these.
+CORE_WITH_CANARY = {name for name in ALERTS if name.startswith("KafkaCanary")}
 # Playbooks that pages may name; those that other parts of the collection bring are named already.
 PLAYBOOKS = {path.stem for path in ROOT.glob("playbooks/*.yml")}
 COMMANDS = {tool.name for tool in _tools.TOOLS}
@@ -74,11 +76,12 @@ def rendered(alert: str) -> dict[str, Any]:
 
 
 def test_the_core_is_what_one_person_can_carry() -> None:
-    core = [rule for rule in ALERTS.values() if rule["profile"] == "core" and rule["alert"] not in CORE_WITH_TLS]
+    added = CORE_WITH_TLS | CORE_WITH_CANARY
+    core = [rule for rule in ALERTS.values() if rule["profile"] == "core" and rule["alert"] not in added]
     assert len(core) <= MOST_CORE
     assert len([rule for rule in core if rule["severity"] == "critical"]) <= MOST_CRITICAL
     names = {rule["alert"] for rule in rule_render.rules(rule_render.render(profile="core")) if "alert" in rule}
-    assert names == {rule["alert"] for rule in core} | CORE_WITH_TLS
+    assert names == {rule["alert"] for rule in core} | added
 
 
 def test_every_alert_has_cases_and_a_page_and_nothing_else_has() -> None:

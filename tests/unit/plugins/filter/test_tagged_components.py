@@ -16,8 +16,18 @@ COMPONENTS = {
 def test_the_roles_of_a_group():
     assert tagged_components("kafka", ["exporters"], ["kafka"]) == ["monitoring", "node_exporter", "mtail"]
     assert tagged_components("kafka", ["restart"]) == ["kafka"]
-    assert tagged_components("monitoring", ["exporters"]) == ["monitoring", "node_exporter", "kafka_exporter"]
-    assert tagged_components("monitoring", ["monitoring"], ["exporters"]) == ["prometheus", "alertmanager", "grafana", "kafka_firewall"]
+    assert tagged_components("monitoring", ["exporters"]) == [
+        "monitoring",
+        "node_exporter",
+        "kafka_exporter",
+        "kafka_canary",
+    ]
+    assert tagged_components("monitoring", ["monitoring"], ["exporters"]) == [
+        "prometheus",
+        "alertmanager",
+        "grafana",
+        "kafka_firewall",
+    ]
 
 
 @pytest.mark.parametrize(

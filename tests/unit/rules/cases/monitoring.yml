@@ -16,8 +16,9 @@ KafkaExporterBlind:
     up{job="kafka_exporter", cluster="a", instance="m1"}: 1
     kafka_topic_partition_current_offset{cluster="a", topic="t", partition="0"}: $offset
     kafka_topic_partition_current_offset{cluster="b", topic="t", partition="0"}: 5
-  fires: [{topics: 4, offset: null}]
-  quiet: [{topics: 4, offset: 0}, {topics: 3, offset: null}]
+    kafka:canary:expected{cluster="a"}: $canary
+  fires: [{topics: 4, offset: null, canary: null}, {topics: 5, offset: null, canary: 1}]
+  quiet: [{topics: 4, offset: 0, canary: null}, {topics: 3, offset: null, canary: null}, {topics: 4, offset: null, canary: 1}]
 KafkaExporterMissesPartitions:
   labels: {cluster: a}
   series:

@@ -1,0 +1,3 @@
+---
+- name: Set up the cluster with its canary
+  ansible.builtin.import_playbook: ../../site.yml
