@@ -195,7 +195,7 @@ class Verdict:
     def check_firewalls(self) -> None:
         """Check the firewalls of all hosts, for the listeners that the nodes have after this run."""
         staying = {name: report for name, report in self.reports.items() if name not in self.leaving}
-        self.add(check_firewalls(self.typed, self.steps, staying, find_reports(self.monitors)))
+        self.add(check_firewalls(self.typed, self.steps, staying, find_reports(self.monitors), self.outside))
 
     def check_cluster(self, cluster: dict[str, Any], accepted: frozenset[str], lost: Any = ()) -> dict[str, Any]:
         """Check one cluster; return the decision for each of its nodes. `lost` is the data loss that the operator has confirmed."""

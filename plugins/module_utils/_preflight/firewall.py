@@ -10,10 +10,10 @@ from typing import Any
 
 from .._base.problems import Problem
 from .._base.text import shorten_names
-from .._config.listeners import listener_ports
+from .._config.listeners import listener_ports, parse_ports
 from .._firewall.openings import ROLE, Opening, find_openings, is_managed
 from .._firewall.rules import Firewall, is_open, place_rule, read_firewall, with_own
-from .._model.model import Model
+from .._model.model import Model, Node
 
 Report = dict[str, Any]
 
@@ -64,9 +64,16 @@ def name_ports(openings: Sequence[Opening]) -> str:
 
 
 def check_firewalls(
-    model: Model, steps: Mapping[str, int], nodes: Mapping[str, Report], monitors: Mapping[str, Report]
+    model: Model,
+    steps: Mapping[str, int],
+    nodes: Mapping[str, Report],
+    monitors: Mapping[str, Report],
+    outside: Collection[str],
 ) -> tuple[list[Problem], list[Problem]]:
-    """Return problems and warnings of the hosts that were read; `steps` are those of the nodes after this run."""
+    """Return problems and warnings of the hosts that were read; `steps` are those of the nodes after this run.
+
+    The nodes `outside` the limit of the run are not restarted by it.
+    """
     model = replace(
         model, nodes={name: replace(node, step=steps.get(name, node.step)) for name, node in model.nodes.items()}
     )
@@ -79,17 +86,25 @@ def check_firewalls(
     warnings: list[Problem] = []
     for host, report in {**monitors, **nodes}.items():
         roles = [*report.get("roles", ()), *monitors.get(host, {}).get("roles", ())]
-        found, warned = check_firewall(model, host, {**report, "roles": roles}, joining)
+        moving = find_new_ports(model.nodes[host], report) if host in nodes and host not in outside else ()
+        found, warned = check_firewall(model, host, {**report, "roles": roles}, joining, moving)
         problems, warnings = problems + found, warnings + warned
     return problems, warnings
 
 
+def find_new_ports(node: Node, report: Report) -> set[int]:
+    """Return the ports that a node, which has been set up, gets with its next restart."""
+    network = report.get("network") or {}
+    present = {port for with_tls in (True, False) for port in parse_ports(network, with_tls=with_tls).values()}
+    return set(listener_ports(node).values()) - present if present else set()
+
+
 def check_firewall(
-    model: Model, host: str, report: Report, joining: Collection[str] = ()
+    model: Model, host: str, report: Report, joining: Collection[str] = (), moving: Collection[int] = ()
 ) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings of one host; `joining` are the addresses of the new nodes that this run starts.
 
-    Rules can be too involved to judge, so only one thing stops a run: a new node that our own rules would keep out.
+    Rules can be too involved to judge, so a run stops only where our own would keep out a new node, or close a port that is `moving`.
     """
     found, managed = report.get("firewall") or {}, is_managed(model, host)
     opens = managed and ROLE in report.get("roles", ())
@@ -103,7 +118,8 @@ def check_firewall(
         view = HostFirewall(read_firewall(plain), found, openings, opens)
         for sources, closed in view.find_closed().items():
             why = f"closes {name_ports(closed)} to {shorten_names(sources)}"
-            stops = managed and not opens and set(sources) & set(joining) and any(item.port in kafka for item in closed)
+            needed = kafka if set(sources) & set(joining) else moving
+            stops = managed and not opens and any(item.port in needed for item in closed)
             (problems if stops else warnings).append(Problem(host, plain["name"], "", why, _advise(managed, opens)))
         warnings += _warn_public(host, view, managed)
     return problems, warnings

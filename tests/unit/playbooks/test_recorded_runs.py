@@ -256,7 +256,16 @@ DIFFERING = {
     "broker-3": "mtail",
     "monitor-1": "prometheus",
 }
-MONITORING = {"kafka_canary", "monitoring", "node_exporter", "kafka_exporter", "alertmanager", "prometheus", "grafana"}
+MONITORING = {
+    "kafka_canary",
+    "kafka_firewall",
+    "monitoring",
+    "node_exporter",
+    "kafka_exporter",
+    "alertmanager",
+    "prometheus",
+    "grafana",
+}
 
 
 def test_only_the_component_that_differs_is_set_up(replay: Callable[..., Replayed]) -> None:
@@ -280,13 +289,13 @@ def test_only_the_component_that_differs_is_set_up(replay: Callable[..., Replaye
             SITE,
             "exporters",
             {"jmx_exporter", "monitoring", "node_exporter", "mtail"},
-            MONITORING - {"alertmanager", "prometheus", "grafana"},
+            MONITORING - {"alertmanager", "prometheus", "grafana", "kafka_firewall"},
         ),
         (SITE, "kafka", {"kafka", "kafka_tls", "jmx_exporter"}, set()),
         (
             "playbooks/plan.yml",
             "all",
-            set(DIFFERING.values()) - {"prometheus"} | {"kafka_tls", "log_shipper", "monitoring"},
+            set(DIFFERING.values()) - {"prometheus"} | {"kafka_firewall", "kafka_tls", "log_shipper", "monitoring"},
             MONITORING,
         ),
     ],

@@ -122,7 +122,9 @@ def test_only_compared_hosts_are_visited() -> None:
     assert [firewall_hosts(list(hostvars), hostvars, detail) for detail in ("changed", "held")] == [["a"], ["b"]]
 
 
-def judge(inventory: Any, *rules: Rule, steps: Any = (), others: Any = (), **report: Any) -> list[list[str]]:
+def judge(
+    inventory: Any, *rules: Rule, steps: Any = (), others: Any = (), outside: Any = (), **report: Any
+) -> list[list[str]]:
     """Return problems and warnings of broker-1, which has ufw with these rules."""
     model = from_plain(inventory.model())
     addresses = {name: [f"10.0.0.{number}/32"] for number, name in enumerate([*PEERS, "monitor-1"], 1)}
@@ -131,7 +133,8 @@ def judge(inventory: Any, *rules: Rule, steps: Any = (), others: Any = (), **rep
     sources.update(report.pop("sources", {}))
     reports = {"broker-1": {"firewall": found, "manifest": {"started": True}, **report}, **dict(others)}
     return [
-        [format_finding(asdict(item)) for item in kind] for kind in check_firewalls(model, dict(steps), reports, {})
+        [format_finding(asdict(item)) for item in kind]
+        for kind in check_firewalls(model, dict(steps), reports, {}, outside)
     ]
 
 
@@ -171,6 +174,14 @@ def test_a_new_node_that_our_rules_keep_out_stops_the_run(declared: Any) -> None
     new = {"broker-3": {"roles": ["kafka"], "manifest": None}}
     assert judge(declared)[0] == []
     assert "--tags firewall" in judge(declared, others=new)[0][0]
+
+
+def test_no_node_restarts_on_a_port_that_the_run_does_not_open(declared: Any) -> None:
+    def count(port: int, **options: Any) -> int:
+        return len(judge(declared, network={"listeners": f"CLIENT_TLS://:9094,INTERNAL://:{port}"}, **options)[0])
+
+    assert [count(9096), count(9196)] == [0, 1]
+    assert [count(9196, outside=["broker-1"]), count(9196, roles=["kafka_firewall"])] == [0, 0]
 
 
 def test_a_name_without_an_address_is_a_warning(declared: Any) -> None:
