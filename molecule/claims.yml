@@ -37,6 +37,7 @@ clusters:
   K17: {hosts: "`molecule/alone/hosts`, Debian 13, hardened; one Kafka set up without this collection"}
   K21: {hosts: "`inventories/example` with the demo's traffic, Debian 13"}
   K22: {hosts: "`molecule/canary/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
+  K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
 claims:
   cluster:
@@ -311,3 +312,16 @@ claims:
       the canary writes, reads and commits with rights to one topic, and is in no graph of messages or lag; with one broker's port for clients
       blocked, the alert names that broker and the stage, and a rolling restart stops; a broker that leads nothing is not probed until a run gives it
       a partition; switched off it is gone, and no node restarts
+  systems:
+    cluster: K23
+    minutes: 12
+    limit: 45
+    fresh: true
+    affected_by:
+      [plugins/module_utils/_firewall/*, plugins/module_utils/_host/operating_systems.py, plugins/module_utils/_host/packages.py,
+       plugins/module_utils/_preflight/firewall.py, plugins/module_utils/_preflight/system.py, plugins/module_utils/_steps/firewall_rules.py,
+       plugins/action/system_packages.py, playbooks/stages/close_ports.yml, roles/kafka_firewall/*, tools/hosts/*, tools/host_images.py]
+    shows: >-
+      the preflight names wrong packages, `noexec` and closed ports at once; check mode, a first run and a second one work with dnf and behind
+      firewalls; a stranger reaches only the clients' port; a roll moves that port; a node joins, is not cut off when it is forgotten, and takes its
+      rules along when it leaves; after an uninstall the firewalls are as they were
