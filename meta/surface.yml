@@ -45,6 +45,7 @@ internal:
     - kafka_balance
     - kafka_canary
     - kafka_common
+    - kafka_doctor
     - kafka_external
     - kafka_features
     - kafka_firewall
@@ -60,6 +61,7 @@ internal:
     - kafka_status
     - kafka_tls
     - kafka_uninstall
+    - kafka_what_if
     - log_shipper
     - monitoring
   module:
@@ -68,6 +70,8 @@ internal:
     - component_info
     - config_files
     - confirmation_check
+    - doctor_bundle
+    - doctor_report
     - file_contexts
     - firewall_rules
     - grafana_data_source_info
@@ -81,6 +85,7 @@ internal:
     - json_document
     - kafka_authority
     - kafka_backup
+    - kafka_bundle_fetch
     - kafka_canary
     - kafka_canary_gate
     - kafka_canary_password
@@ -107,16 +112,20 @@ internal:
     - kafka_restart
     - kafka_restart_request
     - kafka_retention_info
+    - kafka_state_info
     - kafka_stop
     - kafka_storage
+    - kafka_symptom_info
     - kafka_unclean_election
     - kafka_voter_endpoints
+    - option_check
     - prometheus_reload
     - role_check
     - search_index_template
     - show_text
     - system_packages
     - systemd_units
+    - what_if_report
   filter:
     - adoption_plan
     - advertised_address
@@ -133,6 +142,8 @@ internal:
     - data_questions
     - differing_components
     - differing_hosts
+    - doctor_questions
+    - doctor_readers
     - election_plan
     - failure_text
     - feature_plan

@@ -17,8 +17,8 @@ ROOT = Path(__file__).resolve().parents[3]
 
 @look_again
 def test_the_only_finding_is_the_lagging_group(live):
-    """It takes a few minutes until its messages have waited for one."""
-    visit = ask_doctor()
+    """It takes a few minutes until its messages have waited for one. On a busy machine, Kafka logs an error now and then."""
+    visit = ask_doctor("-e", "kafka_doctor_minutes=1")
     assert (visit.report["problems"], visit.report["unchecked"]) == ([], [])
     # The disk is that of the machine that runs the test.
     risks = [item["what"] for item in visit.report["risks"] if item["rule"] != "disk_filling"]

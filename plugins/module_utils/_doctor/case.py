@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, fields
 from functools import cached_property
 from typing import Any, Optional
 
+from .._canary.result import Probe
 from .._model.model import Model, Node
 from .._model.results import HostResults, RunResults
 from .._model.service import Service
@@ -17,6 +18,7 @@ from .questions import KAFKA, Route, list_routes
 from .state import State, read_state
 
 MONITORING = "monitoring"
+CANARY_SECONDS = 300
 
 
 @dataclass(frozen=True)
@@ -122,6 +124,16 @@ class Case:
     """How long an event counts as recent."""
     others: Mapping[str, Host] = field(default_factory=dict)
     """All hosts of the inventory."""
+    has_canary: bool = False
+
+    @cached_property
+    def canary(self) -> list[Probe]:
+        """The probes of the canary's latest round, if that is recent."""
+        for host in self.others.values():
+            found = host.read_part("canaries", self.name)
+            if found and host.symptoms["time"] - found["time"] < CANARY_SECONDS:
+                return [Probe(**probe) for probe in found["probes"]]
+        return []
 
     @cached_property
     def nodes(self) -> list[tuple[Host, Node]]:
@@ -161,7 +173,10 @@ def open_cases(model: Model, results: RunResults, limits: Limits, seconds: int) 
     ]:
         if any(hosts[host].asked for host in members):
             state, why = find_state(results, members)
-            cases.append(Case(name, {host: hosts[host] for host in members}, state, why, limits, seconds, hosts))
+            has_canary = name in model.clusters and model.clusters[name].canary
+            cases.append(
+                Case(name, {host: hosts[host] for host in members}, state, why, limits, seconds, hosts, has_canary)
+            )
     return cases
 
 

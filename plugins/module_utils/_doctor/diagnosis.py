@@ -22,6 +22,7 @@ PARTS = {
     "kernel": "the kernel's messages",
     "connections": "the ports of other hosts",
     "certificates": "the certificates",
+    "canaries": "the canary",
     "process": "Kafka's process",
     "answer": "the node's own answers",
     "logs": "Kafka's logs",
@@ -73,7 +74,9 @@ def find_effects(cause: Entry, entries: Iterable[Entry]) -> list[Entry]:
         entry
         for entry in entries
         if entry.cluster == cause.cluster
-        and cause.stage < entry.stage <= Stage.PARTITION
+        and cause.stage < entry.stage <= Stage.CLIENT
+        # The host of a consumer is no cause of its trouble.
+        and not entry.rule.name.startswith("consumer_")
         and set(entry.finding.hosts) & set(cause.finding.hosts)
     ]
 
@@ -109,6 +112,8 @@ def _list_cluster_gaps(case: Case) -> Iterator[str]:
         yield f"the quorum of {case.name}: no node could be asked"
     if rules_network.are_clients_apart(case):
         yield f"the clients' port of {case.name}: it is closed to all brokers, perhaps on purpose"
+    if case.has_canary and not case.canary:
+        yield f"the clients' way to {case.name}: its canary has no recent result"
     if case.state is None:
         yield f"partitions, throttles and consumer groups of {case.name}: {case.no_state}"
         return

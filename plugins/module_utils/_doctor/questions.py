@@ -64,8 +64,10 @@ def list_questions(model: Model, host: str) -> dict[str, Any]:
         certificates.append({"path": NODE_FILE, "trust": TRUST_FILE, "host": node.address})
     if (tls := model.monitoring_tls) and any(service.tls for service in services):
         certificates.append({"path": tls.certificate, "trust": tls.trust, "host": services[0].address})
+    canaries = [name for name, cluster in model.clusters.items() if cluster.canary and model.monitoring[:1] == [host]]
     return {
-        "units": list(dict.fromkeys(service.unit for service in services)),
+        "units": [*dict.fromkeys(service.unit for service in services), *(f"kafka_canary-{name}" for name in canaries)],
+        "canaries": canaries,
         "directories": list(dict.fromkeys([*directories, "/"])),
         "targets": [route.target for route in list_routes(model, host)],
         "certificates": certificates,

@@ -11,11 +11,13 @@ import ssl
 import time
 from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import asdict
 from typing import Any, Optional
 
 from .._admin.node import AT_ONCE, LIBRARY, AdminError, AdminNode, LibraryError
 from .._base.endpoint import Endpoint
 from .._base.identity import NODE_FILE
+from .._canary.result import read_round
 from .._host import journal, process_state
 from .._host.certificate import find_expiry, read_certificate
 from .._host.info import find_container, read_text
@@ -51,6 +53,8 @@ def read_host(asked: Questions) -> dict[str, Any]:
         "connections": try_connections,
         "certificates": read_certificates,
     }
+    if asked["canaries"]:
+        parts["canaries"] = read_canaries
     if asked["node"]:
         parts.update(process=read_process, answer=ask_node, logs=read_logs, last_words=read_last_words)
     found: dict[str, Any] = {"unread": {}, "time": time.time()}
@@ -137,6 +141,11 @@ def read_certificates(asked: Questions) -> list[dict[str, Any]]:
         if path == NODE_FILE and (loaded := read_loaded_expiry(path)):
             found.append({"path": path, "flaw": "", "ends": loaded, "loaded": True})
     return found
+
+
+def read_canaries(asked: Questions) -> dict[str, Any]:
+    """Return the latest round of each cluster's canary, where there is one."""
+    return {name: asdict(found) for name in asked["canaries"] if (found := read_round(name))}
 
 
 def read_process(asked: Questions) -> dict[str, Any]:

@@ -27,7 +27,13 @@ PATTERNS = (
     # Also a block whose end or beginning was cut off with the rest of a log.
     (re.compile(r"-----BEGIN [A-Z ]*PRIVATE KEY-----(?:[\w+/=\s\\:,]|-(?!-))*(?:-----END [A-Z ]*-----)?"), HIDDEN),
     (re.compile(r"(?m)(?<!\S)[A-Za-z0-9+/]{64}\r?$"), HIDDEN),
-    (re.compile(rf"((?:{_NAME})[\w.-]{{0,80}}\\?[\"']?[ \t]*[=:][ \t]*)[^\n]+", re.IGNORECASE), rf"\1{HIDDEN}"),
+    # The header of a request has its type as apiKey.
+    (
+        re.compile(
+            rf"(?!(?<=Header\()apiKey=)((?:{_NAME})[\w.-]{{0,80}}\\?[\"']?[ \t]*[=:][ \t]*)[^\n]+", re.IGNORECASE
+        ),
+        rf"\1{HIDDEN}",
+    ),
     (re.compile(r"(--[\w-]{0,40}(?:passw|secret|token)[\w-]{0,40} +|\bBearer +)\S+", re.IGNORECASE), rf"\1{HIDDEN}"),
     (re.compile(r"(://)[^\s/]+@"), rf"\1{HIDDEN}@"),
 )

@@ -6,17 +6,18 @@ from __future__ import annotations
 
 import re
 import shlex
+import textwrap
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from .._base.problems import list_hosts
 from .._base.text import count_things
-from .._base.text_block import text_block
 from .case import Case
 from .diagnosis import Entry, apply_rules, find_effects, list_unchecked
 from .rule import PLAYBOOK, Stage
 
-FORMAT, MOST_EVIDENCE, MOST_OF_A_RULE, WIDTH = 1, 5, 10, 120
+FORMAT, MOST_EVIDENCE, MOST_OF_A_RULE, WIDTH = 1, 4, 10, 120
+INDENT = " " * len("   evidence: ")
 # Clients choose the names of groups and users, and so what reaches the terminal.
 CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]")
 
@@ -94,12 +95,14 @@ def _render_finding(number: int, finding: Mapping[str, Any], name_cluster: bool)
         f"   next:     {finding['advice']}." + (f" On {finding['run_on']}:" if finding["run_on"] else ""),
     ]
     # A command is copied as a whole, so it is never wrapped.
-    return [*map(wrap_line, prose), " " * 13 + escape_controls(finding["command"])]
+    return [*(wrap_line(line, INDENT) for line in prose), INDENT + escape_controls(finding["command"])]
 
 
-def wrap_line(line: str) -> str:
+def wrap_line(line: str, indent: str = "      ") -> str:
     """Return a line that is safe to print, and fits a terminal."""
-    return text_block([escape_controls(line)], width=WIDTH)
+    return textwrap.fill(
+        escape_controls(line), WIDTH, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False
+    )
 
 
 def escape_controls(text: str) -> str:

@@ -5,16 +5,23 @@
 from __future__ import annotations
 
 import shlex
+import textwrap
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
+from .._base.canary import GROUP
 from .._base.text import shorten_names
 from .._base.units import format_duration
+from .._canary.result import FAILED
 from .._logs.events import format_time
 from .case import Case
 from .positions import DAY
 from .rule import PLAYBOOK, Finding, Stage, make_rule
+from .rules_processes import START_SECONDS
 from .state import Group, Reading
+
+EXAMPLE = 120
+SLOW, MANY_SLOW = "Exceptionally slow controller event", 25
 
 
 @dataclass(frozen=True)
@@ -58,12 +65,27 @@ def describe_groups(case: Case, verdict: str, trouble: Trouble) -> Iterator[Find
     }
     for reading in state.readings if state else ():
         group = state.groups[reading.group] if state else Group("")
-        if judge_reading(case, reading, group) == verdict:
+        if reading.group != GROUP and judge_reading(case, reading, group) == verdict:
             hosts = [names.get(address, address) for address in group.members]
             members = "it has no members" if group.state == "Empty" else f"its state is {group.state}"
             command = f"sudo kafka-consumer-groups --describe --group={shlex.quote(reading.group)}"
             what = f"consumer group {reading.group} {trouble.words}"
             yield Finding(hosts, what, [trouble.evidence(reading), members], trouble.advice, command)
+
+
+@make_rule(Stage.CLIENT, "KafkaCanaryFailing")
+def find_canary_failing(case: Case) -> Iterator[Finding]:
+    """Find brokers that the canary cannot use."""
+    for probe in (probe for probe in case.canary if probe.state == FAILED):
+        hosts = [probe.broker] if probe.broker in case.hosts else []
+        advice = "Remove the causes above. If there are none, the runbook explains each stage"
+        yield Finding(
+            hosts,
+            f"clients fail at the stage {probe.stage}",
+            [f"the canary reports {probe}"],
+            advice,
+            f"{PLAYBOOK}logs",
+        )
 
 
 @make_rule(Stage.CLIENT, "KafkaConsumerLostData")
@@ -155,11 +177,21 @@ def find_logins_failed(case: Case) -> Iterator[Finding]:
 
 @make_rule(Stage.RISK, "KafkaLogErrors")
 def find_errors_logged(case: Case) -> Iterator[Finding]:
-    """Find errors in Kafka's logs."""
+    """Find errors in Kafka's logs, except those that every start and every busy moment brings."""
     for host, _node in case.nodes:
-        if errors := host.read_part("logs", "errors"):
+        uptime = host.read_part("process", "uptime")
+        settled = host.symptoms["time"] - uptime + START_SECONDS if uptime is not None and host.follows else 0
+        errors = [
+            error
+            for error in host.read_part("logs", "errors") or []
+            if error["last"] > settled and (SLOW not in error["text"] or error["count"] >= MANY_SLOW)
+        ]
+        if errors:
+            # One example keeps the causes on the screen.
+            message, slash, exception = errors[0]["text"].partition(" / ")
+            example = textwrap.shorten(message, EXAMPLE) + slash + textwrap.shorten(exception, EXAMPLE)
             evidence = [
-                f"{error['count']} x, last at {format_time(error['last'])}: {error['text']}" for error in errors
+                f"{sum(error['count'] for error in errors)} x, such as at {format_time(errors[0]['last'])}: {example}"
             ]
             what = f"Kafka has logged errors in the last {format_duration(case.seconds)}"
             yield Finding([host.name], what, evidence, "Read them in their order", f"{PLAYBOOK}logs")

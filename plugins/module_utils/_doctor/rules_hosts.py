@@ -14,6 +14,7 @@ from typing import Any
 from .._base.units import format_duration, format_size
 from .._logs.events import format_time
 from .._preflight.cluster_identity import check_disks, join_member
+from .._preflight.directories import Disk
 from .._preflight.nodes import MAX_CLOCK_DIFFERENCE, clock_bounds
 from .case import Case, Host
 from .rule import PLAYBOOK, Finding, Stage, make_rule
@@ -65,19 +66,15 @@ def find_host_down(case: Case) -> Iterator[Finding]:
             yield Finding([host.name], what, [f"it {host.failure}".replace("it its ", "its "), ports], advice, "uptime")
 
 
-def list_disks(host: Host) -> Iterator[tuple[str, Mapping[str, Any]]]:
-    """Yield each file system once, with the first directory on it."""
-    seen = set()
-    for path, disk in host.symptoms.get("disks", {}).items():
-        if disk["mountpoint"] not in seen and disk["size"]:
-            seen.add(disk["mountpoint"])
-            yield path, disk
+def list_disks(host: Host) -> list[Mapping[str, Any]]:
+    """Return each file system once."""
+    return list({disk["mountpoint"]: disk for disk in host.symptoms.get("disks", {}).values() if disk["size"]}.values())
 
 
 def describe_space(disk: Mapping[str, Any]) -> str:
     """Return how much of a file system is free."""
     inodes = f", {disk['free_inodes']} of {disk['inodes']} inodes" if disk["inodes"] else ""
-    return f"free on {disk['mountpoint']}: {format_size(disk['free'])} of {format_size(disk['size'])}{inodes}"
+    return f"free: {format_size(disk['free'])} of {format_size(disk['size'])}{inodes}"
 
 
 def is_full(disk: Mapping[str, Any]) -> bool:
@@ -102,11 +99,25 @@ def find_disk_full(case: Case) -> Iterator[Finding]:
             yield Finding(
                 [host.name], "a disk is full", [f"Ansible cannot run there: {found.group()}"], advice, "df -h; df -i"
             )
-        for path, disk in list_disks(host):
+        for disk in list_disks(host):
             if is_full(disk):
                 yield Finding(
-                    [host.name], f"the disk of {path} is full", [describe_space(disk)], advice, list_largest(disk)
+                    [host.name],
+                    f"the disk {disk['mountpoint']} is full",
+                    [describe_space(disk)],
+                    advice,
+                    list_largest(disk),
                 )
+
+
+def name_fault(disk: Disk) -> str:
+    """Return what is wrong with a directory that the preflight rejects."""
+    mountpoint = (disk.record or {})["mountpoint"]
+    if mountpoint != disk.found["mountpoint"]:
+        return f"the disk {mountpoint} is not mounted"
+    if not disk.found["entries"]:
+        return f"the disk {mountpoint} is not mounted, or has lost its data"
+    return f"the disk {mountpoint} is read-only" if "ro" in disk.found["options"] else f"Kafka cannot use {disk.path}"
 
 
 @make_rule(Stage.HOST, "KafkaOfflineLogDir")
@@ -117,22 +128,16 @@ def find_directory_unusable(case: Case) -> Iterator[Finding]:
         if not manifest.get("started") or manifest.get("removed"):
             continue
         member = join_member(asdict(node), dict(host.report), frozenset())
+        problems = check_disks([member])
         for disk in (disk for disk in member.disks if disk.record):
-            problems = [problem for problem in check_disks([member]) if problem.value == disk.path]
-            if not problems:
-                continue
-            moved = disk.record and disk.record["mountpoint"] != disk.found["mountpoint"]
-            what = f"the disk of {disk.path} is not mounted" if moved else f"Kafka cannot use {disk.path}"
-            if not moved and not disk.found["entries"]:
-                what = f"{disk.path} is empty: its disk is not mounted, or has lost its data"
-            elif "ro" in disk.found["options"]:
-                what = f"the disk of {disk.path} is read-only"
-            advice = (
-                problems[0].fix.partition(". If this is intended")[0]
-                + ", then restart Kafka. If the disk is lost, use replace.yml"
-            )
-            evidence = [f"it {problem.why}" for problem in problems]
-            yield Finding([host.name], what, evidence, advice, f"findmnt --target {shlex.quote(disk.path)}; lsblk -f")
+            if own := [problem for problem in problems if problem.value == disk.path]:
+                fix = own[0].fix.partition(". If this is intended")[0]
+                advice = f"{fix}, then restart Kafka. If the disk is lost, use replace.yml"
+                evidence, command = (
+                    [f"{disk.path} {problem.why}" for problem in own],
+                    f"findmnt --target {shlex.quote(disk.path)}; lsblk -f",
+                )
+                yield Finding([host.name], name_fault(disk), evidence, advice, command)
 
 
 @make_rule(Stage.HOST, "KafkaOfflineLogDir")
@@ -219,13 +224,13 @@ def find_host_unreadable(case: Case) -> Iterator[Finding]:
 def find_disk_filling(case: Case) -> Iterator[Finding]:
     """Find file systems with little space or few inodes."""
     for host in case.hosts.values():
-        for path, disk in list_disks(host):
+        for disk in list_disks(host):
             is_low = disk["free"] < case.limits.log_dir_free * disk["size"]
             if not is_full(disk) and (is_low or disk["free_inodes"] < case.limits.log_dir_inodes * disk["inodes"]):
                 advice = "Enlarge the disk, shorten a retention, or move partitions with balance.yml"
                 yield Finding(
                     [host.name],
-                    f"the disk of {path} is nearly full",
+                    f"the disk {disk['mountpoint']} is nearly full",
                     [describe_space(disk)],
                     advice,
                     list_largest(disk),

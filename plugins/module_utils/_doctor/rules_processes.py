@@ -167,11 +167,12 @@ def find_kafka_not_answering(case: Case) -> Iterator[Finding]:
         error, uptime = host.read_part("answer", "error"), host.read_part("process", "uptime")
         if not error or uptime is None or host.has_bad_certificate or host.read_part("process", "suspended"):
             continue
-        evidence = [
-            error,
-            f"it has run for {format_duration(uptime)}",
-            *(item["text"] for item in (host.read_part("logs", "errors") or [])[:1]),
+        if host.unit.get("end") and uptime < START_SECONDS:
+            continue  # to wait would be bad advice for one that fails again and again
+        logged = [
+            item for item in host.read_part("logs", "errors") or [] if item["last"] > host.symptoms["time"] - uptime
         ]
+        evidence = [error, f"it has run for {format_duration(uptime)}", *(item["text"] for item in logged[:1])]
         if "certificate" in error:
             yield Finding(
                 [host.name],

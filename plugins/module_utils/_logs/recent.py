@@ -14,7 +14,7 @@ from .groups import ErrorGroups
 from .range import Range, read_range
 
 LOGS = ["server.log", "controller.log", "state-change.log", "log-cleaner.log", "kafka-authorizer.log"]
-MOST_BYTES, SHOWN, LONGEST = 4 << 20, 3, 300
+MOST_BYTES, KINDS, SHOWN, LONGEST = 4 << 20, 10, 3, 300
 DENIAL = re.compile(
     r"Principal = (.+?) is Denied operation = (\S+) from host = (\S+) on resource = (\w+):\w+:(.*?) for request"
 )
@@ -33,7 +33,7 @@ def count_errors(events: Iterable[Event]) -> list[dict[str, Any]]:
     groups = ErrorGroups()
     for event in events:
         groups.add("", event)
-    return [{"count": group.count, "text": group.example, "last": group.last} for group in groups.rank()[:SHOWN]]
+    return [{"count": group.count, "text": group.example, "last": group.last} for group in groups.rank()[:KINDS]]
 
 
 def find_last_words(events: Iterable[Event]) -> str:

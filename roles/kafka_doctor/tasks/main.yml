@@ -26,7 +26,7 @@
       kraftops.kafka.host_info:
         directories: "{{ __preflight.directories }}"
         ports: "{{ __preflight.ports }}"
-        names: "{{ __preflight.names }}"
+        names: "{{ __preflight.names + __kafka_model.monitoring_nodes.values() | map(attribute='address') | list }}"
       vars:
         __preflight: "{{ __kafka_model | kraftops.kafka.preflight_questions(inventory_hostname) }}"
       register: __kafka_report

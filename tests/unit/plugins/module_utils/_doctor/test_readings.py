@@ -92,6 +92,10 @@ def test_what_looks_like_a_secret_is_hidden(text):
     assert (found[:8], found[-7:]) == ("[before]", "[after]")
 
 
+def test_the_type_of_a_request_is_no_secret():
+    assert redact_text("RequestHeader(apiKey=FETCH, apiVersion=2)", []) == "RequestHeader(apiKey=FETCH, apiVersion=2)"
+
+
 def test_known_secrets_are_hidden_in_each_form():
     properties = {
         "sasl.jaas.config": 'X required password="in jaas/1";',

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import fields
+from dataclasses import fields, replace
 from pathlib import Path
 
 import pytest
@@ -18,6 +18,7 @@ ROOT = Path(__file__).resolve().parents[5]
 DATA, METADATA = "/var/lib/kafka/data", "/var/lib/kafka/metadata"
 LOCK = {"run": "r", "who": "ben", "since": NOW, "age_seconds": 5, "until": NOW + 9, "left_seconds": 9}
 RECOVERY = {"recovering": True, "logs": 9, "recovered": 2, "directories": [DATA]}
+ROUND = {"time": NOW, "probes": [{"node_id": 12, "broker": "broker-2", "state": "failed", "stage": "login"}]}
 KILLED = {**END, "how": "killed", "status": "9/KILL"}
 B1, B2, B3, C1, C2 = "broker-1", "broker-2", "broker-3", "controller-1", "controller-2"
 
@@ -46,6 +47,10 @@ def read(state="Stable", **values):
 
 def shift_clock(host, seconds):
     return put(host, "report", "clock", time=NOW + seconds)
+
+
+def switch_canary(patient):
+    patient.model = replace(patient.model, clusters={"orders": replace(patient.model.clusters["orders"], canary=True)})
 
 
 def certificate(**values):
@@ -213,6 +218,7 @@ CASES = [
     ("consumer_overtaken", [B2], "7 were deleted", [read(lag=50, lost=7)]),
     ("consumer_near_retention", [B2], "retention", [read(lag=50, headroom=0.05)]),
     ("consumer_lagging", [B2], "5000 messages", [read(lag=5000, waits=60)]),
+    ("canary_failing", [B2], "stage login", [switch_canary, put("monitor-1", canaries={"orders": ROUND})]),
     ("log_level_left", [B1], "kafka is TRACE", [put(B1, "answer", verbose={"kafka": "TRACE"})]),
     ("requests_denied", [B1], "3 x User:a", [put(B1, "logs", denials=[["User:a", 3]])]),
     ("logins_failed", [B1], "2 x from", [put(B1, "logs", logins=[["from 10.0.0.9: wrong", 2]])]),
@@ -227,6 +233,10 @@ HARMLESS = {
     "a second address": [put(B1, "report", "names", B2, addresses=["10.0.0.12", "fd00::12"])],
     "a slow answer": [put(B1, "report", "clock", asked=NOW - 30, answered=NOW + 30, time=NOW + 20)],
     "an old failure": [put(B3, "units", "kafka", end={**KILLED, "seconds": 4000}, restarts=1)],
+    "errors of a start": [put(B1, "logs", errors=[{"count": 3, "text": "Oops", "last": NOW - 4990}])],
+    "a busy moment": [
+        put(C1, "logs", errors=[{"count": 3, "text": "Exceptionally slow controller event", "last": NOW}])
+    ],
     "fresh lag": [read(lag=5000)],
     "a file system without inodes": [put(B2, "disks", METADATA, inodes=0, free_inodes=0)],
     "a program that this system lacks": [put(B1, "units", "kafka_mtail", exists=False, pid=0)],
@@ -280,6 +290,14 @@ def test_a_full_monitoring_host_is_no_problem_of_kafka():
 def test_a_clients_port_that_no_broker_may_reach_is_unchecked():
     report = examine([call("block", f"{broker}:9094", *BROKERS) for broker in BROKERS])
     assert (report["problems"], len(report["unchecked"])) == ([], 1)
+
+
+def test_an_old_round_of_the_canary_does_not_count():
+    report = examine([switch_canary, put("monitor-1", canaries={"orders": {**ROUND, "time": NOW - 400}})])
+    assert (report["problems"], report["unchecked"]) == (
+        [],
+        ["the clients' way to orders: its canary has no recent result"],
+    )
 
 
 def test_what_was_not_read_is_listed():
