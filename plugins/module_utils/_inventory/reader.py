@@ -111,6 +111,7 @@ OPTIONAL = (
     "host_kafka_uid",
     "host_keep_kafka_user",
     "kafka_address",
+    "kafka_canary_enabled",
     "kafka_rack",
     "monitoring_tls_dir",
 )
