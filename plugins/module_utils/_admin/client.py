@@ -80,7 +80,10 @@ class ClientConnection:
         ):
             answer = self._ask(SaslAuthenticateRequest[1](auth_bytes=message()))
             _check(answer.error_code)
-            receive(answer.auth_bytes)
+            try:
+                receive(answer.auth_bytes)
+            except (KeyError, ValueError) as problem:
+                raise ConnectionError("it did not prove that it knows the user") from problem
 
     def describe_topic(self, topic: str) -> TopicView:
         """Return the brokers, and the partitions of a topic."""

@@ -13,8 +13,13 @@ from .._admin.topics import Metadata, Partition
 from .._base.canary import TOPIC
 from .placement import Replicas, place_partitions
 
-# About 40 kB per partition and hour. All else is the cluster's default, as for the topics of applications.
-CONFIGS = {"cleanup.policy": "delete", "retention.ms": "3600000", "segment.ms": "3600000"}
+# The canary's messages have no key, and it has no library for compression. All else is the cluster's default, as for applications.
+CONFIGS = {
+    "cleanup.policy": "delete",
+    "compression.type": "producer",
+    "retention.ms": "3600000",
+    "segment.ms": "3600000",
+}
 SETTLE_SECONDS = 60.0
 
 

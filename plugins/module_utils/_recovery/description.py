@@ -11,6 +11,7 @@ from typing import Any, NamedTuple, Optional
 
 from .._admin.access import AclEntry, QuotaEntity
 from .._admin.topics import Partition
+from .._base import canary
 
 HEAD = """\
 ---
@@ -33,13 +34,17 @@ class Access(NamedTuple):
 def format_inventory(
     name: str, partitions: Iterable[Partition], configs: Mapping[str, Mapping[str, Optional[str]]], access: Access
 ) -> str:
-    """Return kafka_topics, kafka_users, kafka_acls and kafka_quotas, one item a line. JSON is valid YAML."""
+    """Return kafka_topics, kafka_users, kafka_acls and kafka_quotas, one item a line. JSON is valid YAML.
+
+    The canary's user and ACLs are left out: kafka_canary_enabled makes them again.
+    """
     topics = "".join(f"  - {json.dumps(topic)}\n" for topic in list_topics(partitions, configs))
     users = "".join(
         f"  {json.dumps(user)}: {json.dumps(describe_user(user, access.quotas.get(QuotaEntity(user), {})))}\n"
         for user in sorted(access.users)
+        if user != canary.USER
     )
-    acls = "".join(f"  - {json.dumps(describe_acl(acl))}\n" for acl in sorted(access.acls))
+    acls = "".join(f"  - {json.dumps(describe_acl(acl))}\n" for acl in sorted(access.acls) if acl.name != canary.TOPIC)
     others = sorted(access.quotas.keys() - {QuotaEntity(user) for user in access.users})
     quotas = "".join(f"  - {json.dumps({**entity.parts, 'quota': access.quotas[entity]})}\n" for entity in others)
     parts = [

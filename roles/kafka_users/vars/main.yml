@@ -7,3 +7,9 @@ __kafka_users_acls:
   # klag-exporter asks which topics are compacted, and each denial would be logged.
   - {principal: "{{ __kafka_users_monitor }}", operation: describe_configs, topic: "*"}
   - {principal: "{{ __kafka_users_monitor }}", operation: describe, group: "*"}
+# Where clients have no passwords, the canary uses the same certificate. Unless they are listed here, its ACLs would count as undeclared.
+__kafka_users_canary_acls:
+  - {principal: "{{ __kafka_users_monitor }}", operation: write, topic: __kraftops_canary}
+  - {principal: "{{ __kafka_users_monitor }}", operation: read, topic: __kraftops_canary}
+  - {principal: "{{ __kafka_users_monitor }}", operation: read, group: __kraftops_canary}
+__kafka_users_with_canary: "{{ __kafka_cluster.canary and __kafka_cluster.client_protocol == 'SSL' }}"

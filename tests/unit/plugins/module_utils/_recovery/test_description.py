@@ -61,5 +61,11 @@ def test_an_empty_cluster_has_empty_variables() -> None:
     assert describe() == {"kafka_topics": [], "kafka_users": {}, "kafka_acls": [], "kafka_quotas": []}
 
 
+def test_what_belongs_to_the_canary_is_not_declared() -> None:
+    """An inventory that declares its user is refused."""
+    own = AclEntry("User:kraftops-canary", "topic", "literal", "__kraftops_canary", "write", "allow", "*")
+    assert describe(access=Access(["kraftops-canary"], [own])) == describe()
+
+
 def test_the_replicas_of_each_partition_are_listed() -> None:
     assert list_assignments([partition("11", replicas="13,11")]) == {"orders-3": [13, 11]}
