@@ -4,7 +4,12 @@ from __future__ import annotations
 
 import shlex
 import subprocess
+from datetime import datetime, timedelta, timezone
 from pathlib import Path
+
+from cryptography import x509
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.serialization import Encoding, load_pem_private_key
 
 from tests.lab.accidents import wait_until_whole
 from tests.lab.doctor import RESTART, ask_doctor, plant
@@ -30,21 +35,15 @@ def block(port, source=""):
 def sign_again(live, host, days):
     """Return the commands that give a node its certificate with another lifetime, and that undo it."""
     whole = live.run(host, f"cat {NODE}")
-    key = subprocess.run(["openssl", "pkey"], input=whole, capture_output=True, text=True, check=True).stdout
-    sign = [
-        "openssl",
-        "x509",
-        "-CA",
-        AUTHORITY / "ca.crt",
-        "-CAkey",
-        AUTHORITY / "ca.key",
-        "-set_serial",
-        "7",
-        "-days",
-        str(days),
-    ]
-    signed = subprocess.run(sign, input=whole, capture_output=True, text=True, check=True).stdout
-    return f"cp {NODE} /root/node.pem; printf %s {shlex.quote(key + signed)} > {NODE}", f"cat /root/node.pem > {NODE}"
+    old, authority = (
+        x509.load_pem_x509_certificate(text) for text in (whole.encode(), (AUTHORITY / "ca.crt").read_bytes())
+    )
+    now = datetime.now(timezone.utc)
+    ends = (now - timedelta(days=9), now + timedelta(days=days))
+    new = x509.CertificateBuilder(authority.subject, old.subject, old.public_key(), 7, *ends, list(old.extensions))
+    signed = new.sign(load_pem_private_key((AUTHORITY / "ca.key").read_bytes(), None), SHA256())
+    text = whole.replace(old.public_bytes(Encoding.PEM).decode(), signed.public_bytes(Encoding.PEM).decode())
+    return f"cp {NODE} /root/node.pem; printf %s {shlex.quote(text)} > {NODE}", f"cat /root/node.pem > {NODE}"
 
 
 def test_a_full_disk(live):
@@ -100,7 +99,7 @@ def test_a_wrong_name(live):
 
 
 def test_an_expired_certificate(live):
-    expire, restore = sign_again(live, "controller-2", 0)
+    expire, restore = sign_again(live, "controller-2", -1)
     with plant(live, "controller-2", f"{expire}; {RESTART}", f"{restore}; {RESTART}"):
         visit = ask_doctor()
     assert visit.first == ("certificate_invalid", ["controller-2"])
@@ -187,6 +186,7 @@ kafka-configs --alter --entity-type=brokers --entity-name=11 --add-config=leader
 echo denied | {live.kcat} -P -t orders -X transactional.id=none -m 5 || true
 {live.kcat} -L -X sasl.password=wrong -m 2 || true"""
     undo = """kafka-topics --delete --topic=single
+kafka-configs --alter --entity-type=broker-loggers --entity-name=11 --delete-config=kafka.log.LogManager
 kafka-configs --alter --entity-type=brokers --entity-name=11 --delete-config=leader.replication.throttled.rate"""
     with plant(live, "broker-1", make, undo), plant(live, "controller-2", *sign_again(live, "controller-2", 3)):
         visit = ask_doctor()

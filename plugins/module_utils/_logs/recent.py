@@ -41,10 +41,13 @@ def find_last_words(events: Iterable[Event]) -> str:
     errors = sorted((event for event in events if event.level in ("ERROR", "FATAL")), key=lambda event: event.time)
     if not errors:
         return ""
-    fatal = [event for event in errors if event.fatal and event.time > errors[-1].time - 5]
-    first, *trace = (fatal[0] if fatal else errors[-1]).text.split("\n")
-    causes = [line.removeprefix("Caused by: ") for line in trace if line and not line[0].isspace()]
-    return " / ".join(text[:LONGEST] for text in [first.partition("] ")[2], *causes[-1:]])
+    last = [event for event in errors if event.time > errors[-1].time - 5]
+    chosen = next((event for event in last if event.fatal), last[-1])
+    # "All log dirs have failed" has no stack trace, but the error before it has.
+    traces = [event.text.split("\n")[1:] for event in (chosen, *last)]
+    causes = next(filter(None, ([line for line in trace if line and not line[0].isspace()] for trace in traces)), [])
+    texts = [chosen.text.partition("\n")[0].partition("] ")[2], *causes[-1:]]
+    return " / ".join(text.removeprefix("Caused by: ")[:LONGEST] for text in texts)
 
 
 def count_denials(events: Iterable[Event]) -> list[tuple[str, int]]:

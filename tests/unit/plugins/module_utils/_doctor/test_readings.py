@@ -56,6 +56,15 @@ def test_the_last_words_are_the_first_fatal_error_with_its_root():
     )
 
 
+def test_last_words_without_a_stack_trace_get_that_of_the_error_before():
+    lines = [
+        f"{AT} ERROR Error while appending (a)",
+        "java.io.IOException: No space",
+        f"{AT} ERROR Shutdown broker because all failed (b)",
+    ]
+    assert recent.find_last_words(group_events(lines, 0)).endswith("all failed (b) / java.io.IOException: No space")
+
+
 def test_denials_and_failed_logins_are_counted():
     denial = "Principal = User:shop is Denied operation = WRITE from host = 10.0.0.9 on resource = Topic:LITERAL:pay for request = Produce"
     login = "[SocketServer] Failed authentication with /10.0.0.9 (channelId=10.0.0.1:9094-10.0.0.9:5-7) (invalid credentials)"
