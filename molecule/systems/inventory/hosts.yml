@@ -20,6 +20,7 @@ kafka:
   vars:
     kafka_cluster_name: orders
     kafka_firewall_clients: [10.213.0.0/16] # all test containers
+    kafka_listeners: { partners: { port: 9097 } }
     kafka_topics: [{ name: orders, partitions: 3 }]
 others: { hosts: { stranger: {} } }
 monitoring: { hosts: { monitor-1: {} } }

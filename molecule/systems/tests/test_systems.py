@@ -13,8 +13,8 @@ from tests.lab.live import ROOT, playbook, wait_for
 
 ALL = (*NODES, "monitor-1")
 MORE = {"ANSIBLE_INVENTORY": f"{os.environ['ANSIBLE_INVENTORY']},{ROOT}/molecule/systems/more"}
-CLIENTS, INTERNAL, METRICS = 9094, {9095, 9096}, {3903, 9100, 9405}
-MOVED = ("-e", "kafka_tls_port=9194")
+CLIENTS, INTERNAL, METRICS = {9094, 9097}, {9095, 9096}, {3903, 9100, 9405}
+MOVED, CLIENTS_LATER = ("-e", '{"kafka_listeners": {"partners": {"port": 9197}}}'), {9094, 9197}
 CURL = "curl --silent --fail --cacert /etc/monitoring_tls/trust.pem --cert /etc/monitoring_tls/host.pem"
 
 
@@ -55,7 +55,7 @@ def test_the_preflight_says_all_that_is_in_the_way(hosts: Hosts) -> None:
         "node-3: directory = /opt: /opt is mounted noexec",
         "it has never run on these systems",
         "node-2: firewalld: closes 9095/tcp to node-1, node-3.",
-        "node-3: ufw: closes 9096/tcp to node-1, node-2, monitor-1.",
+        "node-3: ufw: closes 9094/tcp, 9096/tcp, 9097/tcp to node-1, node-2, monitor-1.",
         "ufw: closes 9100/tcp, 9405/tcp, 3903/tcp to monitor-1.",
         "Nothing was changed.",
     ):
@@ -85,12 +85,12 @@ def test_the_cluster_and_its_monitoring_work(hosts: Hosts) -> None:
 
 
 def test_each_host_reaches_only_what_it_needs(hosts: Hosts) -> None:
-    assert hosts.reachable("stranger", *ALL) == {**{name: {CLIENTS} for name in NODES}, "monitor-1": set()}
+    assert hosts.reachable("stranger", *ALL) == {**{name: CLIENTS for name in NODES}, "monitor-1": set()}
     assert hosts.reachable("node-1", *ALL[1:]) == {
-        **{name: {CLIENTS, *INTERNAL} for name in NODES[1:]},
+        **{name: CLIENTS | INTERNAL for name in NODES[1:]},
         "monitor-1": set(),
     }
-    assert hosts.reachable("monitor-1", *NODES) == {name: {CLIENTS, 9096, *METRICS} for name in NODES}
+    assert hosts.reachable("monitor-1", *NODES) == {name: {*CLIENTS, 9096, *METRICS} for name in NODES}
 
 
 def test_a_second_run_changes_nothing() -> None:
@@ -98,30 +98,29 @@ def test_a_second_run_changes_nothing() -> None:
 
 
 def test_a_roll_moves_a_port_and_closes_the_old_one_afterwards(hosts: Hosts) -> None:
-    output = run("site.yml", *MOVED, "--diff")
-    assert output.index("open 9194/tcp") < output.rindex("Restart | Restart Kafka") < output.index("close 9094/tcp")
-    assert hosts.reachable("stranger", *NODES) == {name: {9194} for name in NODES}
-    assert [
-        rule for name in NODES for rule in hosts.rules(name, ours=True) if "9094" in rule.replace("19092", "")
-    ] == []
+    assert "This run does not open ports on this host" in run("playbooks/rolling_restart.yml", *MOVED, succeeds=False)
+    output = run("playbooks/kafka.yml", *MOVED, "--diff")
+    assert output.index("open 9197/tcp") < output.rindex("Restart | Restart Kafka") < output.rindex("close 9097/tcp")
+    assert hosts.reachable("stranger", *NODES) == {name: CLIENTS_LATER for name in NODES}
+    assert [rule for name in NODES for rule in hosts.rules(name, ours=True) if "9097" in rule] == []
 
 
 def test_a_new_node_waits_for_its_ports_and_then_joins() -> None:
     join = ("playbooks/kafka.yml", *MOVED, "--limit", "node-4")
     assert "This run does not open ports on this host" in run(*join, succeeds=False, env=MORE)
-    run("site.yml", *MOVED, "--tags", "firewall", env=MORE)
+    run("playbooks/kafka.yml", *MOVED, "--tags", "firewall", env=MORE)
     run(*join, env=MORE)
 
 
 def test_a_node_that_is_only_deleted_from_the_inventory_is_not_cut_off(hosts: Hosts) -> None:
-    assert "the cluster still has node 4" in run("site.yml", *MOVED, "--tags", "firewall", succeeds=False)
-    assert hosts.reachable("node-4", *NODES) == {name: {9194, *INTERNAL} for name in NODES}
+    assert "the cluster still has node 4" in run("playbooks/kafka.yml", *MOVED, "--tags", "firewall", succeeds=False)
+    assert hosts.reachable("node-4", *NODES) == {name: CLIENTS_LATER | INTERNAL for name in NODES}
 
 
 def test_a_node_that_leaves_takes_its_rules_along(hosts: Hosts) -> None:
     run("playbooks/remove.yml", *MOVED, "-e", "kafka_remove=node-4", env=MORE)
     assert hosts.rules("node-4", ours=True) == []
-    assert hosts.reachable("node-4", *NODES) == {name: {9194} for name in NODES}
+    assert hosts.reachable("node-4", *NODES) == {name: CLIENTS_LATER for name in NODES}
     assert_settled(*MOVED, "--tags", "firewall")
 
 
