@@ -59,7 +59,7 @@ from ..module_utils._canary.verdict import AFTER, BACK, BEFORE, judge_round
 OVERRIDE = "To go on all the same, use -e kafka_roll_canary=warn"
 ADVICE = {
     BEFORE: f"No further node was restarted. Repair that first; if it takes a restart, use --limit with that broker. {OVERRIDE}",
-    BACK: f"See the runbook KafkaCanaryFailing. {OVERRIDE}",
+    BACK: f"If a rollback does not cure that, see the runbook KafkaCanaryFailing. {OVERRIDE}",
     AFTER: f"No further node was restarted. See the runbook KafkaCanaryFailing. {OVERRIDE}",
 }
 

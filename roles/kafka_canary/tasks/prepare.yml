@@ -23,4 +23,4 @@
 - name: Canary | Show the changes
   kraftops.kafka.show_text:
     lines: "{{ __canary_prepared.lines }}"
-  when: __canary_prepared is changed
+  when: __canary_prepared.lines | default([]) | length > 0
