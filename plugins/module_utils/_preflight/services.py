@@ -55,7 +55,7 @@ def check_ports(name: str, services: Iterable[Service], report: Report) -> list[
 
 def is_cockpit(listener: dict[str, Any]) -> bool:
     """Return whether Cockpit seems to listen; systemd holds its port, also while it does not run."""
-    return listener["port"] == COCKPIT and (listener["pid"] == 1 or listener["command"].startswith("cockpit"))
+    return bool(listener["port"] == COCKPIT and (listener["pid"] == 1 or listener["command"].startswith("cockpit")))
 
 
 def check_units(name: str, services: Iterable[Service], report: Report) -> list[Problem]:

@@ -8,6 +8,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.filter.preflight import FilterModule, confirmed, preflight
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import Findings
+from ansible_collections.kraftops.kafka.plugins.module_utils._host.operating_systems import supported_systems
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.artifacts import check_artifacts
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.answers import (
@@ -42,8 +43,8 @@ def test_shape_of_the_result(fleet: Any) -> None:
             "host": "broker-1",
             "variable": "operating system",
             "value": "Debian GNU/Linux 13 (trixie)",
-            "why": "not supported; use Debian 12 and 13, Ubuntu 22.04, 24.04 and 26.04",
-            "fix": "Use a supported system; others are not tested and would fail midway",
+            "why": f"not supported; use {supported_systems()}",
+            "fix": "If it is a relative of one of them, name that one, such as host_system_like: rhel 9 (docs/systems.md)",
         }
     ]
     assert sorted(result["nodes"]) == sorted(fleet.model["nodes"])
