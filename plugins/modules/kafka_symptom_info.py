@@ -19,6 +19,7 @@ options:
     type: dict
     required: true
   minutes: {description: How far back logs are read., type: int, default: 15}
+  timeout: {description: Seconds after which parts that are still being read are left out., type: int, default: 60}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -44,9 +45,17 @@ from ..module_utils._doctor.read_host import read_host
 
 def main() -> None:
     """Run the module."""
-    options = {"questions": {"type": "dict", "required": True}, "minutes": {"type": "int", "default": 15}}
+    options = {
+        "questions": {"type": "dict", "required": True},
+        "minutes": {"type": "int", "default": 15},
+        "timeout": {"type": "int", "default": 60},
+    }
     module = AnsibleModule(argument_spec=options, supports_check_mode=True)
-    asked = {**module.params["questions"], "seconds": 60 * module.params["minutes"]}
+    asked = {
+        **module.params["questions"],
+        "seconds": 60 * module.params["minutes"],
+        "timeout": module.params["timeout"],
+    }
     module.exit_json(changed=False, symptoms=read_host(asked))
 
 

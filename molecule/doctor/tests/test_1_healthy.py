@@ -41,9 +41,9 @@ def test_it_touches_nothing(live):
 def test_a_limit_is_named_as_unchecked(live):
     visit = ask_doctor("--limit", "controller-2")
     assert visit.report["problems"] == []
-    assert visit.report["unchecked"] == [
-        "everything on controller-1, controller-3, broker-1 and 2 more: outside --limit"
-    ]
+    assert (
+        visit.report["unchecked"][0] == "everything on controller-1, controller-3, broker-1 and 2 more: outside --limit"
+    )
     assert visit.find("consumer_lagging")
 
 

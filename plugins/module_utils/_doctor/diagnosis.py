@@ -113,7 +113,7 @@ def _list_cluster_gaps(case: Case) -> Iterator[str]:
     if rules_network.are_clients_apart(case):
         yield f"the clients' port of {case.name}: it is closed to all brokers, perhaps on purpose"
     if case.has_canary and not case.canary:
-        yield f"the clients' way to {case.name}: its canary has no recent result"
+        yield f"the clients' way to {case.name}: no recent result of its canary was read"
     if case.state is None:
         yield f"partitions, throttles and consumer groups of {case.name}: {case.no_state}"
         return

@@ -12,6 +12,7 @@ import time
 from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import asdict
+from threading import Thread
 from typing import Any, Optional
 
 from .._admin.node import AT_ONCE, LIBRARY, AdminError, AdminNode, LibraryError
@@ -57,15 +58,35 @@ def read_host(asked: Questions) -> dict[str, Any]:
         parts["canaries"] = read_canaries
     if asked["node"]:
         parts.update(process=read_process, answer=ask_node, logs=read_logs, last_words=read_last_words)
-    found: dict[str, Any] = {"unread": {}, "time": time.time()}
-    with ThreadPoolExecutor(len(parts)) as pool:
-        for name, future in {name: pool.submit(read, asked) for name, read in parts.items()}.items():
-            try:
-                found[name] = future.result()
-            except (OSError, ValueError, LibraryError) as problem:
-                found["unread"][name] = str(problem)
+    found = {"time": time.time(), **read_parts(parts, asked)}
     secrets = read_secrets(asked["secrets"])
     return {name: redact_data(part, secrets) if name in QUOTING else part for name, part in found.items()}
+
+
+def read_parts(parts: Mapping[str, Callable[[Questions], Any]], asked: Questions) -> dict[str, Any]:
+    """Return the parts that are read within the time limit. A thread that hangs on a dead disk must not keep the process alive."""
+    found: dict[str, Any] = {}
+    errors: dict[str, str] = {}
+
+    def read(name: str) -> None:
+        try:
+            found[name] = parts[name](asked)
+        except (OSError, ValueError, LibraryError) as problem:
+            errors[name] = str(problem)
+
+    threads = {name: Thread(target=read, args=(name,), daemon=True) for name in parts}
+    deadline = time.monotonic() + asked["timeout"]
+    for thread in threads.values():
+        thread.start()
+    for thread in threads.values():
+        thread.join(max(deadline - time.monotonic(), 0))
+    done = dict(found)
+    late = f"no answer within {asked['timeout']} s"
+    why = {
+        name: late if thread.is_alive() else errors.get(name, "the doctor has a bug here")
+        for name, thread in threads.items()
+    }
+    return {**done, "unread": {name: why[name] for name in parts if name not in done}}
 
 
 def read_secrets(names: list[str]) -> set[str]:

@@ -68,7 +68,11 @@ def find_host_down(case: Case) -> Iterator[Finding]:
 
 def list_disks(host: Host) -> list[Mapping[str, Any]]:
     """Return each file system once."""
-    return list({disk["mountpoint"]: disk for disk in reversed(host.symptoms.get("disks", {}).values()) if disk["size"]}.values())
+    return list(
+        {
+            disk["mountpoint"]: disk for disk in reversed(host.symptoms.get("disks", {}).values()) if disk["size"]
+        }.values()
+    )
 
 
 def describe_space(disk: Mapping[str, Any]) -> str:

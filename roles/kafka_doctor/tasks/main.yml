@@ -42,7 +42,10 @@
       kraftops.kafka.kafka_symptom_info:
         questions: "{{ __kafka_model | kraftops.kafka.doctor_questions(inventory_hostname) }}"
         minutes: "{{ kafka_doctor_minutes }}"
+        timeout: "{{ kafka_doctor_timeout }}"
       register: __kafka_symptoms
+      # After its own limit, it returns what it has.
+      timeout: "{{ 2 * kafka_doctor_timeout | int }}"
       when: __kafka_report is not unreachable and __kafka_report is not failed
 
     - name: Doctor | Choose the node that reads each cluster
@@ -81,7 +84,7 @@
   ignore_errors: true
   ignore_unreachable: true
   timeout: "{{ 2 * kafka_doctor_timeout | int }}"
-  when: kafka_doctor_bundle | length > 0 and 'symptoms' in __kafka_symptoms
+  when: kafka_doctor_bundle | length > 0 and ('symptoms' in __kafka_symptoms or 'report' in __kafka_report)
 
 - name: Doctor | Pack the bundle
   kraftops.kafka.doctor_bundle:

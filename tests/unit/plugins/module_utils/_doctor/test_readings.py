@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import socket
 import tarfile
+import threading
 
 import pytest
 
@@ -14,7 +15,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.bundle_file
     keep_end,
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.positions import Marks, sum_reading
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.read_host import try_connections
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.read_host import read_parts, try_connections
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.redaction import list_secret_values, redact_text
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.secret_texts import list_secret_texts
 from ansible_collections.kraftops.kafka.plugins.module_utils._logs import recent
@@ -71,6 +72,19 @@ def test_denials_and_failed_logins_are_counted():
     events = list(group_events([f"{AT} INFO {text} (logger)" for text in (denial, denial, login)], 0))
     assert recent.count_denials(events) == [("User:shop from 10.0.0.9 may not WRITE Topic pay", 2)]
     assert recent.count_failed_logins(events) == [("from 10.0.0.9: invalid credentials", 1)]
+
+
+def test_a_part_that_hangs_or_fails_costs_no_other(tmp_path):
+    never = threading.Event()
+    parts = {
+        "hangs": lambda _asked: never.wait(),
+        "fails": lambda _asked: (tmp_path / "no").read_text(),
+        "works": lambda _asked: 1,
+    }
+    found = read_parts(parts, {"timeout": 2})
+    never.set()
+    assert (found["works"], found["unread"]["hangs"]) == (1, "no answer within 2 s")
+    assert "No such file" in found["unread"]["fails"]
 
 
 def test_a_closed_port_has_a_reason():

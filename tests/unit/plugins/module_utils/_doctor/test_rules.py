@@ -296,7 +296,7 @@ def test_an_old_round_of_the_canary_does_not_count():
     report = examine([switch_canary, put("monitor-1", canaries={"orders": {**ROUND, "time": NOW - 400}})])
     assert (report["problems"], report["unchecked"]) == (
         [],
-        ["the clients' way to orders: its canary has no recent result"],
+        ["the clients' way to orders: no recent result of its canary was read"],
     )
 
 
