@@ -187,7 +187,8 @@ kafka-topics --create --topic=single --replica-assignment=13 --config=min.insync
 kafka-configs --alter --entity-type=broker-loggers --entity-name=11 --add-config=kafka.log.LogManager=DEBUG
 kafka-configs --alter --entity-type=brokers --entity-name=11 --add-config=leader.replication.throttled.rate=100000000
 echo denied | {live.kcat} -P -t orders -X transactional.id=none -m 5 || true
-{live.kcat} -L -X sasl.password=wrong -m 2 || true"""
+sed 's/^sasl.password=.*/sasl.password=wrong/' /root/.config/kcat.conf > /root/wrong.conf
+kcat -F /root/wrong.conf -L -m 10 2>&1 | grep -q -i 'invalid credentials'"""
     undo = """kafka-topics --delete --topic=single
 kafka-configs --alter --entity-type=broker-loggers --entity-name=11 --delete-config=kafka.log.LogManager
 kafka-configs --alter --entity-type=brokers --entity-name=11 --delete-config=leader.replication.throttled.rate"""

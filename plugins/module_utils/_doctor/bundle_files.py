@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import glob
 import json
 import os
 import re
@@ -25,7 +24,6 @@ from .redaction import redact_text
 
 # Never keys, client.properties, the heap dump, the request log, segments or the metadata log, which has the users' credentials.
 KAFKA_FILES = ("log4j2.yaml", "log4j.properties", "loggers.json", "manifest.json", "node.json", "dynamic-keys")
-TEXTFILES = "/var/lib/node_exporter/textfile/*.prom"
 # Their journals may quote the addresses of receivers and data sources, with tokens in them.
 PRIVATE_UNITS = ("alertmanager", "grafana")
 COMMANDS = {
@@ -101,9 +99,6 @@ def list_sources(asked: Mapping[str, Any], since: float) -> Iterator[Source]:
     yield "journal/kernel.log", partial(run_program, *JOURNAL, window, "--dmesg", "--priority=warning")
     if asked["node"]:
         yield "logs/gc.log", partial(_read_end, os.path.join(asked["node"]["log_dir"], "gc.log"))
-    yield from (
-        (f"metrics/{os.path.basename(path)}", partial(_read_end, path)) for path in sorted(glob.glob(TEXTFILES))
-    )
     yield from ((f"metrics/{name}.txt", partial(_scrape, port)) for name, port in asked["metrics"].items())
 
 

@@ -147,7 +147,7 @@ def find_throttle_left(case: Case) -> Iterator[Finding]:
             "a replication throttle was left on",
             evidence,
             advice,
-            f"{PLAYBOOK}balance",
+            f"{PLAYBOOK}balance -e kafka_balance_cancel=true",
         )
 
 

@@ -22,7 +22,18 @@ ANSIBLE_PLAYBOOK = str(Path(sys.executable).parent / "ansible-playbook")
 NODES = ["controller-1", "controller-2", "controller-3", "broker-1", "broker-2", "broker-3"]
 CONTROLLERS = NODES[:3]
 FRONT_DOORS = sorted(path.stem for path in PLAYBOOKS.glob("*.yml"))
-READING = {"validate", "plan", "status", "log_report", "logs", "backup", "adopt", "create_authority"}
+READING = {
+    "doctor",
+    "what_if",
+    "validate",
+    "plan",
+    "status",
+    "log_report",
+    "logs",
+    "backup",
+    "adopt",
+    "create_authority",
+}
 WORKING = {
     *(
         "plan_changes",
