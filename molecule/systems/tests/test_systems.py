@@ -55,7 +55,7 @@ def test_the_preflight_says_all_that_is_in_the_way(hosts: Hosts) -> None:
         "node-3: directory = /opt: /opt is mounted noexec",
         "it has never run on these systems",
         "node-2: firewalld: closes 9095/tcp to node-1, node-3.",
-        "node-3: ufw: closes 9094/tcp, 9096/tcp, 9097/tcp to node-1, node-2, monitor-1.",
+        "node-3: ufw: closes 9096/tcp to node-1, node-2, monitor-1.",
         "ufw: closes 9100/tcp, 9405/tcp, 3903/tcp to monitor-1.",
         "Nothing was changed.",
     ):
