@@ -19,7 +19,7 @@ options:
     type: dict
     required: true
   minutes: {description: How far back logs are read., type: int, default: 15}
-  timeout: {description: Seconds after which parts that are still being read are left out., type: int, default: 60}
+  timeout: {description: Seconds after which parts that are still being read are left out., type: int, required: true}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -27,6 +27,7 @@ EXAMPLES = r"""
 - name: Read this host
   kraftops.kafka.kafka_symptom_info:
     questions: "{{ __kafka_model | kraftops.kafka.doctor_questions(inventory_hostname) }}"
+    timeout: 60
 """
 
 RETURN = r"""
@@ -48,7 +49,7 @@ def main() -> None:
     options = {
         "questions": {"type": "dict", "required": True},
         "minutes": {"type": "int", "default": 15},
-        "timeout": {"type": "int", "default": 60},
+        "timeout": {"type": "int", "required": True},
     }
     module = AnsibleModule(argument_spec=options, supports_check_mode=True)
     asked = {

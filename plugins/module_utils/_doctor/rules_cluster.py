@@ -42,14 +42,14 @@ def find_quorum_lost(case: Case) -> Iterator[Finding]:
     """Find a quorum without a leader."""
     if is_quorum_lost(case):
         controllers, lost = [node.name for _host, node in case.nodes if node.is_controller], list_lost_voters(case)
-        said = [
+        quotes = [
             f"{name}: {why}"
             for name in controllers
             if name not in lost and (why := case.hosts[name].read_part("answer", "astray"))
         ]
         evidence = [
             f"{len(controllers) - len(lost)} of {len(controllers)} controllers run, and {len(controllers) // 2 + 1} must agree",
-            *said,
+            *quotes,
         ]
         advice = "Bring the controllers back; until then no leader is elected. Only if their disks are lost, use recover_quorum.yml"
         yield Finding(lost or controllers, "the quorum is lost", evidence, advice, f"{PLAYBOOK}status")

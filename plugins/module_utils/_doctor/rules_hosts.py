@@ -148,16 +148,20 @@ def find_directory_unusable(case: Case) -> Iterator[Finding]:
 def find_disk_errors(case: Case) -> Iterator[Finding]:
     """Find disks that the kernel complains about, or that cannot be read."""
     for host in case.hosts.values():
-        said = [
+        quotes = [
             text
             for _time, text in host.read_part("kernel", "messages") or []
             if not re.search("Killed process|conntrack", text)
         ]
-        said += re.findall(r".*(?:Input/output error|Structure needs cleaning).*", host.errors)
-        if said:
+        quotes += re.findall(r".*(?:Input/output error|Structure needs cleaning).*", host.errors)
+        if quotes:
             advice = "Check the disk. If it is lost, use replace.yml"
             yield Finding(
-                [host.name], "a disk reports errors", said[-2:], advice, "sudo journalctl --dmesg --priority=err -n 50"
+                [host.name],
+                "a disk reports errors",
+                quotes[-2:],
+                advice,
+                "sudo journalctl --dmesg --priority=err -n 50",
             )
 
 

@@ -27,8 +27,8 @@ def find_memory_kill(host: Host) -> str:
     end = host.unit["end"]
     if end["out_of_memory"] or host.unit["result"] == "oom-kill":
         return "systemd reports the kernel's OOM killer"
-    said = (text for moment, text in host.read_part("kernel", "messages") or [] if abs(moment - end["time"]) < 30)
-    return next((text for text in said if "Killed process" in text), "")
+    quotes = (text for moment, text in host.read_part("kernel", "messages") or [] if abs(moment - end["time"]) < 30)
+    return next((text for text in quotes if "Killed process" in text), "")
 
 
 def explain_end(host: Host) -> Optional[Finding]:
@@ -63,9 +63,9 @@ def explain_end(host: Host) -> Optional[Finding]:
             )
         advice = "Find out who sent SIGKILL: a person, systemd after a slow stop, or the kernel for lack of memory"
         return Finding([host.name], "Kafka was killed", evidence, advice, JOURNAL)
-    said = [host.symptoms["last_words"]] if host.symptoms.get("last_words") else end["printed"]
+    quotes = [host.symptoms["last_words"]] if host.symptoms.get("last_words") else end["printed"]
     return Finding(
-        [host.name], "Kafka has ended with an error", [*said, *evidence], "Remove the cause, and start it", START
+        [host.name], "Kafka has ended with an error", [*quotes, *evidence], "Remove the cause, and start it", START
     )
 
 

@@ -39,8 +39,8 @@ def read_units(names: Sequence[str]) -> dict[str, dict[str, Any]]:
     """Return the state of units by name; raise OSError if systemd does not answer."""
     if not names:
         return {}
-    shown = run_program("systemctl", "show", f"--property={PROPERTIES}", "--", *(f"{name}.service" for name in names))
-    blocks = [parse_assignments(block) for block in shown.strip().split("\n\n") if block]
+    output = run_program("systemctl", "show", f"--property={PROPERTIES}", "--", *(f"{name}.service" for name in names))
+    blocks = [parse_assignments(block) for block in output.strip().split("\n\n") if block]
     if len(blocks) != len(names):
         raise OSError("systemctl did not report the units")
     return {name: _describe_unit(block) for name, block in zip(names, blocks)}
