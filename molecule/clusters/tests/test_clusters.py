@@ -17,7 +17,7 @@ HOSTS = {name: testinfra.get_host(f"ansible://{name}-1") for name in ("orders", 
 # Those that change nothing here.
 BOOKS = [
     *("plan", "status", "certificates", "users", "topics", "balance", "logs", "log_report", "log_levels", "backup"),
-    *("upgrade", "finalize"),
+    *("upgrade", "finalize", "what_if"),
 ]
 START = "systemctl show --property=ExecMainStartTimestampMonotonic --value kafka.service"
 

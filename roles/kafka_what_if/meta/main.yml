@@ -9,4 +9,4 @@ galaxy_info:
       versions: [bookworm, trixie]
     - name: Ubuntu
       versions: [jammy, noble]
-dependencies: []
+dependencies: [kraftops.kafka.kafka_common]
