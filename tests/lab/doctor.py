@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import tempfile
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -50,7 +51,7 @@ def ask_doctor(*arguments):
     """Run the doctor; its exit status must tell a problem from none."""
     play, report = run_with_file("doctor", *arguments)
     assert play.code == (2 if report["problems"] else 0)
-    assert "changed nothing" in play.output or (play.recap and not play.total("changed"))
+    assert re.search("changed? nothing", play.output) or (play.recap and not play.total("changed"))
     return Visit(play, report)
 
 

@@ -62,6 +62,8 @@ class Forecast:
             if leader not in (partition.leader, -1):
                 self._add_load(load, partition, leader)
         stopped = [*hurt[OFFLINE], *hurt[UNDER_MINIMUM]]
+        cut_off = _collect(self.readers, {partition.topic for partition in hurt[OFFLINE]})
+        starved = _collect(self.readers, {partition.topic for partition in hurt[UNDER_MINIMUM]})
         return {
             "hosts": [self.names[node_id] for node_id in sorted(lost)],
             "hurts": not quorum["survives"] or any(hurt.values()),
@@ -69,8 +71,8 @@ class Forecast:
             **{fate: [partition.name for partition in found] for fate, found in hurt.items()},
             "topics": {fate: dict(Counter(partition.topic for partition in found)) for fate, found in hurt.items()},
             "groups": {
-                "cannot_read": _collect(self.readers, {partition.topic for partition in hurt[OFFLINE]}),
-                "get_nothing_new": _collect(self.readers, {partition.topic for partition in hurt[UNDER_MINIMUM]}),
+                "cannot_read": cut_off,
+                "get_nothing_new": sorted(set(starved) - set(cut_off)),
                 "cannot_commit": _collect(self.coordinated, {partition.name for partition in stopped}),
             },
             "load": [self._describe_load(node_id, load) for node_id in sorted(left)],

@@ -62,7 +62,14 @@ def test_a_rack_of_three_moves_the_load_and_hurts_nobody(patient):
 def test_weak_topics_and_their_groups(patient):
     patient.add_topic("single", (11,), (12,))
     patient.add_topic("pair", (12, 11))
-    patient.change(readings=(Reading("one", "single"), Reading("two", "pair"), Reading("billing", "orders")))
+    patient.change(
+        readings=(
+            Reading("one", "single"),
+            Reading("one", "pair"),
+            Reading("two", "pair"),
+            Reading("billing", "orders"),
+        )
+    )
     [answer] = ask(patient, ["broker-1"])
     assert (answer["offline"], answer["under_min_isr"]) == (["single-0"], ["pair-0"])
     assert answer["groups"] == {"cannot_read": ["one"], "get_nothing_new": ["two"], "cannot_commit": []}
