@@ -68,7 +68,7 @@ CANARY = (
             "Whether the canary could write through a broker and read the message back. Normal: ok. A broker that leads "
             "none of the canary's partitions is not probed, as during its restart.",
             Query(f"max by (instance) ({_record('state')})", "{{instance}}"),
-            {0: ("ok", "green"), 1: ("not probed", "orange"), 2: ("failed", "red")},
+            {"0": ("ok", "green"), "1": ("not probed", "orange"), "2": ("failed", "red")},
         ),
         graph(
             "Failed probes",

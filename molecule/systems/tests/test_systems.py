@@ -85,9 +85,9 @@ def test_the_cluster_and_its_monitoring_work(hosts: Hosts) -> None:
 
 
 def test_each_host_reaches_only_what_it_needs(hosts: Hosts) -> None:
-    assert hosts.reachable("stranger", *ALL) == {**{name: CLIENTS for name in NODES}, "monitor-1": set()}
+    assert hosts.reachable("stranger", *ALL) == {**dict.fromkeys(NODES, CLIENTS), "monitor-1": set()}
     assert hosts.reachable("node-1", *ALL[1:]) == {
-        **{name: CLIENTS | INTERNAL for name in NODES[1:]},
+        **dict.fromkeys(NODES[1:], CLIENTS | INTERNAL),
         "monitor-1": set(),
     }
     assert hosts.reachable("monitor-1", *NODES) == {name: {*CLIENTS, 9096, *METRICS} for name in NODES}
@@ -101,7 +101,7 @@ def test_a_roll_moves_a_port_and_closes_the_old_one_afterwards(hosts: Hosts) -> 
     assert "This run does not open ports on this host" in run("playbooks/rolling_restart.yml", *MOVED, succeeds=False)
     output = run("playbooks/kafka.yml", *MOVED, "--diff")
     assert output.index("open 9197/tcp") < output.rindex("Restart | Restart Kafka") < output.rindex("close 9097/tcp")
-    assert hosts.reachable("stranger", *NODES) == {name: CLIENTS_LATER for name in NODES}
+    assert hosts.reachable("stranger", *NODES) == dict.fromkeys(NODES, CLIENTS_LATER)
     assert [rule for name in NODES for rule in hosts.rules(name, ours=True) if "9097" in rule] == []
 
 
@@ -114,13 +114,13 @@ def test_a_new_node_waits_for_its_ports_and_then_joins() -> None:
 
 def test_a_node_that_is_only_deleted_from_the_inventory_is_not_cut_off(hosts: Hosts) -> None:
     assert "the cluster still has node 4" in run("playbooks/kafka.yml", *MOVED, "--tags", "firewall", succeeds=False)
-    assert hosts.reachable("node-4", *NODES) == {name: CLIENTS_LATER | INTERNAL for name in NODES}
+    assert hosts.reachable("node-4", *NODES) == dict.fromkeys(NODES, CLIENTS_LATER | INTERNAL)
 
 
 def test_a_node_that_leaves_takes_its_rules_along(hosts: Hosts) -> None:
     run("playbooks/remove.yml", *MOVED, "-e", "kafka_remove=node-4", env=MORE)
     assert hosts.rules("node-4", ours=True) == []
-    assert hosts.reachable("node-4", *NODES) == {name: CLIENTS_LATER for name in NODES}
+    assert hosts.reachable("node-4", *NODES) == dict.fromkeys(NODES, CLIENTS_LATER)
     assert_settled(*MOVED, "--tags", "firewall")
 
 

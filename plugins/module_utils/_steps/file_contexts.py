@@ -43,4 +43,8 @@ def set_contexts(module: AnsibleModule) -> Result:
     relabeled = [directory for directory in types if run_tool(module, "restorecon", *options, directory).strip()]
     actions = [f"label {directory} as {types[directory]}" for directory in new]
     actions += [f"restore the labels in {directory}" for directory in relabeled if directory not in new]
-    return {"changed": bool(actions), "actions": actions, "diff": {"prepared": "".join(f"{line}\n" for line in actions)}}
+    return {
+        "changed": bool(actions),
+        "actions": actions,
+        "diff": {"prepared": "".join(f"{line}\n" for line in actions)},
+    }

@@ -83,4 +83,9 @@ def settle_rules(module: AnsibleModule) -> Result:
         module.fail_json(msg=f"{problem}. Repair the firewall, and run again.")
     actions = [line for done, _waiting in results for line in done]
     held = [line for _done, waiting in results for line in waiting]
-    return {"changed": bool(actions), "actions": actions, "held": held, "diff": {"prepared": "".join(f"{line}\n" for line in actions)}}
+    return {
+        "changed": bool(actions),
+        "actions": actions,
+        "held": held,
+        "diff": {"prepared": "".join(f"{line}\n" for line in actions)},
+    }
