@@ -293,7 +293,7 @@ claims:
       work and name their successors; a second cluster does not move the lag exporter's port
   doctor:
     cluster: K21
-    minutes: 20
+    minutes: 22
     limit: 60
     affected_by:
       [playbooks/doctor.yml, playbooks/what_if.yml, roles/kafka_doctor/*, roles/kafka_what_if/*, plugins/module_utils/_doctor/*,

@@ -17,7 +17,7 @@ from typing import Any
 ROOT = Path(__file__).resolve().parents[1]
 FIXTURES = ROOT / "tests/fixtures/releases"
 # Oldest first.
-RELEASES = ("66ae3f4", "99717142", "ada10789")
+RELEASES = ("66ae3f4", "99717142", "ada10789", "83f46d82")
 PREFIX = "kraftops.kafka."
 IN_COLLECTIONS = "ansible_collections/kraftops/kafka"
 

@@ -68,6 +68,9 @@ def test_the_lag_is_what_kafkas_own_tool_says(live: Live, prometheus: Prometheus
 
 def test_every_record_has_data(live: Live, prometheus: Prometheus, load: Load) -> None:
     names = {rule["record"] for rule in rule_render.rules(rule_render.render()) if "record" in rule}
+    names = {
+        name for name in names if not name.startswith("kafka:canary:")
+    }  # this cluster has none; see the scenario `canary`
     assert [name for name in sorted(names - set(EMPTY)) if not prometheus.query(name)] == []
     expected = prometheus.number(f'sum(kafka:node:expected{{cluster="{live.cluster}"}})')
     assert expected == len(live.nodes)
