@@ -23,7 +23,7 @@ class ActionModule(ActionBase):
     """Documented with the module of the same name."""
 
     _requires_connection = False
-    _VALID_ARGS = frozenset(("model", "files", "numbers", "lost_hosts", "lost_racks"))
+    _VALID_ARGS = frozenset(("model", "files", "lost_hosts", "lost_racks"))
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Fail with all problems."""
@@ -37,11 +37,6 @@ class ActionModule(ActionBase):
                 for name, path in given.get("files", {}).items()
                 if path
                 for problem in check_file(name, str(path))
-            ),
-            *(
-                Problem("", name, str(number), "must be at least 1", "Set a higher number")
-                for name, number in given.get("numbers", {}).items()
-                if int(number) < 1
             ),
         ]
         if problems:

@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Adds a local rule for each directory and all that is in it with C(semanage), and applies it with C(restorecon).
   - A local rule for the same directory is left unchanged, whatever its type.
-extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   types: {description: The type of each directory., type: dict, required: true}
 author: The kraftops.kafka maintainers (@kraftops)

@@ -13,7 +13,7 @@ description:
   - Makes the collection's own rules those of O(ports). They are rich rules with the priority 19092 in firewalld, both in force and
     permanent, and rules with the comment C(kraftops.kafka) in ufw. Other rules are left unchanged, and come first.
   - Does nothing where neither runs. Never starts or reloads a firewall.
-extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   ports:
     description: All ports that the collection has on this host.

@@ -12,7 +12,8 @@ version_added: 0.1.0
 description:
   - Keeps a partition of the topic C(__kraftops_canary) for each broker that serves, with that broker as its preferred leader.
   - Lets the canary write and read this topic, and commit for the group of the same name.
-extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.connection.bootstrap]
+extends_documentation_fragment:
+  [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff, kraftops.kafka.connection.bootstrap]
 options:
   state:
     description: V(absent) deletes the topic, revokes the permissions, and locks the user out.

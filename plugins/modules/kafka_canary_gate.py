@@ -25,7 +25,6 @@ options:
     choices: [before, back, after]
     required: true
   failed_before: {description: "RV(failing) of the gate V(before).", type: list, elements: int, default: []}
-  timeout: {description: Seconds after which no further round starts., type: int, default: 30}
   on_failure: {description: V(warn) returns a note instead of failing., type: str, choices: [stop, warn], default: stop}
 author: The kraftops.kafka maintainers (@kraftops)
 """
@@ -56,6 +55,8 @@ from ..module_utils._canary.result import NOT_PROBED, Probe, Round
 from ..module_utils._canary.settings import Settings, read_password, read_settings
 from ..module_utils._canary.verdict import AFTER, BACK, BEFORE, judge_round
 
+# After so long, no further round starts.
+SECONDS = 30
 OVERRIDE = "To go on all the same, use -e kafka_roll_canary=warn"
 ADVICE = {
     BEFORE: f"No further node was restarted. Repair that first; if it takes a restart, use --limit with that broker. {OVERRIDE}",
@@ -72,7 +73,7 @@ def wait_for_round(params: dict[str, Any], settings: Settings) -> tuple[Round, l
     except OSError as problem:
         raise InputError(f"The canary cannot use its files for TLS: {problem}. Run site.yml. {OVERRIDE}") from problem
     visit = target if gate != BEFORE and any(broker.node_id == target for broker in settings.brokers) else None
-    deadline = time.monotonic() + params["timeout"]
+    deadline = time.monotonic() + SECONDS
     # Clients learn a moment after the election that the broker leads again.
     patience = time.monotonic() + (5 * PAUSE if gate == AFTER else 0)
     while True:
@@ -117,7 +118,6 @@ def main() -> None:
         "node_id": {"type": "int", "required": True},
         "gate": {"type": "str", "choices": [BEFORE, BACK, AFTER], "required": True},
         "failed_before": {"type": "list", "elements": "int", "default": []},
-        "timeout": {"type": "int", "default": 30},
         "on_failure": {"type": "str", "choices": ["stop", "warn"], "default": "stop"},
     }
     KafkaModule(options).run_action(pass_gate)

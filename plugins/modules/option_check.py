@@ -15,7 +15,6 @@ extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafk
 options:
   model: {description: The cluster model., type: dict, required: true}
   files: {description: "Files on the control node that must be writable, by variable. Empty ones are skipped.", type: dict, default: {}}
-  numbers: {description: "Numbers that must be at least 1, by variable.", type: dict, default: {}}
   lost_hosts: {description: "Nodes to take away; a list, or text with commas.", type: raw, default: []}
   lost_racks: {description: "Racks to take away, in the same form.", type: raw, default: []}
 author: The kraftops.kafka maintainers (@kraftops)

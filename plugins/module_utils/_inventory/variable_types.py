@@ -109,6 +109,9 @@ FINER: Mapping[str, Parse] = {
     "kafka_java_home": _java.parse_home,
     "kafka_java_options": _java.parse_options_without_collector,
     "kafka_jmx_agent": _java.parse_agent,
+    "kafka_doctor_bundle_max_bytes": _parsers.at_least(1),
+    "kafka_doctor_minutes": _parsers.at_least(1),
+    "kafka_doctor_timeout": _parsers.at_least(1),
     "kafka_logs_max_bytes": _parsers.at_least(1),
     "kafka_logs_minutes": _parsers.at_least(1),
     "kafka_reboot_timeout": _parsers.at_least(1),
@@ -119,6 +122,8 @@ FINER: Mapping[str, Parse] = {
     "kafka_start_stall_timeout": _parsers.at_least(1),
     "kafka_topics_allow_delete": _parsers.parse_switch,
     "kafka_start_timeout": _parsers.at_least(1),
+    "kafka_what_if_hosts": _parsers.parse_names,
+    "kafka_what_if_rack": _parsers.parse_names,
     "log_shipper_memory_max": _parsers.parse_memory,
     "log_shipper_urls": lambda value: values.parse_elements(
         value, values.parse_text, "addresses", '["https://search-1:9200"]'

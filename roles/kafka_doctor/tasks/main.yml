@@ -10,10 +10,6 @@
     files:
       kafka_doctor_file: "{{ kafka_doctor_file }}"
       kafka_doctor_bundle: "{{ kafka_doctor_bundle }}"
-    numbers:
-      kafka_doctor_minutes: "{{ kafka_doctor_minutes }}"
-      kafka_doctor_timeout: "{{ kafka_doctor_timeout }}"
-      kafka_doctor_bundle_max_bytes: "{{ kafka_doctor_bundle_max_bytes }}"
   run_once: true
 
 # A host that is down, frozen or full is a finding, and must not end the run.

@@ -12,10 +12,10 @@ DOCTOR, WHAT_IF = (str(ROOT / "playbooks" / name) for name in ("doctor.yml", "wh
 
 
 def test_bad_options_are_named_together_before_any_contact(validate, tmp_path):
-    options = f"kafka_doctor_file={tmp_path} kafka_doctor_bundle=/proc/bundle.tar.gz kafka_doctor_minutes=0"
+    options = f"kafka_doctor_file={tmp_path} kafka_doctor_bundle=/proc/bundle.tar.gz"
     done = validate(EXAMPLE, "-e", options, playbook=DOCTOR)
     assert (done.code, done.connected) == (2, False)
-    for words in ("is a folder", "cannot write in /proc", "kafka_doctor_minutes = 0: must be at least 1"):
+    for words in ("is a folder", "cannot write in /proc"):
         assert words in done.output
 
 

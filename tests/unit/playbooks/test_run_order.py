@@ -109,6 +109,7 @@ def test_a_front_door_begins_with_the_check_of_the_inventory(name: str) -> None:
 
 
 OTHERS = {
+    "what_if",
     "create_authority",
     "recover_partitions",
     "adopt",

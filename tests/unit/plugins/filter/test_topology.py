@@ -51,6 +51,8 @@ def test_empty_inventory(defaults: Any) -> None:
         "monitoring_tls": None,
         "alertmanager_tls": False,
         "lag_exporter_local": False,
+        "firewalls": {},
+        "systems": {},
     }
     assert [one["why"] for one in found["problems"]] == ["no hosts in group kafka"]
 
@@ -140,6 +142,7 @@ CLUSTERS = {
         "secured": False,
         "listener_names": {},
         "quorum_voters": "",
+        "canary": False,
         "client_protocol": "SASL_SSL",
         "login_servers": [],
     }

@@ -24,6 +24,7 @@ HARMLESS = {
     "installed_files.py:remove_installed": "programs and certificates; it enters no data directory",
     "kafka_backup.py:save_node": "old backups",
     "config_files.py:keep_all": "copies of configuration files",
+    "topic.py:_place": "the canary's own topic, whose messages nobody needs after their round",
 }
 # These delete only their own temporary folders and programs.
 NO_DATA = ("plugins/module_utils/_artifact/", "plugins/action/", "plugins/plugin_utils/")
