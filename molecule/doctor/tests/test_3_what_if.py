@@ -63,7 +63,7 @@ def test_the_prediction_for_a_rack_comes_true(live):
     assert (
         set(answer["under_min_isr"]) == {name for name in under if not name.startswith("alone")} == {"pair-0", "pair-2"}
     )
-    assert answer["quorum"]["survives"] == quorum.is_followed() is True
+    assert (answer["quorum"]["survives"], quorum.is_followed()) == (True, True)
     leaders = Counter(item.leader for item in partitions)
     assert {load["broker"]: load["leaders"][1] for load in answer["load"]} == {
         "broker-2": leaders[12],

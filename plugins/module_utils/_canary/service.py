@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import sys
 import time
 from collections.abc import Iterator
 
@@ -37,7 +38,8 @@ def run_forever(canary: Canary) -> None:
         write_round(found)
         write_textfile(METRICS_FILE.format(found.cluster), tally.add_round(found))
         for line in describe_changes(lines, found):
-            print(line, flush=True)
+            sys.stdout.write(f"{line}\n")
+        sys.stdout.flush()
         # The first round also loads kafka-python.
         used = time.process_time() - cpu if lines else 0.0
         lines = list(map(str, found.probes))

@@ -50,7 +50,7 @@ class Later(NamedTuple):
 
 
 def read_cluster(brokers: Mapping[int, Endpoint], positions: bool) -> State:
-    """Ask the first of some brokers that answers, and then all; raise NoViewError if none does. `positions`: also measure the lag."""
+    """Ask the first of some brokers that answers, and then all; raise NoViewError or AdminError if none does. `positions`: also measure the lag."""
     snapshot, asked, stale = _look(brokers)
     with GroupsNode(brokers[asked], timeout_ms=TIMEOUT_MS) as node:
         topics = node.topic_configs(snapshot.min_isr, [RETENTION, POLICY, UNCLEAN, *THROTTLED])
@@ -79,11 +79,10 @@ def _look(brokers: Mapping[int, Endpoint]) -> tuple[Snapshot, int, str]:
         with Probe(Peers(brokers, {}, TIMEOUT_MS), Question()) as probe:
             return probe.look(), probe.asked, ""
     except (AdminError, NoViewError) as problem:
-        stale = str(problem)
-    known, _silent = ask_all(brokers, _read_known)
-    if not known:
-        raise NoViewError(stale)
-    return known[min(known)], min(known), stale
+        known, _silent = ask_all(brokers, _read_known)
+        if not known:
+            raise
+        return known[min(known)], min(known), str(problem)
 
 
 def _read_known(_node_id: int, endpoint: Endpoint) -> Snapshot:
