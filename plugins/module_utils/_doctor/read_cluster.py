@@ -50,7 +50,10 @@ class Later(NamedTuple):
 
 
 def read_cluster(brokers: Mapping[int, Endpoint], positions: bool) -> State:
-    """Ask the first of some brokers that answers, and then all; raise NoViewError or AdminError if none does. `positions`: also measure the lag."""
+    """Ask the first of some brokers that answers, and then all; raise NoViewError or AdminError if none does.
+
+    With `positions`, also measure how far the groups are behind.
+    """
     snapshot, asked, stale = _look(brokers)
     with GroupsNode(brokers[asked], timeout_ms=TIMEOUT_MS) as node:
         topics = node.topic_configs(snapshot.min_isr, [RETENTION, POLICY, UNCLEAN, *THROTTLED])
