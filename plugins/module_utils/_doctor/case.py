@@ -14,10 +14,10 @@ from .._model.model import Model, Node
 from .._model.results import HostResults, RunResults
 from .._model.service import Service
 from .._preflight.access import cause_of, join_answers
+from .._preflight.services import MONITORING
 from .questions import KAFKA, Route, list_routes
 from .state import State, read_state
 
-MONITORING = "monitoring"
 CANARY_SECONDS = 300
 
 

@@ -27,20 +27,17 @@ class Marks(NamedTuple):
     """The first offset that is not about to be deleted for its age."""
 
 
-def sum_reading(group: str, topic: str, places: list[tuple[int, Marks]], commits: bool) -> Reading:
+def sum_reading(group: str, topic: str, places: list[tuple[int, Marks]]) -> Reading:
     """Return a group's position in a topic; `places` are its committed offsets, each with the marks of its partition."""
-    lags = [max(marks.end - max(offset, marks.start), 0) for offset, marks in places]
     # A consumer that commits by hand stays one offset before the end, where the marker of a transaction is.
     behind = [(offset, marks) for offset, marks in places if marks.end - offset > 1]
     return Reading(
         group,
         topic,
-        sum(lags),
-        max(lags, default=0),
+        sum(max(marks.end - max(offset, marks.start), 0) for offset, marks in places),
         sum(max(marks.start - offset, 0) for offset, marks in behind),
         min((_find_headroom(offset, marks) for offset, marks in behind), default=1.0),
         max((age for offset, marks in behind for age, first in marks.since.items() if offset < first), default=0),
-        commits,
     )
 
 

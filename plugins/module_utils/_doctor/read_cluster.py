@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import NamedTuple, Optional
 
@@ -131,7 +131,6 @@ def _ask_brokers(state: State, endpoints: Mapping[int, Endpoint], retention: Opt
             for name, status in own.groups.items()
         },
         readings=tuple(reading._replace(commits=reading[:2] not in still) for reading in readings),
-        watched=round(time.monotonic() - started, 1),
         silent={**silent, **lost},
     )
 
@@ -174,7 +173,7 @@ def _sum_readings(commits: Commits, marks: Mapping[Name, Marks]) -> list[Reading
     for group, offsets in commits.items():
         for name, offset in offsets.items():
             places.setdefault((group, name[0]), []).extend([(offset, marks[name])] if name in marks else [])
-    return [sum_reading(group, topic, found, True) for (group, topic), found in sorted(places.items())]
+    return [sum_reading(group, topic, found) for (group, topic), found in sorted(places.items())]
 
 
 def _watch_groups(
@@ -195,10 +194,9 @@ def _watch_groups(
                 time.sleep(1)
 
     answers, _silent = ask_all(endpoints, watch)
-    found: Iterable[tuple[set[tuple[str, str]], dict[str, list[str]]]] = answers.values()
     return (
-        {pair for still, _members in found for pair in still},
-        {group: addresses for _still, members in found for group, addresses in members.items()},
+        {pair for still, _members in answers.values() for pair in still},
+        {group: addresses for _still, members in answers.values() for group, addresses in members.items()},
     )
 
 

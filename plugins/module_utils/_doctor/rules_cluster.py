@@ -102,11 +102,6 @@ def describe_partitions(
         yield Finding(case.name_nodes(missing), what, evidence, advice, PLAYBOOK + playbook)
 
 
-def is_under_minimum(state: State, partition: Partition) -> bool:
-    """Return whether a partition has a leader, and rejects acks=all."""
-    return partition.leader >= 0 and len(partition.isr) < state.find_minimum(partition)
-
-
 @make_rule(Stage.PARTITION, "KafkaOfflinePartitions")
 def find_partitions_offline(case: Case) -> Iterator[Finding]:
     """Find partitions without a leader."""
@@ -119,7 +114,9 @@ def find_partitions_offline(case: Case) -> Iterator[Finding]:
 @make_rule(Stage.PARTITION, "KafkaUnderMinIsrPartitions")
 def find_partitions_under_minimum(case: Case) -> Iterator[Finding]:
     """Find partitions that reject writes."""
-    return describe_partitions(case, is_under_minimum, "below min.insync.replicas: acks=all fails", FIRST, "status")
+    return describe_partitions(
+        case, State.is_under_minimum, "below min.insync.replicas: acks=all fails", FIRST, "status"
+    )
 
 
 @make_rule(Stage.PARTITION, "KafkaUnderReplicatedPartitions")
@@ -127,7 +124,7 @@ def find_partitions_under_replicated(case: Case) -> Iterator[Finding]:
     """Find the other partitions that miss a replica."""
 
     def applies(state: State, partition: Partition) -> bool:
-        return partition.leader >= 0 and not is_under_minimum(state, partition) and bool(state.find_missing(partition))
+        return partition.leader >= 0 and not state.is_under_minimum(partition) and bool(state.find_missing(partition))
 
     advice = f"{FIRST}. If there are none, the broker is catching up, or its disk or network is too slow"
     return describe_partitions(case, applies, "under-replicated", advice, "status")

@@ -63,7 +63,7 @@ def find_host_down(case: Case) -> Iterator[Finding]:
             )
             what = "the host is down, frozen or cut off" if tried else "the host cannot be read"
             advice = "Check its power, console and network. If it is lost for good, use replace.yml"
-            yield Finding([host.name], what, [f"it {host.failure}".replace("it its ", "its "), ports], advice, "uptime")
+            yield Finding([host.name], what, [host.failure, ports], advice, "uptime")
 
 
 def list_disks(host: Host) -> list[Mapping[str, Any]]:
@@ -148,11 +148,7 @@ def find_directory_unusable(case: Case) -> Iterator[Finding]:
 def find_disk_errors(case: Case) -> Iterator[Finding]:
     """Find disks that the kernel complains about, or that cannot be read."""
     for host in case.hosts.values():
-        quotes = [
-            text
-            for _time, text in host.read_part("kernel", "messages") or []
-            if not re.search("Killed process|conntrack", text)
-        ]
+        quotes = [text for _time, text in host.read_part("kernel", "messages") or [] if "Killed process" not in text]
         quotes += re.findall(r".*(?:Input/output error|Structure needs cleaning).*", host.errors)
         if quotes:
             advice = "Check the disk. If it is lost, use replace.yml"

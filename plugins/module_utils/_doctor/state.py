@@ -20,8 +20,6 @@ class Reading(NamedTuple):
     group: str
     topic: str
     lag: int = 0
-    worst: int = 0
-    """The lag of the partition with most of it."""
     lost: int = 0
     """Deleted before the group has read them."""
     headroom: float = 1.0
@@ -67,14 +65,16 @@ class State:
     """Messages a second, for the partitions that have any."""
     groups: Mapping[str, Group] = field(default_factory=dict)
     readings: tuple[Reading, ...] = ()
-    watched: float = 0.0
-    """For how many seconds the groups were watched."""
     silent: Mapping[int, str] = field(default_factory=dict)
     """The brokers that did not report their disks and groups, and why."""
 
     def find_minimum(self, partition: Partition) -> int:
         """Return how many replicas must be in sync for acks=all. Kafka never asks for more than a partition has."""
         return min(self.min_isr.get(partition.topic, 1), len(partition.replicas))
+
+    def is_under_minimum(self, partition: Partition) -> bool:
+        """Return whether a partition has a leader, and rejects acks=all."""
+        return partition.leader >= 0 and len(partition.isr) < self.find_minimum(partition)
 
     def find_missing(self, partition: Partition) -> list[int]:
         """Return the replicas that are not in sync, without those that are being added."""

@@ -101,7 +101,7 @@ def render_present(cluster: str, state: State, nodes: Sequence[Node]) -> list[st
     """Return what is wrong already, since the answers come on top of it."""
     voters = {voter["node_id"] for voter in (state.quorum or {}).get("voters", []) if voter["caught_up"]}
     down = [node.name for node in nodes if node.node_id not in (state.serving if node.is_broker else voters)]
-    stopped = sum(item.leader < 0 or len(item.isr) < state.find_minimum(item) for item in state.partitions)
+    stopped = sum(item.leader < 0 or state.is_under_minimum(item) for item in state.partitions)
     facts = [f"{list_hosts(down)} out of service"] if down else []
     facts += [f"{count_things(stopped, 'partition')} offline or without acks=all writes"] if stopped else []
     silent = [node.name for node in nodes if node.node_id in state.silent]

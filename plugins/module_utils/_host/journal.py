@@ -22,7 +22,6 @@ EXITED = re.compile(r"Main process exited, code=(\w+), status=(\S+)")
 OUT_OF_MEMORY = re.compile(r"OOM killer|oom-kill")
 KERNEL_TROUBLE = re.compile(
     r"Killed process \d+|I/O error|EXT4-fs error|XFS .*(Corruption|[Ss]hut(ting)? down)|Remounting filesystem read-only"
-    r"|nf_conntrack: table full"
 )
 
 
@@ -97,7 +96,7 @@ def read_last_end(name: str) -> Optional[dict[str, Any]]:
 
 
 def read_kernel_trouble(since: float) -> list[tuple[float, str]]:
-    """Return the kernel's newest messages about memory, disks and connections."""
+    """Return the kernel's newest messages about memory and disks."""
     return [
         entry for entry in read_entries(2000, "--dmesg", f"--since=@{since:.0f}") if KERNEL_TROUBLE.search(entry[1])
     ][-20:]

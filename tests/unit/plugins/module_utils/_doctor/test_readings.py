@@ -36,7 +36,7 @@ AT = "[2026-12-26T05:00:00,000Z]"
     ],
 )
 def test_the_position_of_a_group(offset, marks, expected):
-    found = sum_reading("group", "topic", [(offset, marks)], True)
+    found = sum_reading("group", "topic", [(offset, marks)])
     assert (found.lag, found.lost, found.headroom, found.waits) == expected
 
 
