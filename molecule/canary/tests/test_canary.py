@@ -80,7 +80,7 @@ def test_a_blocked_port_for_clients_is_named_and_stops_a_rolling_restart(live: L
     prometheus, before = Prometheus(live), Processes(live)
     with block_clients(live, "node-2"):
         started = time.time()
-        # A broker that clients can use is not taken away from them.
+        # The roll does not restart a working broker while another one fails.
         refused = playbook("playbooks/rolling_restart.yml", "--limit", "node-1")
         firing = 'ALERTS{alertname="KafkaCanaryFailing", alertstate="firing"}'
         alerts = wait_for("the alert", 600, lambda: prometheus.query(firing))

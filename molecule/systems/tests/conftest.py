@@ -9,7 +9,7 @@ from tests.lab.firewalls import FIREWALLD, UFW, Hosts
 
 @pytest.fixture(scope="session")
 def hosts() -> Hosts:
-    """Each firewall has ssh and a rule of somebody else; that of firewalld would not survive a reload."""
+    """Each firewall allows ssh and has an administrator's rule; in firewalld, a reload would drop that rule."""
     found = Hosts()
     for name in FIREWALLD:
         found.run(name, "systemctl enable --now firewalld.service && firewall-cmd --add-port=7000/tcp")

@@ -114,7 +114,7 @@ class ClientConnection:
         batch.close()
         written = ProduceRequest.TopicProduceData.PartitionProduceData(index=partition, records=bytes(batch.buffer()))
         topics = [ProduceRequest.TopicProduceData(name=topic, partition_data=[written])]
-        # The broker gives up first, so that waiting for a replica is told apart from a broker that does not answer.
+        # The broker times out first, so that a slow replica gives another error than a silent broker.
         request = ProduceRequest[9](acks=ALL_REPLICAS, timeout_ms=int(self._timeout * 800), topic_data=topics)
         result = self._ask(request).responses[0].partition_responses[0]
         _check(result.error_code)

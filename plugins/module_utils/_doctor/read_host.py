@@ -193,7 +193,7 @@ def _count_files(pid: int) -> int:
 
 
 def ask_node(asked: Questions) -> dict[str, Any]:
-    """Return whether this host's node answers, its verbose loggers that nobody has declared, and the quorum as it finds it."""
+    """Return whether this host's node answers, its undeclared verbose loggers, and its view of the quorum."""
     node = asked["node"]
     own = Endpoint.parse(node["broker"] or node["controller"])
     found: dict[str, Any] = {"error": "", "verbose": {}, "quorum": None, "astray": ""}

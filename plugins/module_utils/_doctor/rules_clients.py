@@ -36,7 +36,7 @@ class Trouble:
 def judge_reading(case: Case, reading: Reading, group: Group) -> str:
     """Return the worst thing about a group's position in a topic, or an empty string."""
     has_members = group.state not in ("Empty", "Dead")
-    # Like the alert: a group that nobody has run for a day wakes nobody.
+    # Like the alert, do not page for a group that has been idle for a day.
     if not has_members and (reading.waits >= DAY or (reading.lost and not reading.waits)):
         return "abandoned"
     if reading.lost:

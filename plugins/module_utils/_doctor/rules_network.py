@@ -84,7 +84,7 @@ def describe_blocks(attempts: list[Attempt], hosts: list[str], what: str) -> Fin
 
 
 def find_blocks(attempts: list[Attempt]) -> Iterator[Finding]:
-    """Blame the host that failed connections have in common: one that reaches nobody, or a port that nobody reaches."""
+    """Group failed connections by their common cause: an isolated host, or a port that is closed to all hosts."""
     failed = [attempt for attempt in attempts if attempt.reason]
     for source in dict.fromkeys(attempt.source for attempt in failed):
         own = [attempt for attempt in attempts if attempt.source == source]

@@ -89,7 +89,7 @@ class Forecast:
         in_sync = [replica for replica in partition.replicas if replica in partition.isr and replica in left]
         leader = partition.leader if partition.leader in left else next(iter(in_sync), -1)
         if not has_quorum:
-            # Nobody elects a leader or shrinks an ISR, so writes wait for the dead replica forever.
+            # Kafka cannot elect a leader or shrink an ISR, so writes wait for the dead replica forever.
             return (leader, UNDER_MINIMUM) if leader == partition.leader else (-1, OFFLINE)
         if leader < 0:
             spare = [replica for replica in partition.replicas if replica in left]

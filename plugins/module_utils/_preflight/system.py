@@ -103,7 +103,7 @@ def check_noexec(name: str, report: Report, services: Iterable[Service]) -> tupl
 
 
 def warn_untested(name: str, report: Report) -> Iterator[Problem]:
-    """Yield what nobody has tried or checked."""
+    """Yield warnings about untested systems and unchecked packages."""
     system, release = read_system(report), report["os"]
     advice = f"Try it on a test cluster first ({PAGE})"
     if system and not find_system(release["id"], release["version"]):
