@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Iterator
 
 import pytest
 
@@ -18,13 +17,6 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets impor
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.secret_values import is_secret
 
 NAME = "ssl.keystore.password"
-
-
-@pytest.fixture(autouse=True)
-def own_key() -> Iterator[None]:
-    before = _secrets._Key.value
-    yield
-    _secrets._Key.value = before
 
 
 def test_a_guess_is_not_confirmed_without_the_key() -> None:

@@ -1,0 +1,62 @@
+"""No test depends on another: they run in a shuffled order, and each leaves the state of the process as it found it.
+
+Tests call modules and filters in their own process. In production, each of them has a process to itself, and may keep state there.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import locale
+import os
+import secrets
+import signal
+import sys
+
+import pytest
+
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin import tls
+from ansible_collections.kraftops.kafka.plugins.module_utils._base import secrets as digests
+from ansible_collections.kraftops.kafka.plugins.module_utils._model import model
+
+SEED = "KRAFTOPS_TEST_SEED"
+SIGNALS = (signal.SIGHUP, signal.SIGINT, signal.SIGTERM)
+# The other caches hold constants of the checkout.
+CACHES = (tls.make_context, model._parse_model)
+
+
+def pytest_configure():
+    """Choose the seed before pytest-xdist starts its workers, which inherit it and must all collect the same order."""
+    os.environ.setdefault(SEED, str(secrets.randbelow(1_000_000)))
+
+
+def pytest_collection_modifyitems(items):
+    """Shuffle the files, and the tests within each. A file's tests stay together, so that its fixtures are built once."""
+
+    def draw(name):
+        return hashlib.sha256(f"{os.environ[SEED]} {name}".encode()).digest()
+
+    items.sort(key=lambda item: (draw(item.nodeid.partition("::")[0]), draw(item.nodeid)))
+
+
+def pytest_terminal_summary(terminalreporter):
+    terminalreporter.write_line(f"The tests were shuffled. To repeat this order, set {SEED}={os.environ[SEED]}")
+
+
+@pytest.fixture(autouse=True)
+def restore_process():
+    """Put back what a test has changed in the process."""
+    key, environment, folder, path = digests._Key.value, dict(os.environ), os.getcwd(), list(sys.path)
+    handlers, language = {number: signal.getsignal(number) for number in SIGNALS}, locale.setlocale(locale.LC_ALL)
+    os.umask(umask := os.umask(0))
+    yield
+    digests._Key.value, sys.path[:] = key, path
+    for name in os.environ.keys() - environment.keys():
+        del os.environ[name]
+    os.environ.update(environment)
+    os.chdir(folder)
+    os.umask(umask)
+    locale.setlocale(locale.LC_ALL, language)
+    for number, handler in handlers.items():
+        signal.signal(number, handler)
+    for cached in CACHES:
+        cached.cache_clear()
