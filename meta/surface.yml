@@ -120,6 +120,7 @@ internal:
     - kafka_voter_endpoints
     - option_check
     - prometheus_reload
+    - refuse
     - role_check
     - search_index_template
     - show_text

@@ -32,3 +32,11 @@
       kraftops.kafka.show_text:
         lines: This was only the plan; no host was changed. Add --diff to see how files would change.
       run_once: true
+
+    - name: Plan | Show the ways out of refused changes
+      kraftops.kafka.refuse:
+        next_steps: "{{ __kafka_plan.next_steps }}"
+        again: site
+        fail: false
+      run_once: true
+      when: __kafka_plan.refused | default(false)

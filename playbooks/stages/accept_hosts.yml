@@ -7,8 +7,9 @@
   tags: [always]
   tasks:
     - name: Preflight | Stop before anything is changed
-      ansible.builtin.fail:
+      kraftops.kafka.refuse:
         msg: "{{ __kafka_preflight.problems | length }} problem(s) found, listed above. Nothing was changed."
+        next_steps: "{{ __kafka_preflight.next_steps }}"
       run_once: true
       when: __kafka_preflight.problems | length > 0
 

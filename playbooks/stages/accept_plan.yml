@@ -21,7 +21,8 @@
       when: __kafka_plan.refused
 
     - name: Plan | Fail if a change is refused
-      ansible.builtin.fail:
+      kraftops.kafka.refuse:
         msg: The plan contains refused changes (listed above). Nothing was changed.
+        next_steps: "{{ __kafka_plan.next_steps }}"
       run_once: true
       when: __kafka_plan.refused

@@ -16,6 +16,7 @@ from ..module_utils._doctor.report import build_report, escape_controls, render_
 from ..module_utils._files.atomic import replace_file
 from ..module_utils._model.model import from_plain
 from ..module_utils._model.results import read_results
+from ..plugin_utils._command_line import format_program
 
 
 class ActionModule(ActionBase):
@@ -31,7 +32,8 @@ class ActionModule(ActionBase):
         results = read_results(variables["hostvars"], variables["ansible_play_hosts_all"])
         limits = choose_limits(untag_value(given.get("thresholds") or {}))
         cases = open_cases(from_plain(given["model"]), results, limits, 60 * int(given.get("minutes", 15)))
-        report = build_report(cases, next(iter(results.values())).inventories, str(given["runbook_url"]))
+        program = format_program(next(iter(results.values())).inventories)
+        report = build_report(cases, program, str(given["runbook_url"]))
         document, path = json.dumps(report, indent=2) + "\n", os.path.abspath(os.path.expanduser(str(given["path"])))
         try:
             replace_file(path, document, mode=0o600)

@@ -55,6 +55,7 @@ LOCAL = frozenset(
         "include_vars",
         "meta",
         "option_check",
+        "refuse",
         "set_fact",
         "show_text",
         "validate_argument_spec",
@@ -74,6 +75,7 @@ REPEATED = frozenset(
         "evaluated_to",
         "failed",
         "item",
+        "last_lines",
         "msg",
         "problems",
         "stderr_lines",
@@ -124,6 +126,7 @@ class CallbackModule(DefaultCallback):
         self._lock = threading.RLock()
         self._output = _output.Output(self._write)
         self._diff_host = ""
+        self._last_lines: list[str] = []
         # A module cannot report while it waits, and Ansible sends no event meanwhile.
         self._watcher = threading.Thread(target=self._watch, daemon=True)
 
@@ -151,6 +154,8 @@ class CallbackModule(DefaultCallback):
         """Print the warnings of a result; return its host, task and values."""
         values = read_part(result, "result")
         self._handle_warnings(values)
+        if values.get("last_lines") and values["last_lines"] not in self._last_lines:
+            self._last_lines.append(values["last_lines"])
         return read_part(result, "host").get_name(), read_part(result, "task"), values
 
     def _name_host(self, result: Any) -> str:
@@ -273,9 +278,11 @@ class CallbackModule(DefaultCallback):
 
     @unless_verbose
     def v2_playbook_on_stats(self, stats: Any) -> None:
-        """Print the last line."""
+        """Print the outcome, and then the next steps."""
         failed = any([*stats.failures.values(), *stats.dark.values()])
         self._output.finish(self._now, [host for host, count in stats.changed.items() if count], failed)
+        for text in self._last_lines:
+            self._write(text, _output.PLAIN)
 
     @unless_verbose
     def v2_playbook_on_include(self, included_file: Any) -> None:

@@ -69,6 +69,7 @@ RETURN = r"""
 _value:
   description:
     - C(clusters), the plan of each cluster by name; C(lines) for people; C(changed) and C(refused) for all clusters.
+    - C(next_steps), the ways out of what is refused, for M(kraftops.kafka.refuse). The plan of a refused cluster has its own.
     - The plan of a cluster has C(phases), in order. A run executes the first one; the rest is planned again from the new state of the
       nodes. Each phase has C(differences), C(operations) for M(kraftops.kafka.kafka_configs), and C(restart), the nodes in the order
       of their turns.
@@ -112,6 +113,7 @@ def cluster_plans(model: Any, hostvars: Any, hosts: Any, **given: Any) -> dict[s
         "lines": [line for plan in plans.values() for line in plan["lines"]],
         "changed": any(plan["changed"] for plan in plans.values()),
         "refused": any(plan["refused"] for plan in plans.values()),
+        "next_steps": [step for plan in plans.values() for step in plan.get("next_steps", ())],
         "restart": [restart["host"] for plan in plans.values() for restart in plan["phases"][0]["restart"]],
         "claimed": {host: keys for planned in planned_clusters.values() for host, keys in planned["claimed"].items()},
         "dynamic_keys": {

@@ -73,6 +73,7 @@ RETURN = r"""
 _value:
   description:
     - C(problems), C(warnings), C(lines) (both as text) and C(nodes), the decision for each node that answered.
+    - C(next_steps), the ways out of the problems, for M(kraftops.kafka.refuse).
     - C(certificates), by secured cluster C(lines) for people, and the next C(step) to replace its authority, explained by C(text).
     - C(guard), by cluster the options of M(kraftops.kafka.kafka_data_guard) for the nodes that would start empty; empty if none does.
     - C(left_alone), the nodes to skip, with the reason (in maintenance, or masked unit); they are treated as unavailable.
@@ -88,7 +89,8 @@ from collections.abc import Collection, Iterable
 from typing import Any
 
 from ..module_utils._base.confirmations import select_confirmed, split_items
-from ..module_utils._base.problems import Problem, format_finding, merge_findings
+from ..module_utils._base.next_step import list_steps
+from ..module_utils._base.problems import Problem, find_steps, format_finding, merge_findings
 from ..module_utils._base.untag import untag_value
 from ..module_utils._host.installation import find_predecessor
 from ..module_utils._host.operating_systems import ARCHITECTURES
@@ -296,6 +298,7 @@ def preflight(
     return {
         **result,
         "lines": lines,
+        "next_steps": list_steps(find_steps(verdict.problems)),
         "nodes": decisions,
         "guard": verdict.questions,
         "left_alone": verdict.alone,

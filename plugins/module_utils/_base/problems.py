@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from dataclasses import asdict, dataclass
 from typing import Any
 
+from .next_step import AGAIN, NextStep
 from .secrets import SECRET_NAME
 
 HIDDEN = "(hidden)"
@@ -29,6 +30,13 @@ class Problem:
     value: str
     why: str
     fix: str
+
+
+@dataclass(frozen=True)
+class Obstacle(Problem):
+    """A problem on a host whose way out is a playbook, and not only to correct something and run again."""
+
+    step: NextStep
 
 
 class Findings:
@@ -66,6 +74,12 @@ class Findings:
             "problems": [asdict(problem) for problem in self.problems],
             "warnings": [asdict(warning) for warning in self.warnings],
         }
+
+
+def find_steps(problems: Iterable[Problem]) -> list[NextStep]:
+    """Return the way out of each problem."""
+    by_hand = NextStep("Correct the problems that are listed above, then run again", AGAIN)
+    return [problem.step if isinstance(problem, Obstacle) else by_hand for problem in problems]
 
 
 def show_value(value: Any) -> str:

@@ -5,9 +5,8 @@
 from __future__ import annotations
 
 import re
-import shlex
 import textwrap
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._base.problems import list_hosts
@@ -22,10 +21,9 @@ INDENT = " " * len("   evidence: ")
 CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]")
 
 
-def build_report(cases: Sequence[Case], inventories: Iterable[str], runbook_url: str) -> dict[str, Any]:
-    """Return the report as plain data."""
+def build_report(cases: Sequence[Case], run: str, runbook_url: str) -> dict[str, Any]:
+    """Return the report as plain data; `run` is the command that starts a playbook, up to its name."""
     entries = apply_rules(cases)
-    run = " ".join(["ansible-playbook", *(f"-i {shlex.quote(source)}" for source in inventories)])
     nodes = {case.name: [host.name for host, _node in case.nodes if host.symptoms] for case in cases}
 
     def describe(entry: Entry) -> dict[str, Any]:

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
+from .._base.next_step import AGAIN, NextStep, list_steps
 from .._base.problems import list_hosts
 from .._config.synonyms import Properties
 from .._rolling.order import roll_order, why_then
@@ -25,6 +26,7 @@ from .restart_only import fixed_changes, is_fixed
 # Set node values before deleting the cluster-wide value, and delete them after setting it, so that no node ever uses a
 # value in between.
 ORDER = ((False, SET), (True, SET), (True, DELETE), (False, DELETE))
+UNDO = NextStep("Correct the refused changes that are listed above, then run again", AGAIN)
 
 
 @dataclass(frozen=True)
@@ -49,6 +51,11 @@ class ChangePlan:
         """Whether it has anything to say."""
         return any(phase.differences or phase.restarts for phase in self.phases)
 
+    @property
+    def next_steps(self) -> list[NextStep]:
+        """The way out of each refusal."""
+        return [line.step or UNDO for phase in self.phases for line in phase.differences if line.refused]
+
     def as_dict(self) -> dict[str, Any]:
         """Return it for the JSON plan, with its lines for people."""
         kinds = [line.kind for phase in self.phases for line in phase.differences]
@@ -59,6 +66,7 @@ class ChangePlan:
             "counts": {kind: kinds.count(kind) for kind in CLASSES},
             "phases": [phase.as_dict() for phase in self.phases],
             "lines": self.format_lines(),
+            **({"next_steps": list_steps(self.next_steps)} if self.refused else {}),
         }
 
     def format_lines(self) -> list[str]:

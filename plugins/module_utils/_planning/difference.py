@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any, Optional
 
+from .._base.next_step import NextStep
 from .._base.problems import HIDDEN
 from .._base.secrets import digest_secret
 from .operation import Operation
@@ -44,6 +45,8 @@ class Difference:
     left_alone: bool = False
     hosts: tuple[str, ...] = ()
     beyond: Optional[int] = None
+    step: Optional[NextStep] = None
+    """The way out of a refusal; without one, it is to change the inventory as the reason says."""
 
     @property
     def acts(self) -> bool:

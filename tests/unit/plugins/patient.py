@@ -12,6 +12,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.questions i
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.report import build_report
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Reading, State, write_state
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._command_line import format_program
 from tools.access import read_model
 
 NOW, GIB = 1.8e9, 1 << 30
@@ -167,4 +168,4 @@ class Patient:
         return open_cases(self.model, read_results(variables, limit or list(variables)), self.limits, 900)
 
     def examine(self, limit=None):
-        return build_report(self.open_cases(limit), ["my inventory"], "docs/runbooks/")
+        return build_report(self.open_cases(limit), format_program(["my inventory"]), "docs/runbooks/")

@@ -32,6 +32,7 @@ def test_shape_of_the_result(fleet: Any) -> None:
         "informants",
         "left_alone",
         "lines",
+        "next_steps",
         "nodes",
         "predecessors",
         "problems",

@@ -1,0 +1,85 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Write a next step as a whole command, with the options that the current run needed to reach its hosts and secrets."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from ansible import constants, context
+
+from ..module_utils._base.next_step import AGAIN, NO_LIMIT, NextStep, join_variables
+
+COLLECTION = "kraftops.kafka."
+SWITCHES = {"ask_vault_pass": "--ask-vault-pass", "ask_pass": "--ask-pass", "become_ask_pass": "--ask-become-pass"}
+LISTS = {"vault_ids": "--vault-id", "vault_password_files": "--vault-password-file"}
+# With the setting that is the option's default.
+VALUES = {
+    "remote_user": ("--user", "DEFAULT_REMOTE_USER"),
+    "private_key_file": ("--private-key", "DEFAULT_PRIVATE_KEY_FILE"),
+    "become_password_file": ("--become-password-file", "BECOME_PASSWORD_FILE"),
+    "connection_password_file": ("--connection-password-file", "CONNECTION_PASSWORD_FILE"),
+}
+
+
+@dataclass(frozen=True)
+class Invocation:
+    """How a run was started. `program` is the command up to the playbook."""
+
+    program: str
+    playbooks: Sequence[str] = ()
+    confirmations: Mapping[str, str] = field(default_factory=dict)
+    limit: str = ""
+    check: bool = False
+    cluster_limit: str = ""
+    """The limit that keeps another playbook to the clusters of this run; empty if the run has all."""
+
+
+def format_program(inventories: Iterable[str]) -> str:
+    """Return the command of this run up to the playbook. Variables that were typed are left out, because they may be secrets."""
+    words = [word for source in inventories for word in ("-i", source)]
+    return shlex.join(["ansible-playbook", *words, *_list_options(context.CLIARGS)])
+
+
+def _list_options(given: Mapping[str, Any]) -> Iterator[str]:
+    yield from (option for name, option in SWITCHES.items() if given.get(name))
+    yield from (word for name, option in LISTS.items() for value in given.get(name) or () for word in (option, value))
+    for name, (option, setting) in VALUES.items():
+        if given.get(name) and given[name] != getattr(constants, setting):
+            yield from (option, given[name])
+    yield from (word for value in given.get("extra_vars") or () if value.startswith("@") for word in ("-e", value))
+
+
+def format_command(step: NextStep, run: Invocation) -> str:
+    """Return the command of a step that has a playbook, on one line."""
+    is_same = step.playbook == AGAIN
+    variables = join_variables(run.confirmations if is_same else {}, step.variables)
+    limit = run.cluster_limit if step.limit == NO_LIMIT else step.limit or (run.limit if is_same else run.cluster_limit)
+    words = [
+        *(run.playbooks if is_same else [COLLECTION + step.playbook]),
+        *(word for name, value in variables.items() for word in ("-e", f"{name}={_quote_value(value)}")),
+        *(["--limit", limit] if limit else []),
+        *(["--check"] if is_same and run.check else []),
+    ]
+    return f"{run.program} {shlex.join(words)}"
+
+
+def _quote_value(value: str) -> str:
+    """Quote for Ansible, which splits the text after -e at spaces."""
+    return f'"{value}"' if " " in value else value
+
+
+def format_steps(steps: Iterable[NextStep], run: Invocation, typed: Sequence[str] = ()) -> list[str]:
+    """Return the steps as lines; `typed` are the names of the variables that their commands leave out."""
+    commands: dict[str, list[str]] = {}
+    for step in steps:
+        commands.setdefault(format_command(step, run) if step.playbook else "", []).append(step.text)
+    lines = [f"Next: {text}." for text in commands.pop("", [])]
+    if typed and commands:
+        lines.append(f"This run also had -e for {', '.join(typed)}. Add that to the next command.")
+    for command, texts in commands.items():
+        lines += [*(f"Next: {text}." for text in texts[:-1]), f"Next: {texts[-1]}:", f"  {command}"]
+    return lines
