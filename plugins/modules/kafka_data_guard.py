@@ -39,8 +39,10 @@ EXAMPLES = r"""
 
 RETURN = r"""
 refusals: {description: Why the action could lose data; empty if it is safe., returned: always, type: list, elements: str}
+next_steps: {description: "The way out of each, for M(kraftops.kafka.refuse).", returned: failure, type: list, elements: dict}
 """
 
+from dataclasses import asdict
 from typing import Any
 
 from ..module_utils._admin.module import NODES, KafkaModule
@@ -64,7 +66,8 @@ def check_action(module: KafkaModule) -> dict[str, Any]:
         module.read_listeners(role)  # names the option if an address is invalid
     refusals = ask_guard(module.params)
     if refusals:
-        module.fail_json(msg=f"{'. '.join(refusals)}.", refusals=refusals)
+        texts, steps = [str(refusal) for refusal in refusals], [asdict(refusal.step) for refusal in refusals]
+        module.fail_json(msg=f"{'. '.join(texts)}.", refusals=texts, next_steps=steps)
     return {"changed": False, "refusals": []}
 
 

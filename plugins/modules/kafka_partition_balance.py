@@ -146,7 +146,7 @@ def report(params: dict[str, Any], found: Found, throttle: int) -> dict[str, Any
     lines = [*left, *describe_limits(found, layout, wishes)]
     lines += faults or ["the cluster is balanced"]
     lines += ["the plan:", *doing] if doing else ["nothing to do"]
-    unsafe = judge_action(steps.describe_moves(plan.moves), found.known)
+    unsafe = [str(refusal) for refusal in judge_action(steps.describe_moves(plan.moves), found.known)]
     lines += [*describe_remainder(then), *(f"refused: {text}" for text in unsafe)]
     return {
         "changed": params["execute"] and not plan.empty,

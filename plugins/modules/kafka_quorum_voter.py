@@ -69,7 +69,7 @@ def change_membership(module: KafkaModule) -> dict[str, Any]:
                 members = node.membership()
             is_voter = any(voter.node_id == node_id for voter in members.voters)
             refusals = judge_action(RemoveVoters(frozenset({node_id})), count_voters(members)) if is_voter else []
-            return {"changed": is_voter, "msg": ". ".join(refusals)}
+            return {"changed": is_voter, "msg": ". ".join(map(str, refusals))}
         return {"changed": leave_quorum(controllers, node_id)}
     meta = meta_properties(module.params["metadata_log_dir"])
     if meta is None:  # not formatted yet, in check mode

@@ -68,7 +68,7 @@ class Elections:
 
     def describe(self, topic="model", adding=()):
         """Return it as the guard reads it."""
-        offline = self.leader < 0
+        offline = self.leader < 0 or len(self.isr) < min(self.min_isr, len(self.replicas))
         return Copies(
             *(topic, 0, self.leader, tuple(self.replicas), tuple(self.isr), self.min_isr, tuple(adding)),
             tuple(self.elr) if offline else (),

@@ -42,10 +42,10 @@ class Refusal(NamedTuple):
 
 
 def merge_steps(steps: Iterable[Optional[NextStep]]) -> list[NextStep]:
-    """Return each step once, in order. Steps that differ only in the hosts that they name become one."""
-    merged: dict[tuple[Any, ...], NextStep] = {}
+    """Return each step once, in order. Steps that differ only in their variables become one."""
+    merged: dict[tuple[str, ...], NextStep] = {}
     for step in filter(None, steps):
-        key = (step.text, step.playbook, step.limit, *sorted(step.variables))
+        key = (step.text, step.playbook, step.limit)
         merged[key] = replace(step, variables=join_variables(merged.get(key, step).variables, step.variables))
     return list(merged.values())
 

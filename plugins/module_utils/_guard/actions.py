@@ -4,9 +4,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple, Optional, Union
+
+from .._base.text import shorten_names
 
 
 class Copies(NamedTuple):
@@ -21,7 +23,7 @@ class Copies(NamedTuple):
     adding: tuple[int, ...] = ()
     """The replicas that a move in progress is still filling."""
     elr: tuple[int, ...] = ()
-    """The eligible leader replicas (KIP-966). Like the next two, read only for a partition without a leader."""
+    """The eligible leader replicas (KIP-966). Like the next two, read only for a partition without a leader or below its minimum."""
     last_known: tuple[int, ...] = ()
     """The last known leader, which Kafka elects when no eligible replica is left, whatever its disk has."""
     offline: tuple[int, ...] = ()
@@ -53,6 +55,8 @@ class Known:
     """The inventory name of each node."""
     brokers: frozenset[int] = frozenset()
     """The brokers of the inventory."""
+    is_recorded: bool = False
+    """Whether it was read from the metadata log on a disk, because no broker answered. Then no broker counts as serving."""
 
     def serving(self, partition: Copies) -> frozenset[int]:
         """Return the replicas of a partition that could be elected."""
@@ -61,6 +65,61 @@ class Known:
     def name(self, node_id: int) -> str:
         """Return the inventory name of a node, or its id."""
         return self.names.get(node_id, f"node {node_id}")
+
+    def list_nodes(self, ids: Iterable[int]) -> str:
+        """Return the names of nodes for a message."""
+        return shorten_names(self.name(node_id) for node_id in sorted(ids))
+
+    def join_nodes(self, ids: Iterable[int]) -> str:
+        """Return nodes as the value of a variable; one that is in no inventory goes by its id."""
+        return ",".join(self.names.get(node_id, str(node_id)) for node_id in sorted(ids))
+
+    @property
+    def why_unread(self) -> str:
+        """The reason, to end a clause."""
+        return f" ({self.reason})" if self.reason else ""
+
+
+def list_partitions(partitions: Iterable[Copies]) -> str:
+    """Return the names of the first partitions for a message."""
+    return shorten_names((partition.name for partition in partitions), 3)
+
+
+class Copy(NamedTuple):
+    """One broker's copy of a partition, as its files show it."""
+
+    epoch: int
+    """That of the last message."""
+    offset: int
+    """The offset after the last message."""
+    start: int = 0
+    """The offset from which no message is missing."""
+    is_cut: bool = False
+    """Whether segments before `start` were deleted, and not by Kafka."""
+    committed: int = 0
+    """The high watermark that the broker has last written down."""
+    left_in: str = ""
+    """Its directory, if that has left kafka_log_dirs."""
+
+
+@dataclass(frozen=True)
+class Disks:
+    """What a broker's data directories have of the partitions that were asked for."""
+
+    copies: Mapping[str, Copy] = field(default_factory=dict)
+    is_clean: bool = False
+    """Whether they have the mark of a clean shutdown, which says that everything has reached the disks."""
+
+
+@dataclass(frozen=True)
+class Start:
+    """A broker starts, or restarts if it `runs`. `disks` are those of the brokers that were read."""
+
+    broker: int
+    disks: Mapping[int, Disks]
+    confirmed: frozenset[str] = frozenset()
+    """The hosts and topics whose messages the operator gives up."""
+    runs: bool = False
 
 
 @dataclass(frozen=True)
@@ -130,4 +189,4 @@ class Restore:
     found: Mapping[str, str]
 
 
-Action = Union[Format, Stop, Unregister, RemoveVoters, Reassign, ElectUnclean, Erase, Restore]
+Action = Union[Start, Format, Stop, Unregister, RemoveVoters, Reassign, ElectUnclean, Erase, Restore]

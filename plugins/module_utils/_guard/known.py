@@ -14,7 +14,11 @@ def read_known(node: BrokerNode, names: Mapping[int, str]) -> Known:
     """Return the partitions, and the brokers that serve; `names` are those of the inventory, by id."""
     metadata, adding = node.known_metadata(), node.reassignments()
     minimums = node.min_isr(partition.topic for partition in metadata.partitions)
-    eligible = node.eligible_leaders(partition.topic for partition in metadata.partitions if partition.leader < 0)
+    eligible = node.eligible_leaders(
+        item.topic
+        for item in metadata.partitions
+        if item.leader < 0 or len(item.isr) < min(minimums.get(item.topic, 1), len(item.replicas))
+    )
     partitions = []
     for item in metadata.partitions:
         elr, last_known, offline = eligible.get(item[:2], ((), (), ()))

@@ -222,4 +222,4 @@ def _check_voters(summary: Mapping[str, Any], nodes: Iterable[Leaving], is_stati
     elif leaving and staying % 2 == 0:
         yield f"{names} cannot be removed: {count_things(staying, 'controller')} would stay. Keep an odd number: 3 or 5"
     else:
-        yield from judge_action(RemoveVoters(frozenset(leaving)), Known(voters=voters, names=leaving))
+        yield from map(str, judge_action(RemoveVoters(frozenset(leaving)), Known(voters=voters, names=leaving)))

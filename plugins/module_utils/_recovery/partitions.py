@@ -70,7 +70,7 @@ def plan_election(known: Known, ends: Ends, given_up: Collection[int]) -> Electi
         names = ",".join(known.name(node) for node in sorted(lost))
         advice = [f"if the copies on {names} are lost for good, recover with -e {VARIABLE}={names}"] if elected else []
         return Election([*lines, *problems, *advice])
-    problems += judge_action(ElectUnclean(leaders, frozenset(given_up)), known)
+    problems += map(str, judge_action(ElectUnclean(leaders, frozenset(given_up)), known))
     return Election(lines, problems, {} if problems else leaders)
 
 

@@ -11,6 +11,7 @@ from typing import Any, Union
 
 from .._admin.node import AdminError, LibraryError
 from .._base.endpoint import Endpoint
+from .._base.next_step import Refusal
 from .._guard.actions import Format, Known, Stop
 from .._guard.known import read_known
 from .._guard.verdict import judge_action
@@ -31,7 +32,7 @@ def read_action(question: Mapping[str, Any]) -> Union[Format, Stop]:
     return Format(kept, controllers, cluster_id, frozenset(question["confirmed"]))
 
 
-def ask_guard(question: Mapping[str, Any]) -> list[str]:
+def ask_guard(question: Mapping[str, Any]) -> list[Refusal]:
     """Return the refusals. While one may be due to a change that the cluster has not seen yet, ask again."""
     action, deadline = read_action(question), time.monotonic() + SETTLE_SECONDS
     while True:

@@ -88,7 +88,7 @@ def format_directories(module: AnsibleModule, decision: dict[str, Any]) -> list[
         return blank if decision["format"] != "none" else []
     refusals = ask_guard(decision["guard"]) if decision.get("guard") else []
     if refusals:
-        module.fail_json(msg=f"{'. '.join(refusals)}. Nothing was formatted.")
+        module.fail_json(msg=f"{'. '.join(map(str, refusals))}. Nothing was formatted.")
     make_directories(module, blank, module.params["user"])
     for path in blank:
         # `rm *` leaves it behind, and with it the controller would keep the empty broker among the eligible leader replicas.

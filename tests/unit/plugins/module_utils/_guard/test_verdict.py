@@ -49,12 +49,12 @@ CASES = [
     ),
     (Format({13: frozenset({"orders-0"})}), know(LAST_IN_ELR), ""),
     (Format({11: frozenset()}), know(LAST_IN_ELR, unfenced=(12,)), "Kafka waits for broker-3"),
-    (EMPTY, know(LAST_IN_ELR, unfenced=(14,)), "could delete the copies on broker-1, broker-2. Start Kafka there"),
+    (EMPTY, know(LAST_IN_ELR, unfenced=(14,)), "could delete the copies on broker-1, broker-2, which were not read"),
     (EMPTY, know(SINGLE), "no other broker has a copy of logs-0"),
     (Format({13: frozenset()}, confirmed=frozenset({"logs"})), know(SINGLE), ""),
-    (Format({13: frozenset()}, confirmed=frozenset({"broker-2"})), know(SINGLE), "-e kafka_confirm_data_loss=broker-3"),
+    (Format({13: frozenset()}, confirmed=frozenset({"broker-2"})), know(SINGLE), "kafka_confirm_data_loss=broker-3"),
     (Format({13: frozenset()}, confirmed=frozenset({"broker-3"})), UNREAD, "no broker could be asked (refused)"),
-    (Format(ALL_EMPTY), UNREAD, "-e kafka_confirm_data_loss=broker-1,broker-2,broker-3"),
+    (Format(ALL_EMPTY), UNREAD, "kafka_confirm_data_loss=broker-1,broker-2,broker-3"),
     (Format(ALL_EMPTY, confirmed=frozenset(NAMES.values())), UNREAD, ""),
     (
         Format({13: frozenset()}, cluster_id="other"),
@@ -108,5 +108,8 @@ CASES = [
 
 @pytest.mark.parametrize(("action", "known", "why"), CASES)
 def test_verdict(action, known, why):
-    refusals = judge_action(action, known)
+    refusals = [
+        " ".join([str(refusal), *map("=".join, refusal.step.variables.items())])
+        for refusal in judge_action(action, known)
+    ]
     assert why in refusals[0] if why else refusals == []

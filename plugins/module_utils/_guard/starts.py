@@ -1,0 +1,163 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Judge the start of a broker by the copies of its partitions.
+
+The rules follow Kafka's elections (PartitionChangeBuilder). A partition without a leader waits for its last in-sync replica or, with
+eligible leader replicas, for one of those and in the end for its last known leader. No election looks at a disk, and the followers
+then cut their logs to that of the leader.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from enum import Enum, auto
+from typing import NamedTuple, Optional
+
+from .._base.canary import TOPIC as CANARY
+from .actions import Copies, Known, Start
+from .ranking import find_copies, find_cut, is_short, rank_copies
+
+
+class Kind(Enum):
+    """Why a broker must not start, for one partition."""
+
+    COUNTED = auto()
+    """Kafka has not noticed yet that it is stopped."""
+    BETTER_SERVES = auto()
+    """It would lead, and a running broker has a better copy."""
+    BETTER_STOPPED = auto()
+    """It would lead, and a broker that does not serve has a better copy."""
+    LEFT = auto()
+    """The best copy is in a directory that has left kafka_log_dirs."""
+    UNREAD = auto()
+    """It would lead with a damaged copy, and the hosts of the others were not read."""
+    GONE = auto()
+    """No broker has a copy."""
+    CUT = auto()
+    """It has the newest messages, and only other copies have the older ones."""
+    WAITS = auto()
+    """It has no copy, and the partition waits for another broker. It would lead only if the topic allows unclean elections."""
+    LETS_LEAD = auto()
+    """Kafka would stop waiting for it, and elect a running broker with a short copy."""
+
+
+class Loss(NamedTuple):
+    """What a start would do to a partition; `others` are the brokers that the kind speaks of."""
+
+    kind: Kind
+    partition: Copies
+    others: frozenset[int] = frozenset()
+
+
+def select_exposed(known: Known, broker: int, runs: bool) -> list[Copies]:
+    """Return the partitions whose copies have to be compared before a broker starts or restarts.
+
+    A stopped broker that is still in an in-sync replica set could be the last one in it. The canary's messages matter to no one.
+    """
+    return [
+        item
+        for item in known.partitions or ()
+        if item.topic != CANARY
+        and broker in item.replicas
+        and (item.leader < 0 or item.isr == (broker,) or broker in item.elr or (broker in item.isr and not runs))
+    ]
+
+
+def must_start_unclean(action: Start, known: Known) -> bool:
+    """Return whether the broker must lose its mark of a clean shutdown, with which Kafka would keep a short copy eligible."""
+    eligible = (item for item in select_exposed(known, action.broker, action.runs) if action.broker in item.elr)
+    return any(_is_damaged(action, item) for item in eligible)
+
+
+def _is_damaged(action: Start, partition: Copies) -> bool:
+    """Return whether the broker's copy is short. One that it leads now cannot be, although the others were read a moment later."""
+    own = find_copies(partition, action.disks).get(action.broker)
+    leads = action.runs and partition.leader == action.broker and own is not None and not own.left_in and not own.is_cut
+    return not leads and is_short(partition, action.broker, action.disks)
+
+
+def find_losses(action: Start, known: Known) -> list[Loss]:
+    """Return what speaks against the start; nothing if it is safe."""
+    is_unclean = not action.runs and not action.disks[action.broker].is_clean
+    is_unclean = is_unclean or must_start_unclean(action, known)
+    found: list[Loss] = []
+    for partition in select_exposed(known, action.broker, action.runs):
+        loss = _judge_copy(action, known, partition)
+        found += [loss] if loss else _find_follower_losses(action, known, partition) if is_unclean else []
+    return found
+
+
+def _judge_copy(action: Start, known: Known, partition: Copies) -> Optional[Loss]:
+    broker, own = action.broker, find_copies(partition, action.disks).get(action.broker)
+    is_behind = own is not None and own.offset < own.committed
+    if not _is_damaged(action, partition):
+        unread = _find_unread(action, partition)
+        is_hurt = own is not None and (own.is_cut or is_behind) and _may_lead(partition, broker)
+        return (
+            Loss(Kind.UNREAD, partition, unread)
+            if is_hurt and unread and not _is_given_up(action, known, partition)
+            else None
+        )
+    is_counted = broker in partition.isr or (broker in known.unfenced and broker in partition.elr)
+    if is_counted and partition.leader >= 0 and not action.runs and not known.is_recorded:
+        return Loss(Kind.COUNTED, partition)
+    if partition.leader not in (-1, broker) and not known.is_recorded:
+        return None
+    return _judge_short(action, known, partition)
+
+
+def _may_lead(partition: Copies, broker: int) -> bool:
+    """Return whether Kafka could elect a broker that starts without the mark of a clean shutdown."""
+    return broker in (*partition.isr, *partition.last_known)
+
+
+def _is_given_up(action: Start, known: Known, partition: Copies) -> bool:
+    return bool({known.name(action.broker), partition.topic} & action.confirmed)
+
+
+def _find_unread(action: Start, partition: Copies) -> frozenset[int]:
+    return frozenset(partition.replicas).difference(action.disks)
+
+
+def _judge_short(action: Start, known: Known, partition: Copies) -> Optional[Loss]:
+    """Judge a short copy of a partition that no other broker leads."""
+    broker, is_given_up = action.broker, _is_given_up(action, known, partition)
+    found = find_copies(partition, action.disks)
+    # A confirmation gives up what no run can reach, and never a copy with messages on a broker that can be started.
+    copies = {node: copy for node, copy in found.items() if not is_given_up or (copy.offset and not copy.left_in)}
+    serving = known.serving(partition) - {broker}
+    ranks, unread = rank_copies(partition, copies), _find_unread(action, partition)
+    best = max(ranks, key=lambda node: (ranks[node], node == broker, node in serving), default=None)
+    if best is not None and copies[best].left_in:
+        return Loss(Kind.LEFT, partition, frozenset({best}))
+    if best is None and not unread:
+        return None if is_given_up else Loss(Kind.GONE, partition)
+    if not _may_lead(partition, broker):
+        is_empty = broker not in found or bool(found[broker].left_in)
+        awaited = partition.awaited - {broker}
+        return Loss(Kind.WAITS, partition, awaited) if is_empty and (serving or not is_given_up) else None
+    if best not in (None, broker):
+        return Loss(Kind.BETTER_SERVES if best in serving else Kind.BETTER_STOPPED, partition, frozenset({best}))
+    if unread & serving:
+        return Loss(Kind.BETTER_SERVES, partition, unread & serving)
+    if is_given_up:
+        return None
+    return (
+        Loss(Kind.CUT, partition, frozenset(copies) - find_cut(copies))
+        if copies
+        else Loss(Kind.UNREAD, partition, unread)
+    )
+
+
+def _find_follower_losses(action: Start, known: Known, partition: Copies) -> Iterator[Loss]:
+    """Yield the last known leader if it runs with a short copy: Kafka elects it once no eligible replica is left to wait for."""
+    if partition.leader < 0 and action.broker in partition.elr:
+        for node in known.serving(partition).intersection(partition.last_known, action.disks) - {action.broker}:
+            if is_short(partition, node, action.disks):
+                yield Loss(Kind.LETS_LEAD, partition, frozenset({node}))
+
+
+def group_losses(losses: Iterable[Loss]) -> dict[Kind, list[Loss]]:
+    """Return the losses by kind, in the order of the kinds."""
+    listed = list(losses)
+    return {kind: found for kind in Kind if (found := [loss for loss in listed if loss.kind == kind])}
