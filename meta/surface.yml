@@ -97,6 +97,7 @@ internal:
     - kafka_configs
     - kafka_data_guard
     - kafka_description_info
+    - kafka_directory_drain
     - kafka_features
     - kafka_installation_info
     - kafka_log_fetch

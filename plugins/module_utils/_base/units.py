@@ -38,6 +38,15 @@ def read_size(text: str) -> int:
     return int(whole) * unit + int(part or 0) * unit // scale
 
 
+def read_rate(text: str) -> int:
+    """Return the bytes per second of a number, or of a size such as 50MB, 50MB/s or 50M; raise ValueError for 0 and anything else."""
+    size = text.strip().removesuffix("/s")
+    rate = read_size(size if size[-1:] in ("b", "B") else f"{size}B")
+    if not rate:
+        raise ValueError(text)
+    return rate
+
+
 def read_prometheus_size(text: str) -> int:
     """Return the bytes of a size as Prometheus takes it on its command line; raise ValueError for what it refuses."""
     match = _PROMETHEUS_SIZE.fullmatch(text)
