@@ -108,6 +108,9 @@ class Broker:
         self.changed |= bool(operations)
         if self.check_mode or not operations:
             return
+        if CORDON in dict(operations):
+            # While a cordon is invalid, the broker does not show a stored throttle.
+            operations = list(values.items())
         self.settings.alter(self.name, operations, validate_only=False)
         deadline = time.monotonic() + STALL_SECONDS
         self.configs = self._read()

@@ -54,6 +54,7 @@ class Kafka:
         found = describe({"log.dirs": ",".join(self.log_dirs)}, own=self.own)
         if not self.is_valid(self.own):
             found[CORDON]["value"] = ""
+            found.pop(DISK_RATE, None)
         return {key: found[key] for key in keys if key in found}
 
     def alter(self, _name, operations, validate_only):
@@ -163,6 +164,11 @@ def test_without_directories_only_a_left_over_cordon_goes(drain, kafka):
 def test_a_left_over_cordon_does_not_block_the_throttle(drain, kafka):
     kafka.own = {CORDON: "/gone"}
     assert (drain()["moved"], kafka.own) == (2, {})
+
+
+def test_a_throttle_that_a_left_over_cordon_hides_is_removed(drain, kafka):
+    kafka.replicas, kafka.own = {}, {CORDON: "/gone", DISK_RATE: "5"}
+    assert (drain().get("msg"), kafka.own) == (None, {})
 
 
 def test_nothing_moves_if_not_all_fits(drain, kafka):
