@@ -120,5 +120,5 @@ class ActionModule(ActionBase):
         try:
             moving = self._step("stop")["still_moving"]
         except StoppedError:
-            return ". Moves that had begun continue with their throttle, which the next run removes"
+            return ". If moves are running, they continue with their throttle, which the next run removes"
         return f". Kafka did not cancel these moves, which continue without a throttle: {moving}" if moving else ""
