@@ -58,6 +58,7 @@ internal:
     - kafka_removal
     - kafka_report
     - kafka_roll
+    - kafka_start
     - kafka_status
     - kafka_tls
     - kafka_uninstall
@@ -97,8 +98,10 @@ internal:
     - kafka_configs
     - kafka_data_guard
     - kafka_description_info
+    - kafka_directories
     - kafka_directory_drain
     - kafka_features
+    - kafka_hold
     - kafka_installation_info
     - kafka_log_fetch
     - kafka_log_levels
@@ -180,10 +183,12 @@ internal:
     - scrape_targets
     - secured_brokers
     - server_properties
+    - start_plan
     - tagged_components
     - tools
     - unsigned_requests
     - with_exporter_ports
+    - with_log_dirs
     - with_secrets
     - written_as
   lookup:

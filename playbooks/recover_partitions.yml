@@ -1,6 +1,7 @@
 ---
-# When partitions are offline because the broker with their last in-sync copy has lost its disk: show how far each surviving copy reaches,
-# and what may be lost. Lets the best ones lead only with -e kafka_recover_without=<host>. Run it again to resume. See docs/data_safety.md.
+# When partitions are offline because the broker with their last in-sync copy has lost it, or a part of it: show how far each copy
+# reaches, and what may be lost. Lets the best ones lead only with -e kafka_recover_without=<host>. Run it again to resume.
+# See docs/data_safety.md.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
 
@@ -22,6 +23,11 @@
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_recovery
         tasks_from: partitions.yml
+
+    - name: Outcome
+      ansible.builtin.import_role:
+        name: kraftops.kafka.kafka_recovery
+        tasks_from: end_partitions.yml
 
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml

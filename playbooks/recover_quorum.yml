@@ -48,3 +48,16 @@
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml
   when: lookup('kraftops.kafka.confirmed', 'kafka_recover_from') | length > 0
+
+- name: Show the next step
+  hosts: kafka
+  gather_facts: false
+  become: false
+  tags: [kafka]
+  tasks:
+    - name: Recovery | Show the next step
+      kraftops.kafka.refuse:
+        next_steps: "{{ __kafka_recovery.next_steps }}"
+        fail: false
+      run_once: true
+      when: __kafka_recovery is defined and not (__kafka_recovery.confirmed and ansible_check_mode)

@@ -1,5 +1,6 @@
 ---
-# Start a node with new disks, or on a new host, under its old id: -e kafka_replace=<host>. Run it again to resume. See docs/lifecycle.md.
+# Start nodes with new disks, or on new hosts, under their old ids: -e kafka_replace=<host>,<host>. Run it again to resume. See
+# docs/lifecycle.md.
 - name: Check which node is replaced
   hosts: all:localhost
   gather_facts: false
@@ -11,9 +12,9 @@
   tasks:
     - name: Replace | Check the name of the node
       ansible.builtin.assert:
-        that: __kafka_replaced in groups['kafka'] | default([])
+        that: __kafka_replaced.split(',') is subset(groups['kafka'] | default([]))
         fail_msg: >-
-          kafka_replace = {{ __kafka_replaced }}: must be one host of group kafka. Nothing was changed.
+          kafka_replace = {{ __kafka_replaced }}: must be hosts of group kafka. Nothing was changed.
           Use -e kafka_replace=<host>; in the inventory, it does not count.
         quiet: true
       run_once: true
@@ -28,15 +29,23 @@
   any_errors_fatal: true
   tags: [always]
   vars:
-    __kafka_members: "{{ __kafka_model.clusters[__kafka_model.nodes[kafka_replace].cluster].nodes }}"
+    __kafka_replaced: "{{ lookup('kraftops.kafka.confirmed', 'kafka_replace').split(',') }}"
+    __kafka_members: >-
+      {{ __kafka_replaced | map('extract', __kafka_model.nodes, 'cluster') | map('extract', __kafka_model.clusters, 'nodes') | flatten }}
   tasks:
     - name: Replace | Check that the other nodes take part
-      ansible.builtin.assert:
-        that: __kafka_members | difference(ansible_play_hosts_all) | length == 0
-        fail_msg: >-
-          Only the other nodes know whether their copies are complete. Run again without --limit, or with the whole cluster in it.
-          Nothing was changed.
-        quiet: true
+      kraftops.kafka.refuse:
+        msg: Only the other nodes know whether their copies are complete. Nothing was changed.
+        next_steps: [{text: "Run again without --limit, or with the whole cluster in it", playbook: again, limit: all}]
+      run_once: true
+      when: __kafka_members is not subset(ansible_play_hosts_all)
+
+    - name: Replace | Group the nodes that are replaced
+      ansible.builtin.add_host:
+        name: "{{ item }}"
+        groups: [kafka_replaced]
+      loop: "{{ __kafka_replaced }}"
+      changed_when: false
       run_once: true
 
 - name: Set up the node
@@ -45,7 +54,7 @@
     __kafka_backup_reason: replace
 
 - name: Wait for the copies of its replicas
-  hosts: "{{ groups['kafka_checked'] | default([]) | select('==', kafka_replace | default('')) | list }}"
+  hosts: "{{ groups['kafka_checked'] | default([]) | select('in', groups['kafka_replaced'] | default([])) | list }}"
   become: true
   gather_facts: false
   tags: [kafka]

@@ -145,3 +145,14 @@
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka
         tasks_from: service.yml
+
+- name: Start the brokers that had to wait
+  hosts: "{{ groups['kafka_checked'] | default([]) | select('in', groups['kafka_held'] | default([])) | list }}"
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tags: [kafka]
+  tasks:
+    - name: Start
+      ansible.builtin.import_role:
+        name: kraftops.kafka.kafka_start

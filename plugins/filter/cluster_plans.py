@@ -76,6 +76,8 @@ _value:
     - C(components) of the plan of a cluster has by host and component what differs besides Kafka's properties.
     - The following values belong to the first phase of each cluster.
     - C(restart), the hosts to restart, in order.
+    - C(held), the stopped brokers that are held back at first, because their start could lose messages.
+    - C(disks), by running node whose directories change, what its turn has to do.
     - C(staged), by host the properties that its file must defer until its turn (C(deferred)) and their old values (C(previous)),
       without nodes whose whole file must wait. It contains no secrets in plain text.
     - C(claimed), by host the properties to record as managed before anything is set live, so that a later plan knows what an interrupted
@@ -115,6 +117,8 @@ def cluster_plans(model: Any, hostvars: Any, hosts: Any, **given: Any) -> dict[s
         "refused": any(plan["refused"] for plan in plans.values()),
         "next_steps": [step for plan in plans.values() for step in plan.get("next_steps", ())],
         "restart": [restart["host"] for plan in plans.values() for restart in plan["phases"][0]["restart"]],
+        "held": [host for planned in planned_clusters.values() for host in planned["held"]],
+        "disks": {host: change for planned in planned_clusters.values() for host, change in planned["disks"].items()},
         "claimed": {host: keys for planned in planned_clusters.values() for host, keys in planned["claimed"].items()},
         "dynamic_keys": {
             host: keys for planned in planned_clusters.values() for host, keys in planned["dynamic_keys"].items()

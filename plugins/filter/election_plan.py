@@ -23,6 +23,11 @@ options:
     type: list
     elements: str
     default: []
+  confirmed:
+    description: Hosts of O(without), and topics, whose messages are given up even if no other broker has them.
+    type: list
+    elements: str
+    default: []
 """
 
 EXAMPLES = r"""
@@ -36,45 +41,54 @@ _value:
   description:
     - C(lines) that describe the copies, C(problems) that prevent the recovery, and C(after), what to say once it is done.
     - C(leaders) and C(without) for M(kraftops.kafka.kafka_unclean_election), and the C(cluster) that they are for.
+    - C(held), the brokers of that cluster which an earlier run has held back. They count as given up.
+    - C(next_steps) for M(kraftops.kafka.refuse), and C(is_undone), whether a recovery was asked for and partitions are offline.
   type: dict
 """
 
-from collections.abc import Iterator
 from typing import Any
 
-from ..module_utils._base.confirmations import split_items
+from ..module_utils._base.confirmations import select_confirmed, split_items
+from ..module_utils._base.next_step import NextStep, list_steps
 from ..module_utils._base.text import count_things
 from ..module_utils._base.untag import untag_value
-from ..module_utils._guard.actions import Copies, Known
-from ..module_utils._host.metadata_log import Position
+from ..module_utils._guard.actions import Known
+from ..module_utils._guard.known import parse_known
+from ..module_utils._guard.start_refusals import WITHOUT, advise_replacement
+from ..module_utils._host.replicas import parse_disks
 from ..module_utils._model.model import Model, from_plain
 from ..module_utils._model.results import RunResults, read_results
-from ..module_utils._recovery.partitions import VARIABLE, Election, plan_election
+from ..module_utils._planning.starts import is_held
+from ..module_utils._recovery.partitions import Election, plan_election
 
 
 def read_view(model: Model, cluster: str, results: RunResults) -> Known:
     """Return what a broker of the cluster has said about its offline partitions."""
     answers = [results[host].offline for host in model.clusters[cluster].brokers if host in results]
     answer: dict[str, Any] = next((found for found in answers if "reason" in found), {"reason": "none was asked"})
-    names = {node.node_id: node.name for node in model.nodes_of(cluster)}
-    if answer["reason"]:
-        return Known(reason=answer["reason"], names=names)
-    rows: Iterator[dict[str, Any]] = (
-        {key: tuple(value) if isinstance(value, list) else value for key, value in row.items()}
-        for row in answer["partitions"]
-    )
-    return Known(answer["cluster_id"], tuple(Copies(**row) for row in rows), frozenset(answer["unfenced"]), names=names)
+    return parse_known(answer, {node.node_id: node.name for node in model.nodes_of(cluster)})
 
 
-def plan_cluster(model: Model, cluster: str, results: RunResults, given_up: list[int]) -> Election:
+def plan_cluster(model: Model, cluster: str, results: RunResults, given_up: list[int], confirmed: Any) -> Election:
     """Plan one cluster from the answers of its brokers."""
     found = {node.node_id: results[node.name].replicas for node in model.brokers_of(cluster) if node.name in results}
-    ends = {
-        node: {name: Position(**end) for name, end in answer["ends"].items()}
-        for node, answer in found.items()
-        if "ends" in answer
-    }
-    return plan_election(read_view(model, cluster, results), ends, given_up)
+    disks = {node: parse_disks(answer) for node, answer in found.items() if "ends" in answer}
+    lost = select_confirmed("kafka_confirm_data_loss", confirmed, cluster)
+    return plan_election(read_view(model, cluster, results), disks, given_up, lost)
+
+
+def advise_rest(model: Model, cluster: str, results: RunResults) -> list[NextStep]:
+    """Return how to start the brokers that are still stopped when every partition has a leader."""
+    known = read_view(model, cluster, results)
+    stopped = [node.name for node in model.brokers_of(cluster) if node.node_id not in known.unfenced]
+    blank = [host for host in stopped if host in results and results[host].replicas.get("is_blank")]
+    if blank:
+        return [advise_replacement(",".join(blank))]
+    return (
+        [NextStep(f"Start {', '.join(stopped)}, or take it out of the cluster with remove.yml", "site")]
+        if stopped
+        else []
+    )
 
 
 def find_brokers(model: Model, clusters: list[str], names: list[str]) -> tuple[str, list[int], list[str]]:
@@ -83,36 +97,39 @@ def find_brokers(model: Model, clusters: list[str], names: list[str]) -> tuple[s
     ids = [int(name) for name in names if name.isdecimal() and name not in model.nodes]
     unknown = [name for name in names if name not in {node.name for node in hosts} and not name.isdecimal()]
     problems = [
-        f"{VARIABLE} = {name}: must be a host of group kafka_brokers, or the id of a broker." for name in unknown
+        f"{WITHOUT} = {name}: must be a host of group kafka_brokers, or the id of a broker." for name in unknown
     ]
     meant = sorted({node.cluster for node in hosts}) or clusters
     if len(meant) > 1 and not problems:
         problems.append(
-            f"{VARIABLE} = {', '.join(names)}: fits {' and '.join(meant)}. Name brokers of one cluster, or use --limit."
+            f"{WITHOUT} = {', '.join(names)}: fits {' and '.join(meant)}. Name brokers of one cluster, or use --limit."
         )
     return next(iter(meant), ""), [*(node.node_id for node in hosts), *ids], problems
 
 
-def election_plan(model: Any, hostvars: Any, hosts: Any, without: Any = ()) -> dict[str, Any]:
+def election_plan(model: Any, hostvars: Any, hosts: Any, without: Any = (), confirmed: Any = ()) -> dict[str, Any]:
     """Return the plan; see DOCUMENTATION."""
     parsed, names = from_plain(model), split_items(untag_value(without))
     results = read_results(hostvars, hosts)
     clusters = sorted({parsed.nodes[host].cluster for host in results})
     cluster, ids, problems = find_brokers(parsed, clusters, names) if names else ("", [], [])
     chosen = [] if problems else [cluster] if names else clusters
-    plans = {name: plan_cluster(parsed, name, results, ids) for name in chosen}
+    brokers = parsed.brokers_of(cluster) if cluster in chosen else []
+    held = [node for node in brokers if node.name in results and is_held(node, results[node.name])]
+    ids = list(dict.fromkeys([*ids, *(node.node_id for node in held)]))
+    plans = {name: plan_cluster(parsed, name, results, ids, untag_value(confirmed)) for name in chosen}
     leaders = plans[cluster].leaders if cluster in plans else {}
-    after = (
-        f"{cluster}: {count_things(len(leaders), 'partition')} recovered. Now start {', '.join(names)} with replace.yml, one at a "
-        "time, or remove it with remove.yml."
-    )
+    steps = [step for name, plan in plans.items() for step in plan.steps or advise_rest(parsed, name, results)]
     return {
         "lines": [f"{name}: {line}." for name, plan in plans.items() for line in plan.lines],
         "problems": problems + [f"{name}: {text}." for name, plan in plans.items() for text in plan.problems],
         "cluster": cluster,
         "leaders": leaders,
         "without": ids,
-        "after": after,
+        "held": [node.name for node in held],
+        "after": f"{cluster}: {count_things(len(leaders), 'partition')} recovered.",
+        "next_steps": list_steps([NextStep(f"Correct {WITHOUT}")] if problems else steps),
+        "is_undone": bool(cluster in plans and plans[cluster].steps),
     }
 
 

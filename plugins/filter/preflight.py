@@ -38,7 +38,7 @@ options:
     type: str
     default: ""
   replace:
-    description: Name of the node that starts with new disks, or on a new host, under its old id.
+    description: Comma-separated names of the nodes that start with new disks, or on new hosts, under their old ids.
     type: str
     default: ""
   take_over:
@@ -130,7 +130,7 @@ class Verdict:
         self,
         model: dict[str, Any],
         hostvars: Any,
-        replaced: str = "",
+        replaced: Collection[str] = (),
         take_over: bool = False,
         leaving: Collection[str] = (),
     ) -> None:
@@ -144,7 +144,7 @@ class Verdict:
         chosen = {model["nodes"][name]["cluster"] for name in answers if name not in self.outside}
         self.answers = {name: answer for name, answer in answers.items() if model["nodes"][name]["cluster"] in chosen}
         reports = find_reports(self.answers)
-        self.alone = left_alone([model["nodes"][name] for name in self.answers], reports, {replaced, *self.leaving})
+        self.alone = left_alone([model["nodes"][name] for name in self.answers], reports, {*replaced, *self.leaving})
         self.reports = {name: report for name, report in reports.items() if name not in self.alone}
         found = {name: find_predecessor(report) for name, report in self.reports.items()}
         self.predecessors = {name: process for name, process in found.items() if process}
@@ -162,11 +162,9 @@ class Verdict:
 
     def check_hosts(self) -> None:
         """Run all checks that do not depend on a cluster."""
-        if self.replaced and self.replaced not in self.model["nodes"]:
+        for name in (name for name in self.replaced if name not in self.model["nodes"]):
             fix = "Use the inventory name of the node that is replaced"
-            self.problems.append(
-                Problem("", "kafka_replace", self.replaced, "no host in group kafka has this name", fix)
-            )
+            self.problems.append(Problem("", "kafka_replace", name, "no host in group kafka has this name", fix))
         typed, monitors = self.typed, find_reports(self.monitors)
         staying = {name: report for name, report in self.reports.items() if name not in self.leaving}
         self.add((check_logs(typed, staying), advise_maintenance(self.alone)))
@@ -217,7 +215,7 @@ class Verdict:
         members = [
             dataclasses.replace(
                 _identity.join_member(
-                    node, self.reports.get(name), accepted, name not in self.outside, name == self.replaced
+                    node, self.reports.get(name), accepted, name not in self.outside, name in self.replaced
                 ),
                 left_alone=self.alone.get(name, ""),
                 leaves=name in self.leaving,
@@ -277,7 +275,11 @@ def preflight(
     """Check all hosts of the run and their clusters; see DOCUMENTATION."""
     model = read_plain(model)
     verdict = Verdict(
-        model, hostvars, str(untag_value(replace)), bool(take_over and not secure), split_items(untag_value(leaving))
+        model,
+        hostvars,
+        split_items(untag_value(replace)),
+        bool(take_over and not secure),
+        split_items(untag_value(leaving)),
     )
     accepted, decisions = confirmed(untag_value(accept_new_disk or [])), {}
     verdict.check_hosts()

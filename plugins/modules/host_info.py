@@ -147,6 +147,14 @@ report:
     network: {description: The properties that name the node's listeners., type: dict}
     clients: {description: The number of connections to O(plaintext_port) by the address of the client., type: dict}
     trust: {description: The certificates that the node trusts; empty without TLS., type: str}
+    kafka_held:
+      description: C(stopped) or C(controller) if M(kraftops.kafka.kafka_hold) holds the broker back, which then is not active; else absent.
+      type: str
+    metadata_logs:
+      description:
+        - The directories other than the first of O(directories) that have a metadata log, also those that only the manifest lists.
+        - Each has C(path), C(meta) and C(has_partitions). Absent if there is none.
+      type: list
     monitoring_tls: {description: Whether the host's node_exporter has TLS., type: bool}
     super_users: {description: "The super users of the running process, each with its type (C(User:shop)).", type: list}
     authority: {description: The certificate in O(tls_dir); empty if there is none., type: str}
@@ -173,6 +181,7 @@ from ..module_utils._host import log_filesystem as _log_filesystem
 from ..module_utils._host import process_state as _loaded_state
 from ..module_utils._host import storage as _storage
 from ..module_utils._host.hardening import read_hardening
+from ..module_utils._host.hold import read_hold
 from ..module_utils._host.installation import find_others
 from ..module_utils._host.operating_systems import System, choose_system
 from ..module_utils._host.packages import ask_manager, find_missing
@@ -212,7 +221,8 @@ def read_packages(system: System, names: list[str]) -> dict[str, Any]:
 def report(module: AnsibleModule) -> dict[str, Any]:
     """Read everything."""
     table, state, log_dir = _storage.read_mounts(), unit(module), module.params["log_dir"]
-    others, running = find_others(), state["kafka_active"]
+    others, held = find_others(), read_hold()
+    running = state["kafka_active"] and not held
     before = [other for other in others if other["metadata_log_dir"] in module.params["directories"]]
     release, hardening = _node_report.operating_system(), read_hardening(table)
     system = choose_system(release, module.params["system"])
@@ -220,6 +230,8 @@ def report(module: AnsibleModule) -> dict[str, Any]:
     special = {
         "system": module.params["system"],
         "roles": module.params["roles"],
+        "kafka_held": held,
+        "metadata_logs": _storage.find_metadata_logs(module.params["directories"]),
         "packages": read_packages(system, module.params["packages"]) if system else {},
         "firewall": report_firewalls(module.params["sources"]),
         "hardening": hardening if any(hardening.values()) else {},

@@ -13,6 +13,18 @@ description:
   - Asks the first broker that has applied everything that the active controller has committed. Changes nothing.
   - Does not fail if no broker answers; RV(reason) has the reason.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.connection.bootstrap]
+options:
+  starting:
+    description: Ids of stopped brokers. With these or O(restarting), returns the partitions that their start could endanger.
+    type: list
+    elements: int
+    default: []
+  restarting: {description: Ids of running brokers., type: list, elements: int, default: []}
+  metadata_log_dir: {description: Read the metadata log in this directory instead of asking a broker., type: path}
+  timeout:
+    description: Seconds to wait for an answer, and until the active controller has noticed that the brokers of O(starting) are stopped.
+    type: int
+    default: 0
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -32,38 +44,61 @@ names: {description: The names of their directories., returned: always, type: li
 unfenced: {description: Ids of the brokers that serve., returned: always, type: list, elements: int}
 cluster_id: {description: The id of the cluster; empty if no broker answered., returned: always, type: str}
 reason: {description: Why no broker answered; empty if one did., returned: always, type: str}
+holders: {description: Ids of the brokers that have replicas., returned: always, type: list, elements: int}
+end: {description: The epoch and the offset at which the log ends., returned: with O(metadata_log_dir), type: list, elements: int}
 """
 
+import time
 from typing import Any
 
 from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ..module_utils._admin.node import AdminError, LibraryError, first_current
 from ..module_utils._admin.topics import BrokerNode
 from ..module_utils._guard.actions import Known
-from ..module_utils._guard.known import read_known
+from ..module_utils._guard.known import describe_known, read_known
+from ..module_utils._guard.starts import is_noticed, select_exposed
+from ..module_utils._host.recorded_partitions import read_recorded
+
+IDS = {"type": "list", "elements": "int", "default": []}
+OPTIONS = {
+    **BOOTSTRAP,
+    "starting": IDS,
+    "restarting": IDS,
+    "metadata_log_dir": {"type": "path"},
+    "timeout": {"type": "int", "default": 0},
+}
+
+
+def look_once(module: KafkaModule) -> tuple[Known, dict[str, Any]]:
+    """Return what is known, and further values for the result."""
+    try:
+        if module.params["metadata_log_dir"]:
+            end, partitions = read_recorded(module.params["metadata_log_dir"])
+            return Known(partitions=partitions, is_recorded=True), {"end": list(end)}
+        with first_current(BrokerNode, module.read_bootstrap()) as node:
+            return read_known(node, {}), {}
+    except (AdminError, LibraryError, OSError) as problem:
+        return Known(reason=str(problem)), {}
 
 
 def read_offline(module: KafkaModule) -> dict[str, Any]:
-    """Ask a broker."""
-    try:
-        with first_current(BrokerNode, module.read_bootstrap()) as node:
-            known = read_known(node, {})
-    except (AdminError, LibraryError) as problem:
-        known = Known(reason=str(problem))
-    offline = [partition for partition in known.partitions or () if partition.leader < 0]
-    return {
-        "changed": False,
-        "partitions": [partition._asdict() for partition in offline],
-        "names": [partition.name for partition in offline],
-        "unfenced": sorted(known.unfenced),
-        "cluster_id": known.cluster_id,
-        "reason": known.reason,
-    }
+    """Ask a broker, or read the log."""
+    starting, restarting = module.params["starting"], module.params["restarting"]
+    deadline = time.monotonic() + module.params["timeout"]
+    known, more = look_once(module)
+    while not is_noticed(known, starting) and time.monotonic() < deadline:
+        time.sleep(1)
+        known, more = look_once(module)
+    exposed = {item for node in (*starting, *restarting) for item in select_exposed(known, node, node in restarting)}
+    chosen = [
+        item for item in known.partitions or () if (item in exposed if starting or restarting else item.leader < 0)
+    ]
+    return {"changed": False, **describe_known(known, chosen), **more}
 
 
 def main() -> None:
     """Run the module."""
-    KafkaModule(BOOTSTRAP).run_action(read_offline)
+    KafkaModule(OPTIONS).run_action(read_offline)
 
 
 if __name__ == "__main__":

@@ -10,7 +10,8 @@ module: kafka_replica_info
 short_description: Report how far the copies of partitions on a broker's disks reach
 version_added: 0.1.0
 description:
-  - Reads the last segment of each copy, whether Kafka runs or not. Changes nothing.
+  - Reads the end of each segment of each copy, whether Kafka runs or not. Changes nothing.
+  - Also looks into the directories that only the manifest still lists.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   directories: {description: The broker's C(log.dirs)., type: list, elements: path, required: true}
@@ -29,32 +30,32 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ends:
-  description: By partition, the C(epoch) of the last message and the C(offset) after it. A copy that is missing or unreadable is left out.
+  description:
+    - By partition, the C(epoch) of the last message and the C(offset) after it. A copy that is missing or unreadable is left out.
+    - C(start) is the offset from which no message is missing, and C(is_cut) whether segments before it were deleted by hand.
+    - C(committed) is the last high watermark on disk. C(left_in) is the copy's directory if that is not in O(directories).
   returned: always
   type: dict
+is_clean: {description: Whether all directories have the mark of a clean shutdown., returned: always, type: bool}
+is_blank: {description: Whether a directory is not formatted for this cluster., returned: always, type: bool}
+is_ready:
+  description: Whether all directories are formatted, and are those with which Kafka would start.
+  returned: always
+  type: bool
 """
 
-import contextlib
-import os
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host.partition_log import read_log_end
-from ..module_utils._host.storage import meta_properties
+from ..module_utils._host.replicas import read_replicas
 from ..module_utils._steps.step import finish_step
 
 
 def read_ends(module: AnsibleModule) -> dict[str, Any]:
     """Read the copies in the directories of the cluster."""
-    ends = {}
-    for path in module.params["directories"]:
-        is_ours = (meta_properties(path) or {}).get("cluster_id") == module.params["cluster_id"]
-        for name in module.params["partitions"] if is_ours else ():
-            with contextlib.suppress(OSError):  # a failed disk
-                end = read_log_end(os.path.join(path, name))
-                ends.update({name: end._asdict()} if end else {})
-    return {"changed": False, "ends": ends}
+    params = module.params
+    return {"changed": False, **read_replicas(params["directories"], params["partitions"], params["cluster_id"])}
 
 
 def main() -> None:

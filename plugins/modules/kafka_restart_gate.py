@@ -101,6 +101,7 @@ behind:
   returned: always
   type: dict
 waited_seconds: {description: How long the module waited., returned: always, type: float}
+offline: {description: How many partitions have no leader., returned: always, type: int}
 leader_id: {description: The active controller; -1 if unknown., returned: always, type: int}
 """
 

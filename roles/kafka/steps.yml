@@ -68,7 +68,7 @@
   when: __kafka_with_storage | default(true)
   kafka_storage:
     stage: formatted
-    decision: "{{ __kafka_decision }}"
+    decision: "{{ __kafka_format }}"
     java: "{{ __kafka_java }}"
     class_path: "{{ __kafka_class_path }}"
     config: /etc/kafka/server.properties

@@ -1,12 +1,24 @@
 ---
 # One node's turn in a rolling restart. If the node does not come back healthy with its new files, the previous ones are restored and the
 # run stops.
+- name: Add directories before others leave
+  ansible.builtin.include_tasks: add_directories.yml
+  when:
+    - __kafka_plan.disks[inventory_hostname].kept_meanwhile | default([]) | length > 0
+    - __kafka_declared_model is not defined and not ansible_check_mode
+
 - name: Take the turn
   block:
     - name: Renew the lock
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_lock
         tasks_from: renew.yml
+
+    - name: Empty the directories that leave
+      ansible.builtin.include_role:
+        name: kraftops.kafka.kafka_roll
+        tasks_from: drain.yml
+      when: __kafka_drains | bool
 
     - name: Pass the gate
       ansible.builtin.import_role:
@@ -23,6 +35,20 @@
           vars:
             __kafka_canary_gate: before
           when: __kafka_cluster.canary and not ansible_check_mode
+
+        - name: Move the replicas that those directories have got meanwhile
+          ansible.builtin.include_role:
+            name: kraftops.kafka.kafka_roll
+            tasks_from: drain.yml
+          when: __kafka_drains | bool
+
+        - name: Check its own copies
+          ansible.builtin.include_role:
+            name: kraftops.kafka.kafka_roll
+            tasks_from: copies.yml
+          when:
+            - __kafka_broker_address | length > 0 and not __kafka_predecessor and not ansible_check_mode
+            - __kafka_disks | length > 0 or __kafka_gate_before.offline | default(0) > 0
 
         - name: Silence its alerts
           ansible.builtin.import_role:
@@ -53,6 +79,12 @@
               ansible.builtin.import_role:
                 name: kraftops.kafka.kafka
                 tasks_from: rollback.yml
+
+        - name: Forget the directories that have left
+          ansible.builtin.include_role:
+            name: kraftops.kafka.kafka_start
+            tasks_from: forget.yml
+          when: __kafka_decision.has_former is defined and not ansible_check_mode
 
         - name: Return its leaders
           ansible.builtin.import_role:

@@ -4,7 +4,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 from .._admin.topics import BrokerNode
 from .actions import Copies, Known
@@ -25,3 +26,29 @@ def read_known(node: BrokerNode, names: Mapping[int, str]) -> Known:
         minimum, filling = minimums.get(item.topic, 1), adding.get(item[:2])
         partitions.append(Copies(*item, minimum, filling or (), elr, last_known, offline, filling is not None))
     return Known(metadata.cluster_id, tuple(partitions), frozenset(metadata.brokers), names=names)
+
+
+def describe_known(known: Known, chosen: Sequence[Copies]) -> dict[str, Any]:
+    """Return it as the result of a module, with only the chosen partitions."""
+    return {
+        "partitions": [partition._asdict() for partition in chosen],
+        "names": [partition.name for partition in chosen],
+        "unfenced": sorted(known.unfenced),
+        "holders": sorted({node for partition in known.partitions or () for node in partition.replicas}),
+        "cluster_id": known.cluster_id,
+        "reason": known.reason,
+    }
+
+
+def parse_known(answer: Mapping[str, Any], names: Mapping[int, str]) -> Known:
+    """Return what such a result says."""
+    if answer["reason"]:
+        return Known(reason=answer["reason"], names=names)
+    rows: list[dict[str, Any]] = [
+        {key: tuple(value) if isinstance(value, list) else value for key, value in row.items()}
+        for row in answer["partitions"]
+    ]
+    partitions = tuple(Copies(**row) for row in rows)
+    return Known(
+        answer["cluster_id"], partitions, frozenset(answer["unfenced"]), names=names, is_recorded="end" in answer
+    )

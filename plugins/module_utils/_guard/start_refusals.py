@@ -29,12 +29,21 @@ def advise_confirmation(host: str, playbook: str = AGAIN) -> NextStep:
     )
 
 
+def advise_replacement(hosts: str, disks: str = "") -> NextStep:
+    """Return the step that starts nodes with new disks; `disks` are those that are not where the old ones were."""
+    text = (
+        "Mount the disks that are missing. If they were replaced, run replace.yml. To go on without a dead data disk, take it out of "
+        "kafka_log_dirs instead"
+    )
+    return NextStep(text, "replace", {"kafka_replace": hosts, **({"kafka_accept_new_disk": disks} if disks else {})})
+
+
 def advise_start(known: Known, brokers: Collection[int]) -> NextStep:
     """Return the step that lets brokers serve their copies."""
     if known.unfenced.issuperset(brokers):
         text = f"Repair the failed directories of {known.list_nodes(brokers)}, then restart Kafka there"
         return NextStep(text, "rolling_restart", limit=known.join_nodes(brokers))
-    text = f"Start Kafka on {known.list_nodes(brokers)} too: make the host reachable, end its maintenance, and run without --limit"
+    text = f"Start Kafka on {known.list_nodes(brokers)} too. Its host must be reachable, in the run, and not in maintenance"
     return NextStep(text, AGAIN, limit=NO_LIMIT)
 
 

@@ -9,7 +9,7 @@ then cut their logs to that of the leader.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from enum import Enum, auto
 from typing import NamedTuple, Optional
 
@@ -61,6 +61,12 @@ def select_exposed(known: Known, broker: int, runs: bool) -> list[Copies]:
         and broker in item.replicas
         and (item.leader < 0 or item.isr == (broker,) or broker in item.elr or (broker in item.isr and not runs))
     ]
+
+
+def is_noticed(known: Known, stopped: Collection[int]) -> bool:
+    """Return whether the active controller has fenced these brokers, so that it is settled for whom each partition waits."""
+    led = (item for item in known.partitions or () if item.leader >= 0)
+    return known.partitions is not None and not known.unfenced.union(*(item.isr for item in led)).intersection(stopped)
 
 
 def must_start_unclean(action: Start, known: Known) -> bool:

@@ -41,13 +41,14 @@ class Position(NamedTuple):
 
 
 class Batch(NamedTuple):
-    """The end of the log after a batch, and its records if it is a control batch."""
+    """The end of the log after a batch, and its records: those of a control batch, and the others if they were asked for."""
 
     end: Position
     control: bytes
+    data: bytes = b""
 
 
-def read_batches(stream: BinaryIO) -> Iterator[Batch]:
+def read_batches(stream: BinaryIO, with_data: bool = False) -> Iterator[Batch]:
     """Yield the complete batches of a segment or snapshot. A running node may be writing the last one."""
     size = os.fstat(stream.fileno()).st_size
     while len(header := stream.read(HEADER_BYTES)) == HEADER_BYTES:
@@ -56,9 +57,10 @@ def read_batches(stream: BinaryIO) -> Iterator[Batch]:
         if magic != MAGIC or rest < 0 or stream.tell() + rest > size:
             return
         control = stream.read(rest) if attributes & CONTROL_BATCH else b""
-        if not control:
+        data = stream.read(rest) if with_data and not control else b""
+        if not control and not data:
             stream.seek(rest, os.SEEK_CUR)
-        yield Batch(Position(epoch, offset + delta + 1), control)
+        yield Batch(Position(epoch, offset + delta + 1), control, data)
 
 
 class Reader:
@@ -96,25 +98,29 @@ class Reader:
         """Return a compact string."""
         return self.take_bytes(self.read_unsigned() - 1).decode()
 
-    def skip_tags(self) -> None:
-        """Skip the tagged fields at the end of a structure."""
-        for _tag in range(self.read_unsigned()):
-            self.read_unsigned()
-            self.take_bytes(self.read_unsigned())
+    def read_tags(self) -> dict[int, Reader]:
+        """Return the tagged fields at the end of a structure."""
+        return {
+            self.read_unsigned(): Reader(self.take_bytes(self.read_unsigned())) for _tag in range(self.read_unsigned())
+        }
+
+
+def read_records(records: bytes) -> Iterator[tuple[Reader, Reader]]:
+    """Yield the key and the value of each record of a batch."""
+    reader = Reader(records)
+    while reader.at < len(records):
+        end = reader.read_signed() + reader.at
+        reader.take_bytes(1)
+        reader.read_signed(), reader.read_signed()
+        key = Reader(reader.take_bytes(max(reader.read_signed(), 0)))
+        yield key, Reader(reader.take_bytes(max(reader.read_signed(), 0)))
+        reader.at = end
 
 
 def find_voters(control: bytes) -> Optional[list[dict[str, Any]]]:
     """Return the voters in a control batch, or None if it has no record of them."""
-    reader, found = Reader(control), None
-    while reader.at < len(control):
-        end = reader.read_signed() + reader.at
-        reader.take_bytes(1)
-        reader.read_signed(), reader.read_signed()
-        key = Reader(reader.take_bytes(reader.read_signed()))
-        if (key.read_number(2), key.read_number(2))[1] == VOTERS:
-            found = parse_voters(reader.take_bytes(reader.read_signed()))
-        reader.at = end
-    return found
+    values = [value for key, value in read_records(control) if (key.read_number(2), key.read_number(2))[1] == VOTERS]
+    return parse_voters(values[-1].data) if values else None
 
 
 def parse_voters(value: bytes) -> list[dict[str, Any]]:
@@ -125,8 +131,8 @@ def parse_voters(value: bytes) -> list[dict[str, Any]]:
         node_id, directory = reader.read_number(4), reader.take_bytes(16)
         endpoints = [_read_endpoint(reader) for _endpoint in range(reader.read_unsigned() - 1)]
         reader.take_bytes(4)  # the supported levels of kraft.version
-        reader.skip_tags()
-        reader.skip_tags()
+        reader.read_tags()
+        reader.read_tags()
         directory_id = base64.urlsafe_b64encode(directory).decode().rstrip("=")
         voters.append({"node_id": node_id, "directory_id": directory_id, "endpoints": endpoints})
     return voters
@@ -134,7 +140,7 @@ def parse_voters(value: bytes) -> list[dict[str, Any]]:
 
 def _read_endpoint(reader: Reader) -> dict[str, Any]:
     endpoint = {"name": reader.read_string(), "host": reader.read_string(), "port": reader.read_number(2)}
-    reader.skip_tags()
+    reader.read_tags()
     return endpoint
 
 

@@ -1,19 +1,58 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Read how far the copy of a partition on this host reaches."""
+"""Read how far the copies of partitions on this host reach, and whether segments of them were deleted."""
 
 from __future__ import annotations
 
+import contextlib
 import os
 import struct
+from collections.abc import Collection
 from typing import Optional
 
+from .._guard.actions import Copy
 from .info import read_text
 from .kafka_files import list_names
 from .metadata_log import SEGMENT, Position, read_batches
+from .partition_names import PASSED_OVER
 
 # An entry of a segment's index: an offset from the segment's first one, and the position of its batch.
 INDEX_ENTRY = struct.Struct(">ii")
+
+
+def read_copies(directory: str, names: Collection[str]) -> dict[str, Copy]:
+    """Return the copies of these partitions in a data directory, without those that a failed disk does not let read."""
+    committed, compacted = (_read_checkpoint(directory, kind) for kind in ("replication-offset", "cleaner-offset"))
+    # With tiered storage, Kafka itself deletes local segments that are still part of the log.
+    is_tiered, copies = os.path.isdir(os.path.join(directory, PASSED_OVER)), {}
+    for name in names:
+        folder = os.path.join(directory, name)
+        with contextlib.suppress(OSError):
+            if end := read_log_end(folder):
+                start, is_cut = _find_start(folder, name in compacted)
+                copies[name] = Copy(*end, start, is_cut and not is_tiered, committed.get(name, 0))
+    return copies
+
+
+def _read_checkpoint(directory: str, kind: str) -> dict[str, int]:
+    """Return the offsets in a checkpoint file: a version, a count, and then a topic, a partition and an offset on each line."""
+    rows = (line.split() for line in read_text(os.path.join(directory, f"{kind}-checkpoint")).splitlines()[2:])
+    return {f"{row[0]}-{row[1]}": int(row[2]) for row in rows if len(row) == 3 and row[2].isdecimal()}
+
+
+def _find_start(folder: str, is_compacted: bool) -> tuple[int, bool]:
+    """Return the offset from which no segment is missing, and whether one is missing before it.
+
+    When Kafka deletes the oldest segments, it also moves the first entry of `leader-epoch-checkpoint`. Only compaction leaves gaps.
+    """
+    segments = [name for name in list_names(folder) if SEGMENT.fullmatch(name)]
+    for name, following in reversed([] if is_compacted else list(zip(segments, segments[1:]))):
+        end = _read_segment_end(os.path.join(folder, name))
+        if (end.offset if end else int(name[:20])) < int(following[:20]):
+            return int(following[:20]), True
+    first = int(segments[0][:20])
+    declared = min((entry.offset for entry in _read_epochs(folder)), default=first)
+    return max(first, declared), declared < first
 
 
 def read_log_end(folder: str) -> Optional[Position]:
@@ -27,7 +66,7 @@ def read_log_end(folder: str) -> Optional[Position]:
         if end:
             return Position(end.epoch, max(end.offset, begin))
     # Retention has deleted every message, or there never was one.
-    return Position(_read_last_epoch(folder), begin)
+    return Position(max((entry.epoch for entry in _read_epochs(folder)), default=-1), begin)
 
 
 def _read_segment_end(path: str) -> Optional[Position]:
@@ -45,14 +84,18 @@ def _read_last_indexed(path: str) -> int:
     """Return the position in the last entry; the index of the active segment is padded with zeros."""
     try:
         with open(path, "rb") as stream:
+            stream.seek(max(os.fstat(stream.fileno()).st_size - INDEX_ENTRY.size, 0))
             index = stream.read()
+            if not any(index):
+                stream.seek(0)
+                index = stream.read()
     except FileNotFoundError:
         return 0
     last = (len(index.rstrip(b"\0")) - 1) // INDEX_ENTRY.size * INDEX_ENTRY.size
     return max(int(INDEX_ENTRY.unpack_from(index, last)[1]), 0) if 0 <= last <= len(index) - INDEX_ENTRY.size else 0
 
 
-def _read_last_epoch(folder: str) -> int:
-    """Return the last epoch in `leader-epoch-checkpoint`: a version, a count, and then an epoch with its first offset on each line."""
-    entries = [line.split() for line in read_text(os.path.join(folder, "leader-epoch-checkpoint")).splitlines()[2:]]
-    return max((int(words[0]) for words in entries if words and words[0].isdecimal()), default=-1)
+def _read_epochs(folder: str) -> list[Position]:
+    """Return `leader-epoch-checkpoint`: a version, a count, and then an epoch with its first offset on each line."""
+    rows = (line.split() for line in read_text(os.path.join(folder, "leader-epoch-checkpoint")).splitlines()[2:])
+    return [Position(*map(int, row)) for row in rows if len(row) == 2 and all(map(str.isdecimal, row))]

@@ -11,6 +11,7 @@ from typing import Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from . import process_state as _loaded_state
+from .hold import read_hold
 from .info import parse_assignments, read_text
 from .installation import OWN_OPTIONS, describe_process, find_processes
 from .restart_requests import find_served, read_marks, read_requests
@@ -63,7 +64,8 @@ def report_process(
 ) -> dict[str, Any]:
     """Read the unit in the option `unit`, the `copies` from its start, and the files in `folder` that its next start would load."""
     state = show_unit(module)
-    pid = int(state.get("MainPID") or 0)
+    # A node that runs as a controller only has to be started like a stopped one.
+    pid = 0 if read_hold() else int(state.get("MainPID") or 0)
     monotonic = int(state.get("ExecMainStartTimestampMonotonic") or 0)
     before = read_predecessor(pid)
     loaded = before or _loaded_state.read_loaded(copies, reveal, secrets)

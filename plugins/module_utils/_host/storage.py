@@ -9,6 +9,7 @@ of what was formatted where, kept off the data disks.
 from __future__ import annotations
 
 import base64
+import contextlib
 import glob
 import json
 import os
@@ -16,14 +17,16 @@ import stat
 import uuid
 from typing import Any, Optional
 
+from .._base.confirmations import split_items
 from .._files.java_properties import parse_properties
 from .info import group_name, read_text, user_name
 from .kafka_files import find_foreign, list_partitions
-from .metadata_log import is_static_quorum
+from .metadata_log import FOLDER, is_static_quorum
 from .mounts import MOUNTS, MountTable, mountpoint_of, parse_mounts
 from .partition_names import LOST_FOUND, is_partition
 
 MANIFEST = "/etc/kafka/manifest.json"
+CONFIG = "/etc/kafka/server.properties"
 MANIFEST_KEYS = {"cluster_id", "cluster_name", "directories", "initial_controllers", "node_id", "started"}
 ACCESS_LIST = "system.posix_acl_access"
 
@@ -163,6 +166,30 @@ def describe_directories(paths: list[str], table: MountTable) -> list[dict[str, 
         else {**item, "foreign": find_foreign(item["path"])[:3]}
         for item in found
     ]
+
+
+def read_layout(config: str = CONFIG) -> tuple[str, list[str]]:
+    """Return the metadata directory and the data directories with which Kafka would start now; a controller has none of the latter."""
+    properties = parse_properties(read_text(config))
+    data = split_items(properties.get("log.dirs")) if "broker" in properties.get("process.roles", "") else []
+    return properties.get("metadata.log.dir", ""), data
+
+
+def list_former(paths: list[str]) -> list[str]:
+    """Return the directories that the manifest lists besides these: they have left the inventory."""
+    return [path for path in (read_manifest() or {}).get("directories", {}) if path not in paths]
+
+
+def find_metadata_logs(paths: list[str]) -> list[dict[str, Any]]:
+    """Return where a node has a metadata log besides the first of its directories. A disk that has failed has none."""
+    found = []
+    for path in [*paths[1:], *list_former(paths)] if paths else ():
+        with contextlib.suppress(OSError):
+            if os.path.isdir(os.path.join(path, FOLDER)):
+                found.append(
+                    {"path": path, "meta": meta_properties(path), "has_partitions": list_partitions(path) != [FOLDER]}
+                )
+    return found
 
 
 def read_manifest(path: str = MANIFEST) -> Optional[dict[str, Any]]:

@@ -56,6 +56,12 @@ class HostResults:
     data = Registered()
     health = Registered()
     guard = Registered()
+    # The starts of brokers.
+    exposed = Registered()
+    recorded = Registered()
+    copies = Registered()
+    starts = Registered()
+    hold = Registered()
     features = Registered()
     clients = Registered()
     # Decisions, the same on all hosts.

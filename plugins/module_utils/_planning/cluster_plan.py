@@ -21,8 +21,9 @@ from .change_plan import ChangePlan, plan_changes
 from .components import find_components, format_components
 from .controller_addresses import describe_moved, find_unsafe_moves
 from .difference import RESTART
+from .disks import DiskChange, find_disk_change
 from .dynamic_keys import find_claims, find_dynamic_keys
-from .membership import describe_joining, find_unsafe_starts
+from .membership import describe_held, describe_joining, find_unsafe_starts, find_verdict
 from .node_input import ClusterState, NodeState, read_node_state
 from .operation import CLUSTER, DELETE
 from .options import Options
@@ -37,7 +38,11 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
     """Plan one cluster from the results of the nodes that answered. The data for the tasks belongs to the first phase."""
     desired = {host: complete_properties(model, host)[0] for host in model.clusters[name].nodes}
     facts = {
-        host: {**_plan_facts.gather_facts(host, result), "log_config": build_log_config(model, host)}
+        host: {
+            **_plan_facts.gather_facts(host, result),
+            "log_config": build_log_config(model, host),
+            "disks": find_disk_change(model.nodes[host], result),
+        }
         for host, result in results.items()
     }
     health = find_health(results, results)
@@ -65,6 +70,7 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
     lines = format_components(components)
     if not options.settle:
         lines += describe_joining(model, name, results) + describe_moved(model, name, results)
+        lines += [] if plan.refused or not options.set_up else describe_held(model, name, results)
     # That nothing differs is only true if no component does.
     own = plain["lines"] if plan.differs or not lines else []
     return {
@@ -80,6 +86,8 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
             ],
         },
         "staged": {} if options.settle else stage_files(phase, on_disk, open_to_change),
+        "held": find_verdict(model, name, results).get("held", []),
+        "disks": {host: asdict(found["disks"]) for host, found in facts.items() if found["disks"] != DiskChange()},
         "claimed": find_claims(phase.operations, noted, keys),
         "dynamic_keys": {host: found for host, found in keys.items() if found or noted[host]},
         "until_restart": sorted({key for found in keys.values() for key in found} - declared),

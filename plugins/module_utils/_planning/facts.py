@@ -145,6 +145,8 @@ def planner_input(node: Facts, version: str, desired: dict[str, str], facts: Fac
         "need_daemon_reload": bool(state["unit"]["need_daemon_reload"]),
         "cluster_id": facts["decision"].get("cluster_id", ""),
         "replicas": facts["data"].get("replicas", {}),
+        "disks": facts.get("disks"),
+        "metadata_is_free": bool(facts["decision"].get("metadata_from") or facts["decision"].get("metadata_is_new")),
         "beyond": facts["data"].get("beyond", {}),
         "owned": state["disk"]["dynamic_keys"],
         "left_alone": "masked" if state["unit"]["state"] == "masked" else "",

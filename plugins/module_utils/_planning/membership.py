@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which nodes join a running cluster, and whether one may start with an empty disk."""
+"""Which nodes join a running cluster, and whether one may start with the disks that it has."""
 
 from __future__ import annotations
 
@@ -8,11 +8,12 @@ from collections.abc import Iterator
 from typing import Any
 
 from .._admin.voters import parse_directory
+from .._base.next_step import NextStep, Refusal
+from .._guard.verdict import RECOVER_QUORUM
 from .._model.model import Model, Node
 from .._model.results import RunResults, find_decision, find_health
+from .._preflight.moved_directories import find_metadata
 from .difference import FORBIDDEN, Difference
-
-NOT_ASKED = "must not start empty: no running node could be asked about the other copies. Start Kafka on the other nodes, then run again"
 
 
 def find_joining(model: Model, results: RunResults) -> list[str]:
@@ -36,21 +37,44 @@ def describe_joining(model: Model, name: str, results: RunResults) -> list[str]:
     return [f"{host}: joins the quorum as a voter once it has caught up; no other node restarts" for host in joining]
 
 
+def find_verdict(model: Model, name: str, results: RunResults) -> dict[str, Any]:
+    """Return what the guard has said about the brokers that start; empty if none does."""
+    return next(
+        (results[host].starts for host in model.clusters[name].nodes if host in results and results[host].starts), {}
+    )
+
+
+def describe_held(model: Model, name: str, results: RunResults) -> list[str]:
+    """Return a line for each broker that has to wait for others."""
+    held = find_verdict(model, name, results).get("held", ())
+    return [f"{host}: is held back at first, and starts when no partition would lose messages by that" for host in held]
+
+
 def find_unsafe_starts(model: Model, name: str, results: RunResults) -> Iterator[Difference]:
-    """Yield what the guard has against the nodes that would start with an empty disk. Without its answer, they must not start."""
+    """Yield what the guard has against the nodes that would start."""
+    refusals = [
+        Refusal(item["reason"], NextStep(**item["step"]))
+        for item in find_verdict(model, name, results).get("refusals", ())
+    ]
+    for why, step in [*_find_empty_voters(model, name, results), *refusals]:
+        yield Difference(name, "disks", "incomplete", "incomplete", FORBIDDEN, why, refused=True, step=step)
+
+
+def _find_empty_voters(model: Model, name: str, results: RunResults) -> Iterator[Refusal]:
+    """Without the guard's answer, controllers must not start empty."""
     question = find_decision(results, "preflight").get("guard", {}).get(name)
-    if not question:
-        return
     answers = (results[host].guard for host in model.clusters[name].nodes if host in results)
-    refusals = next((answer["refusals"] for answer in answers if "refusals" in answer), None)
-    emptied = {*question["brokers"], *question["controllers"]}
-    hosts = ", ".join(node.name for node in model.nodes_of(name) if node.node_id in emptied)
-    for why in [f"{hosts} {NOT_ASKED}"] if refusals is None else refusals:
-        yield Difference(name, "disks", "empty", "empty", FORBIDDEN, why, refused=True)
+    answer = next((answer for answer in answers if "refusals" in answer), None)
+    if question and answer:
+        yield from (
+            Refusal(why, NextStep(**step)) for why, step in zip(answer["refusals"], answer.get("next_steps", ()))
+        )
+    elif question and question["controllers"]:
+        hosts = ", ".join(node.name for node in model.nodes_of(name) if node.node_id in question["controllers"])
+        yield Refusal(f"{hosts} must not start empty: no running node could be asked about the quorum", RECOVER_QUORUM)
 
 
 def _identify(node: Node, results: RunResults) -> tuple[int, Any]:
     """Return a controller's id, and the id of its metadata directory, None if that is empty."""
-    directories = results[node.name].report["report"]["directories"]
-    meta = next((item["meta"] for item in directories if item["path"] == node.metadata_log_dir), None)
+    meta = find_metadata(results[node.name].report["report"], node.metadata_log_dir, node.log_dirs)["meta"]
     return node.node_id, parse_directory(meta["directory_id"]) if meta else None

@@ -20,6 +20,7 @@ from .._config.update_mode import cluster_wide, ignored_by
 from .._rolling.order import RollNode
 from .data_loss import Beyond, add_sizes
 from .difference import Difference
+from .disks import DiskChange
 from .options import Options
 
 
@@ -57,6 +58,9 @@ class NodeState:
     found_cluster_id: str = ""
     replicas: Mapping[str, int] = field(default_factory=dict)
     beyond: Mapping[str, Beyond] = field(default_factory=dict)
+    disks: DiskChange = field(default_factory=DiskChange)
+    metadata_is_free: bool = False
+    """Whether the metadata directory may change: the run moves the log there, or the stopped node has none anywhere."""
     owned: frozenset[str] = frozenset()
     left_alone: str = ""
     rack: Optional[str] = None
@@ -247,6 +251,8 @@ def read_node_state(data: Mapping[str, Any]) -> NodeState:
             key: Beyond(int(size["bytes"]), int(size["of"]), frozenset(size["own"]))
             for key, size in (data.get("beyond") or {}).items()
         },
+        disks=data.get("disks") or DiskChange(),
+        metadata_is_free=bool(data.get("metadata_is_free")),
         owned=frozenset(head_of(key) for key in data.get("owned") or ()),
         left_alone=str(data.get("left_alone") or ""),
         rack=data.get("rack"),

@@ -15,6 +15,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Optional
 
+from .._base.confirmations import split_items
 from .._config import synonyms
 from .._config.update_mode import (
     CLEARS_ELR,
@@ -28,8 +29,9 @@ from .._config.update_mode import (
     node_scope_works,
 )
 from .difference import ABSENT, DYNAMIC_CLUSTER, DYNAMIC_NODE, NONE, RESTART, Difference, show_value
+from .directory_drain import CORDON, EVERY_DIRECTORY
 from .node_input import Cluster, NodeState
-from .operation import DELETE, SET
+from .operation import BROKER, DELETE, SET, Operation
 from .property import Property
 
 Lines = list[Difference]
@@ -190,9 +192,31 @@ def find_unmanaged(node: NodeState, cluster: Cluster) -> Lines:
         for source, where in ((synonyms.FROM_NODE, NODE), (synonyms.FROM_CLUSTER, CLUSTER)):
             prop = Property(node, cluster, key)
             value = prop.override(source)
-            if value is not None and not _is_ours(prop, where):
+            if value is not None and (key, where) == (CORDON, NODE) and (stale := _find_stale_cordon(prop, value)):
+                lines.append(stale)
+            elif value is not None and not _is_ours(prop, where):
                 lines.append(_unmanaged(prop, value, where))
     return lines
+
+
+def _find_stale_cordon(prop: Property, value: str) -> Optional[Difference]:
+    """Return the removal of directories that the broker does not have from its cordon."""
+    known = {EVERY_DIRECTORY, *split_items(prop.node.before.get("log.dirs"))}
+    kept = [path for path in split_items(value) if path in known]
+    if kept == split_items(value) or "log.dirs" not in prop.node.before:
+        return None
+    reason = "names a directory that the broker does not have, so Kafka applies none of its dynamic values"
+    operation = Operation(BROKER, prop.node.roll_node.node_id, CORDON, ",".join(kept) or None)
+    return Difference(
+        prop.node.host,
+        CORDON,
+        value,
+        operation.value or ABSENT,
+        DYNAMIC_NODE,
+        reason,
+        DYNAMIC_NODE,
+        operation=operation,
+    )
 
 
 def _is_ours(prop: Property, where: str) -> bool:

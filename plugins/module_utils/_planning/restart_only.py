@@ -3,10 +3,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Optional
 
 from .._base.identity import NODE_FILE
-from .._base.text import shorten_changes
+from .._base.next_step import NextStep
+from .._base.text import count_things, shorten_changes
 from .._config.listeners import DYNAMIC, STATIC
 from .._config.synonyms import current_value, stated_value
 from .difference import ABSENT, FORBIDDEN, NONE, RESTART, Difference
@@ -18,9 +20,8 @@ IDENTITY = {
     "broker.id": "a node's id cannot change: with another id it would be a new node on this node's disks",
     "process.roles": "a node's roles cannot change: remove it from the cluster and add it again",
     STATIC: "a static quorum cannot change its controllers while it runs: some nodes would follow the old ones, others the new ones",
-    "metadata.log.dir": "Kafka would start with an empty metadata log: replace the node instead",
 }
-DIRECTORIES = ("log.dirs", "log.dir")
+DIRECTORIES, METADATA = ("log.dirs", "log.dir"), "metadata.log.dir"
 # Read at the first start. Later, a node finds the controllers in its metadata log (KIP-853), so adding one restarts no node.
 BOOTSTRAP = DYNAMIC
 # Reloaded while Kafka runs (log4j2's monitorInterval, the agent's hot reload), so they never need a restart.
@@ -36,6 +37,7 @@ def fixed_changes(node: NodeState, cluster: Cluster) -> list[Difference]:
     lines = [
         *_cluster_id(node),
         *_identity(node),
+        *_metadata_directory(node),
         *_directories(node),
         *compare_versions(node, cluster),
         *_process(node),
@@ -52,7 +54,7 @@ def fixed_changes(node: NodeState, cluster: Cluster) -> list[Difference]:
 
 def is_fixed(key: str) -> bool:
     """Return whether this module handles a property."""
-    return key in IDENTITY or key in DIRECTORIES or key == BOOTSTRAP
+    return key in IDENTITY or key in DIRECTORIES or key in (METADATA, BOOTSTRAP)
 
 
 def _refused(node: NodeState, what: str, old: str, new: str, reason: str) -> Difference:
@@ -98,27 +100,58 @@ def _identity(node: NodeState) -> list[Difference]:
     return lines
 
 
+def _metadata_directory(node: NodeState) -> list[Difference]:
+    old, new = _before(node, METADATA), stated_value(METADATA, node.desired)
+    if old is None or new is None or old == new:
+        return _only_the_file(node, METADATA)
+    if node.metadata_is_free and not node.predecessor:
+        return [
+            Difference(
+                node.host, METADATA, old, new, RESTART, "the metadata log moves there while Kafka is stopped", RESTART
+            )
+        ]
+    reason = "the metadata log can only be moved between two directories of its own, and the new one must be empty"
+    text = (
+        f"Restore kafka_metadata_log_dir. Or stop Kafka on {node.host}, delete the folder __cluster_metadata-0 in {old}, and let the "
+        "node copy the log from the quorum"
+    )
+    step = NextStep(text, "replace", {"kafka_replace": node.host})
+    return [replace(_refused(node, METADATA, old, new, reason), step=step)]
+
+
 def _directories(node: NodeState) -> list[Difference]:
+    """Return a change of the data directories. Whether the cluster can spare the copies in a failed one is for the guard to say."""
     key = next((directory for directory in DIRECTORIES if directory in node.desired), DIRECTORIES[0])
     old, new = _before(node, key), stated_value(key, node.desired)
     if old is None or new is None or _items(old) == _items(new):
-        return _only_the_file(node, key)
-    held = [_holds(node, path) for path in sorted(_items(old) - _items(new))]
-    reasons = [reason for reason in held if reason]
-    if reasons:
-        return [_refused(node, key, old, new, "; ".join(reasons))]
-    added = sorted(_items(new) - _items(old))
-    reason = (
-        f"{', '.join(added)} is formatted before the restart" if added else "the removed directories hold no replicas"
-    )
+        reason = "the new disk is formatted before the restart"
+        swapped = [
+            Difference(node.host, path, "blank", "formatted", RESTART, reason, RESTART) for path in node.disks.blank
+        ]
+        return [*_only_the_file(node, key), *swapped]
+    dropped, added = sorted(_items(old) - _items(new)), sorted(_items(new) - _items(old))
+    if dropped and node.predecessor:
+        return [
+            _refused(
+                node, key, old, new, "take the node over with the directories that it has, and change them afterwards"
+            )
+        ]
+    reasons = [f"{', '.join(added)} is formatted before the restart"] if added else []
+    reasons += [_describe_dropped(node, path) for path in dropped]
+    reasons += ["that takes two restarts"] if node.disks.kept_meanwhile else []
+    reason = "it follows the metadata directory" if node.role == "controller" else "; ".join(reasons)
     return [Difference(node.host, key, old, new, RESTART, reason, RESTART)]
 
 
-def _holds(node: NodeState, path: str) -> str:
+def _describe_dropped(node: NodeState, path: str) -> str:
     count = node.replicas.get(path)
     if count is None:
-        return f"cannot tell whether {path} still holds replicas: start Kafka with it once more"
-    return f"{path} still holds {count} replicas: move them away first" if count else ""
+        return f"{path} is {'not in use' if node.running else 'left behind'}, and the broker copies what it lacks from the other brokers"
+    return (
+        f"{path} leaves after its {count_things(count, 'replica')} moved to the other directories"
+        if count
+        else f"{path} holds no replicas"
+    )
 
 
 def _process(node: NodeState) -> list[Difference]:

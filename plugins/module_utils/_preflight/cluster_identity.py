@@ -12,16 +12,31 @@ The rules keep a cluster's identity and its committed metadata (KIP-853, KIP-858
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Optional
 
 from .._base.addresses import normalize_host
 from .._base.endpoint import Endpoint
-from .._base.problems import Problem
-from .directories import Disk, Manifest, check_formatted, check_place, check_same, check_unformatted, is_replaceable
+from .._base.next_step import NextStep
+from .._base.problems import Obstacle, Problem
+from .._guard.start_refusals import advise_replacement
+from .directories import (
+    Disk,
+    Manifest,
+    check_formatted,
+    check_place,
+    check_same,
+    check_twice,
+    check_unformatted,
+    is_replaceable,
+)
+from .moved_directories import find_metadata, find_record
 from .takeover import find_strangers
 
 Report = dict[str, Any]
+RECOVER = NextStep(
+    "Mount the disks of the controllers. If they are lost, see what a recovery would do", "recover_quorum"
+)
 
 
 @dataclass(frozen=True)
@@ -99,8 +114,9 @@ def join_member(
     """Combine the model, the node's report and what the operator accepted, by directory or by naming the node as `replaced`."""
     if report is None:
         return Member(node, None, in_run=in_run)
-    records = (report["manifest"] or {}).get("directories", {})
     found = {item["path"]: item for item in report["directories"]}
+    found[node["metadata_log_dir"]] = find_metadata(report, node["metadata_log_dir"], node["log_dirs"])
+    records = {path: find_record(report, found[path], directories_of(node)) for path in directories_of(node)}
     name = node["name"]
     if replaced:
         accepted |= {
@@ -121,7 +137,7 @@ def check_disks(members: list[Member]) -> list[Problem]:
         for disk in item.disks:
             problems += check_formatted(disk, item.manifest) if disk.meta else check_unformatted(disk)
             problems += check_place(disk)
-        problems += check_same(item.disks)
+        problems += check_same(item.disks) + check_twice(item.disks)
     return problems
 
 
@@ -190,14 +206,27 @@ def check_lost(name: str, members: list[Member], cluster_id: str) -> list[Proble
         "Mount the controllers' disks. If they are lost, run recover_quorum.yml. Only if you give up that cluster and all its data: "
         "stop Kafka, remove /etc/kafka/manifest.json and empty Kafka's directories on every node, and run again"
     )
-    return [Problem("", "kafka_cluster_name", name, why, fix)]
+    return [Obstacle("", "kafka_cluster_name", name, why, fix, RECOVER)]
+
+
+def lead_to_recovery(members: list[Member], problems: list[Problem]) -> list[Problem]:
+    """Return the problems with another way out if a majority of the controllers is blank: replace.yml needs a quorum."""
+    voters = [item for item in members if item.is_controller and item.report and _was_voter(item, members)]
+    blank = [item for item in voters if not item.metadata_disk.meta]
+    if 2 * len(blank) <= sum(item.is_controller for item in members):
+        return problems
+    return [replace(item, step=RECOVER) if isinstance(item, Obstacle) else item for item in problems]
+
+
+def _was_voter(member: Member, members: list[Member]) -> bool:
+    recorded = (item.manifest["initial_controllers"] for item in members if item.manifest)
+    first = {voter.partition("@")[0] for text in recorded for voter in text.split(",")}
+    return member.metadata_disk.was_formatted or str(member.node["node_id"]) in first
 
 
 def check_blank_controllers(members: list[Member]) -> list[Problem]:
     """Reject controllers that were voters when the cluster started, and have no metadata log now. New ones join as observers."""
-    recorded = (item.manifest["initial_controllers"] for item in members if item.manifest)
-    voters = {voter.partition("@")[0] for text in recorded for voter in text.split(",")}
-    problems = []
+    problems: list[Problem] = []
     for item in members:
         if (
             item.report is None
@@ -207,11 +236,15 @@ def check_blank_controllers(members: list[Member]) -> list[Problem]:
             or item.metadata_disk.accepted
         ):
             continue
-        if item.metadata_disk.was_formatted or str(item.node["node_id"]) not in voters:
+        if item.metadata_disk.was_formatted or not _was_voter(item, members):
             continue  # an emptied disk has its own message
         why = "is a blank controller, but the cluster has started without it: as a voter with an empty log it could lose committed metadata"
         fix = f"Mount its disk. If the disk or the host was replaced, run replace.yml with kafka_replace={item.name}"
-        problems.append(Problem(item.name, "kafka_metadata_log_dir", item.metadata_disk.path, why, fix))
+        problems.append(
+            Obstacle(
+                item.name, "kafka_metadata_log_dir", item.metadata_disk.path, why, fix, advise_replacement(item.name)
+            )
+        )
     return problems
 
 
@@ -326,6 +359,7 @@ def judge_cluster(name: str, members: list[Member]) -> Decision:
     else:
         cluster_id = known[0]
         problems += check_lost(name, members, cluster_id) or check_blank_controllers(members)
+        problems = lead_to_recovery(members, problems)
         voters = next((item.manifest["initial_controllers"] for item in members if item.manifest), "")
     nodes = {item.name: plan_node(item, cluster_id, voters, first_start) for item in members if item.report is not None}
     return Decision(cluster_id, problems, nodes, first_start)
@@ -354,4 +388,18 @@ def plan_node(item: Member, cluster_id: str, voters: str, first_start: bool) -> 
         "added": added_directories(item),
         "manifest": planned_manifest(item, cluster_id, voters),
         "started": item.started,
+        **{name: value for name, value in describe_special(item, first_start).items() if value},
+    }
+
+
+def describe_special(item: Member, first_start: bool) -> dict[str, Any]:
+    """Return what holds for few nodes."""
+    is_named = any(disk.accepted for disk in item.disks)
+    has_other_log = bool(item.report and item.report.get("metadata_logs"))
+    return {
+        "first_start": first_start,
+        "is_unknown": not item.manifest and not is_named and not first_start,
+        "has_former": bool(set((item.manifest or {}).get("directories", ())) - {disk.path for disk in item.disks}),
+        "metadata_from": item.metadata_disk.found.get("moved_from", ""),
+        "metadata_is_new": not item.is_active and not has_other_log and not first_start,
     }

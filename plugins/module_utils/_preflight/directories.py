@@ -7,7 +7,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any, Optional
 
-from .._base.problems import Problem
+from .._base.next_step import AGAIN, NextStep
+from .._base.problems import Obstacle, Problem
+from .._base.text import shorten_names
+from .._guard.start_refusals import advise_replacement
 from .._host.partition_names import LOST_FOUND
 
 Manifest = dict[str, Any]
@@ -51,9 +54,17 @@ class Disk:
         """Return a problem with this directory."""
         return Problem(self.host, self.variable, self.path, why, fix)
 
-    def accept_hint(self, then: str) -> str:
-        """Return how to confirm that the directory is as intended."""
-        return f"If this is intended: -e {ACCEPT}={self.host}:{self.path} ({then})"
+    def doubt(self, why: str, mount: str, then: str) -> Problem:
+        """Return a problem that the operator ends by confirming that the directory is as intended."""
+        place = f"{self.host}:{self.path}"
+        step = NextStep(
+            "Mount the correct disks. If those that are there now are intended, accept them", AGAIN, {ACCEPT: place}
+        )
+        if not self.meta:
+            step = advise_replacement(self.host, "" if is_replaceable(self.found, self.record) else place)
+        return Obstacle(
+            self.host, self.variable, self.path, why, f"{mount}If this is intended: -e {ACCEPT}={place} ({then})", step
+        )
 
 
 # Directories that a unit with ProtectHome or PrivateTmp sees as empty; systemd.exec(5).
@@ -86,6 +97,17 @@ def check_same(disks: list[Disk]) -> list[Problem]:
     return problems
 
 
+def check_twice(disks: list[Disk]) -> list[Problem]:
+    """Reject a directory that comes back with partitions which the broker has copied elsewhere meanwhile: Kafka would not start."""
+    problems = []
+    for disk in (disk for disk in disks if disk.meta and not disk.record):
+        others = {name for other in disks if other is not disk for name in other.found.get("partitions", ())}
+        if twice := sorted(others.intersection(disk.found.get("partitions", ()))):
+            why = f"has old copies of {shorten_names(twice, 3)}, which the broker now keeps in another directory"
+            problems.append(disk.problem(why, "Empty it, or take it out of kafka_log_dirs"))
+    return problems
+
+
 def way_out(path: str, strangers: list[str], formatted: bool) -> str:
     """Return what to do about unexpected directories. The root of a file system always gets lost+found again."""
     if LOST_FOUND not in strangers or formatted:
@@ -99,7 +121,12 @@ def explain_unusable(found: dict[str, Any]) -> list[tuple[str, str]]:
     if found["is_other"]:
         faults.append(("exists but is not a directory", "Use another path, or move it away"))
     if "ro" in found["options"]:
-        faults.append((f"is on {found['mountpoint']}, which is mounted read-only", "Mount it read-write"))
+        faults.append(
+            (
+                f"is on {found['mountpoint']}, which is mounted read-only",
+                "Mount it read-write. If a data disk has failed, take it out of kafka_log_dirs",
+            )
+        )
     if found["closed_parent"]:
         why = f"is not accessible to the user kafka: other users may not enter {found['closed_parent']}"
         faults.append((why, f"Allow it (chmod o+x {found['closed_parent']}), or use another directory"))
@@ -133,11 +160,11 @@ def check_formatted(disk: Disk, manifest: Optional[Manifest]) -> list[Problem]:
         return problems
     if disk.record is None:
         why = f"is already formatted (cluster id {meta['cluster_id']}), but this node has no record of it"
-        return [disk.problem(why, disk.accept_hint("its data is kept"))]
+        return [disk.doubt(why, "", "its data is kept")]
     expected = disk.record.get("directory_id", "")
     if expected and meta["directory_id"] != expected:
         why = f"is not the directory that was formatted here: expected directory id {expected}, found {meta['directory_id']}"
-        return [disk.problem(why, disk.accept_hint("its data is kept"))]
+        return [disk.doubt(why, "", "its data is kept")]
     return check_mount(disk, "its data is kept")
 
 
@@ -152,7 +179,7 @@ def check_unformatted(disk: Disk) -> list[Problem]:
         where = f"it was on {disk.record['mountpoint']} ({disk.record['fstype']})" if disk.record else ""
         now = f"is on {disk.found['mountpoint']} ({disk.found['fstype']})"
         why = f"was formatted before but is now empty (not mounted?): {where}, and now {now}"
-        return [disk.problem(why, "Mount the disk. " + disk.accept_hint("it will be formatted again"))]
+        return [disk.doubt(why, "Mount the disk. ", "it will be formatted again")]
     if disk.found["entries"] and disk.record is None:
         why = f"is not formatted, but contains {disk.found['entries']} files that are not Kafka's"
         return [disk.problem(why, "Use an empty directory, or move the files away")]
@@ -178,4 +205,4 @@ def check_mount(disk: Disk, then: str) -> list[Problem]:
     expected = " ".join(filter(None, [record["mountpoint"], record["uuid"]]))
     found = " ".join(filter(None, [disk.found["mountpoint"], disk.found["uuid"]]))
     why = f"is not on the file system where it was formatted: expected {expected}, found {found}"
-    return [disk.problem(why, "Mount the correct disk. " + disk.accept_hint(then))]
+    return [disk.doubt(why, "Mount the correct disk. ", then)]

@@ -11,104 +11,145 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple, Optional
 
+from .._base.next_step import AGAIN, NO_LIMIT, NextStep, Refusal
 from .._base.text import count_things, shorten_names
-from .._guard.actions import Copies, ElectUnclean, Known
-from .._guard.verdict import judge_action
-from .._host.metadata_log import Position
+from .._guard.actions import Copies, Copy, Disks, ElectUnclean, Known, list_partitions
+from .._guard.ranking import find_copies, has_spare_copy, is_short, rank_copies
+from .._guard.start_refusals import CONFIRM, WITHOUT, advise_election, advise_return, advise_start
+from .._guard.verdict import START_NODES, judge_action
 
-VARIABLE = "kafka_recover_without"
 SHOWN = 20
-# By broker whose disks were read, the end of each copy that it has.
-Ends = Mapping[int, Mapping[str, Position]]
 
 
 class Choice(NamedTuple):
-    """The copies of a partition that were read, the best first, and the broker that is to lead it, if any."""
+    """The copies of a partition, the best first; the broker that is to lead it, or else the one that has to come back."""
 
     partition: Copies
-    ranked: list[int]
-    leader: Optional[int]
+    copies: dict[int, Copy]
+    leader: Optional[int] = None
+    needed: Optional[int] = None
 
 
 @dataclass(frozen=True)
 class Election:
-    """What a recovery would do. With problems, nothing is elected."""
+    """What a recovery would do. With problems, nothing is elected. `steps` lead on for the partitions that get no leader in this run."""
 
     lines: list[str]
     problems: list[str] = field(default_factory=list)
     leaders: dict[str, int] = field(default_factory=dict)
+    steps: list[NextStep] = field(default_factory=list)
 
 
-def choose_leader(partition: Copies, known: Known, ends: Ends) -> Choice:
-    """Choose the best copy, unless its broker has only to be started: that loses nothing, and needs no unclean election."""
+def choose_leader(
+    partition: Copies, known: Known, disks: Mapping[int, Disks], given_up: Collection[int], lost: Collection[str]
+) -> Choice:
+    """Choose the best copy, unless a broker has only to be started: that loses nothing, and needs no unclean election.
+
+    A broker that is `given_up` is not waited for if a serving copy is as good. Copies of the hosts and topics in `lost` do not count.
+    """
     serving = known.serving(partition)
-    found = [node for node in partition.replicas if partition.name in ends.get(node, {})]
-    ranked = sorted(found, key=lambda node: (ends[node][partition.name], node in serving), reverse=True)
-    comes_back = partition.awaited & set(found) - serving
-    return Choice(partition, ranked, ranked[0] if ranked and ranked[0] in serving and not comes_back else None)
+    found = {
+        node: copy
+        for node, copy in find_copies(partition, disks).items()
+        if node in serving or node not in given_up or not {known.name(node), partition.topic}.intersection(lost)
+    }
+    ranks = rank_copies(partition, found)
+    copies = {
+        node: found[node] for node in sorted(found, key=lambda node: (ranks[node], node in serving), reverse=True)
+    }
+    awaited = (node for node in copies if node in partition.awaited - serving and node not in given_up)
+    needed = next((node for node in awaited if not is_short(partition, node, disks)), None)
+    best = next(iter(copies), None)
+    if needed is None and best in serving and not copies[best].left_in:
+        return Choice(partition, copies, leader=best)
+    return Choice(partition, copies, needed=best if needed is None else needed)
 
 
-def plan_election(known: Known, ends: Ends, given_up: Collection[int]) -> Election:
+def plan_election(
+    known: Known, disks: Mapping[int, Disks], given_up: Collection[int], lost: Collection[str] = ()
+) -> Election:
     """Plan the elections of one cluster. Without brokers that the operator has `given_up`, only describe them."""
     if known.partitions is None:
-        return Election([], [f"no broker answered ({known.reason}). Start Kafka on the brokers that have their disks"])
-    choices = [choose_leader(item, known, ends) for item in known.partitions if item.leader < 0]
+        return Election([], [f"no broker answered ({known.reason})"], steps=[START_NODES])
+    choices = [choose_leader(item, known, disks, given_up, lost) for item in known.partitions if item.leader < 0]
     if not choices:
         return Election(["every partition has a leader. There is nothing to recover"])
     elected = [choice for choice in choices if choice.leader is not None]
-    leaders = {choice.partition.name: choice.ranked[0] for choice in elected}
-    lost = {node for choice in elected for node in set(choice.partition.replicas) - known.serving(choice.partition)}
+    leaders = {choice.partition.name: next(iter(choice.copies)) for choice in elected}
+    others = list(_find_others(choices, known, given_up))
     lines = [
         f"{count_things(len(choices), 'partition')} without a leader",
-        *(_describe_choice(choice, known, ends) for choice in choices[:SHOWN]),
+        *(_describe_choice(choice, known, disks) for choice in choices[:SHOWN]),
         *([f"and {len(choices) - SHOWN} more"] if len(choices) > SHOWN else []),
-        *_describe_others(choices, known),
-        *_describe_loss(elected, known),
+        *(refusal.reason for refusal in others),
+        *_describe_loss(elected),
     ]
-    problems = [*_find_unread(elected, known, ends), *_find_moving(elected, known)]
+    problems = [*_find_unread(elected, known, disks), *_find_moving(elected, known)]
+    later = [refusal.step for refusal in others]
     if not given_up:
-        names = ",".join(known.name(node) for node in sorted(lost))
-        advice = [f"if the copies on {names} are lost for good, recover with -e {VARIABLE}={names}"] if elected else []
-        return Election([*lines, *problems, *advice])
-    problems += map(str, judge_action(ElectUnclean(leaders, frozenset(given_up)), known))
-    return Election(lines, problems, {} if problems else leaders)
-
-
-def _describe_choice(choice: Choice, known: Known, ends: Ends) -> str:
-    name = choice.partition.name
-    copies = [
-        f"{known.name(node)} epoch {ends[node][name].epoch}, offset {ends[node][name].offset}" for node in choice.ranked
-    ]
-    others = (node for node in choice.partition.replicas if node not in choice.ranked)
-    missing = [f"{known.name(node)} {'has no copy' if node in ends else 'was not read'}" for node in others]
-    best = f". The best is on {known.name(choice.ranked[0])}" if copies else ""
-    return f"{name}: {'; '.join([*copies, *missing])}{best}"
-
-
-def _describe_others(choices: list[Choice], known: Known) -> Iterator[str]:
-    """Yield the way for the partitions that get no leader here."""
-    waiting: dict[int, list[str]] = {}
-    for choice in (choice for choice in choices if choice.leader is None and choice.ranked):
-        stopped = [node for node in choice.ranked if node not in known.serving(choice.partition)]
-        node = next((node for node in stopped if node in choice.partition.awaited), stopped[0])
-        waiting.setdefault(node, []).append(choice.partition.name)
-    for node, names in sorted(waiting.items()):
-        yield (
-            f"{known.name(node)} still has its copy of {shorten_names(names, 3)}, so no other is elected. Start Kafka there (with "
-            "replace.yml if it has lost another disk), and run this again"
+        absent = {
+            node for choice in elected for node in set(choice.partition.replicas) - known.serving(choice.partition)
+        }
+        return Election(
+            [*lines, *map(str, problems)], steps=[advise_election(known, absent), *later] if absent else later
         )
-    gone = [choice.partition.name for choice in choices if not choice.ranked]
+    problems += judge_action(ElectUnclean(leaders, frozenset(given_up)), known)
+    if problems:
+        return Election(lines, [refusal.reason for refusal in problems], steps=[refusal.step for refusal in problems])
+    return Election(lines, [], leaders, later)
+
+
+def _describe_choice(choice: Choice, known: Known, disks: Mapping[int, Disks]) -> str:
+    copies = [f"{known.name(node)} {_describe_copy(copy)}" for node, copy in choice.copies.items()]
+    others = (node for node in choice.partition.replicas if node not in choice.copies)
+    missing = [f"{known.name(node)} {'has no copy' if node in disks else 'was not read'}" for node in others]
+    best = f". The best is on {known.name(next(iter(choice.copies)))}" if copies else ""
+    return f"{choice.partition.name}: {'; '.join([*copies, *missing])}{best}"
+
+
+def _describe_copy(copy: Copy) -> str:
+    cut = f", without the segments before offset {copy.start}" if copy.is_cut else ""
+    return f"epoch {copy.epoch}, offset {copy.offset}{cut}{f', left in {copy.left_in}' if copy.left_in else ''}"
+
+
+def _find_others(choices: list[Choice], known: Known, given_up: Collection[int]) -> Iterator[Refusal]:
+    """Yield the way for the partitions that get no leader here."""
+    waiting: dict[tuple[int, str], list[Copies]] = {}
+    for partition, copies, _leader, needed in choices:
+        if needed is not None:
+            waiting.setdefault((needed, copies[needed].left_in), []).append(partition)
+    for (node, path), partitions in sorted(waiting.items()):
+        name = known.name(node)
+        step = advise_return(name, path) if path else advise_start(known, [node])
+        yield Refusal(
+            f"{name} still has its copy of {list_partitions(partitions)}, so no other is elected", _through_site(step)
+        )
+        if node in given_up:
+            step = NextStep(
+                "If Kafka cannot start with that disk, give up the messages that only it has", AGAIN, {CONFIRM: name}
+            )
+            yield Refusal(f"no running broker has all the messages that {name} has", step)
+        else:
+            step = NextStep(
+                "If Kafka cannot start with that disk, let the other copies lead",
+                "recover_partitions",
+                {WITHOUT: known.join_nodes({node, *given_up})},
+            )
+            yield Refusal(f"{name} is not in {WITHOUT}", step)
+    gone = [choice.partition for choice in choices if not choice.copies]
     if gone:
-        yield f"no copy of {shorten_names(gone, 3)} was found. Bring a disk back; replace.yml asks before it gives them up"
+        text = "Bring a disk back, or make its host reachable. Otherwise, site.yml says how to give the partitions up"
+        yield Refusal(f"no copy of {list_partitions(gone)} was found", NextStep(text, "site"))
 
 
-def _describe_loss(elected: list[Choice], known: Known) -> Iterator[str]:
+def _through_site(step: NextStep) -> NextStep:
+    """Return a step of the guard for this playbook, which starts no stopped broker."""
+    return NextStep(step.text, "site") if step.playbook == AGAIN else step
+
+
+def _describe_loss(elected: list[Choice]) -> Iterator[str]:
     """Yield what may be lost. With acks=all, a message is on at least min.insync.replicas brokers."""
-    exposed = [
-        partition.name
-        for partition, ranked, _leader in elected
-        if len(set(partition.replicas) - set(ranked)) >= min(partition.min_isr, len(partition.replicas))
-    ]
+    exposed = [choice.partition.name for choice in elected if not has_spare_copy(choice.partition, choice.copies)]
     if exposed:
         yield f"{shorten_names(exposed, 3)}: messages after the best copy's offset are lost, even those acknowledged with acks=all"
     if len(exposed) < len(elected):
@@ -118,22 +159,22 @@ def _describe_loss(elected: list[Choice], known: Known) -> Iterator[str]:
         )
 
 
-def _find_unread(elected: list[Choice], known: Known, ends: Ends) -> Iterator[str]:
-    unread = {node for choice in elected for node in known.serving(choice.partition)} - ends.keys()
+def _find_unread(elected: list[Choice], known: Known, disks: Mapping[int, Disks]) -> Iterator[Refusal]:
+    unread = {node for choice in elected for node in known.serving(choice.partition)} - disks.keys()
     if unread:
-        names = shorten_names(known.name(node) for node in sorted(unread))
-        yield f"{names} may have a better copy, but its disks were not read. Make the host reachable, and run again without --limit"
+        step = NextStep("Make the host reachable, and run again without --limit", AGAIN, limit=NO_LIMIT)
+        yield Refusal(f"{known.list_nodes(unread)} may have a better copy, but its disks were not read", step)
 
 
-def _find_moving(elected: list[Choice], known: Known) -> Iterator[str]:
+def _find_moving(elected: list[Choice], known: Known) -> Iterator[Refusal]:
     """Yield the partitions for which Kafka cannot be made to elect the best copy: a move in progress fixes the order of the replicas."""
-    for partition, _ranked, leader in elected:
+    for partition, _copies, leader, _needed in elected:
         before = [
             node for node in partition.replicas[: partition.replicas.index(leader)] if node in known.serving(partition)
         ]
         if partition.is_moving and before:
-            names = ",".join(map(known.name, before))
-            yield (
-                f"{partition.name} is being moved, so Kafka would elect {known.name(before[0])} and not the best copy. "
-                f"Stop Kafka on {names}, add it to {VARIABLE}, and run again"
+            text = f"Stop Kafka on {known.list_nodes(before)} (sudo systemctl stop kafka), and add it to {WITHOUT}"
+            reason = (
+                f"{partition.name} is being moved, so Kafka would elect {known.name(before[0])} and not the best copy"
             )
+            yield Refusal(reason, NextStep(text, AGAIN, {WITHOUT: known.join_nodes(before)}))

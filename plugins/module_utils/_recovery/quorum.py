@@ -12,8 +12,10 @@ from collections.abc import Iterator
 from dataclasses import asdict, dataclass, field
 from typing import Any, Optional
 
+from .._base.next_step import AGAIN, NextStep, Refusal, merge_steps
 from .._base.text import shorten_names
 from .._guard.actions import Known, Restore
+from .._guard.start_refusals import advise_replacement
 from .._guard.verdict import judge_action
 from .._host.installation import find_predecessor
 from .._host.metadata_log import Position
@@ -21,6 +23,7 @@ from .._model.model import Model, Node
 from .._model.results import HostResults, RunResults
 
 VARIABLE = "kafka_recover_from"
+LOOK = NextStep("Look at the copies of the metadata log", "recover_quorum")
 
 
 @dataclass(frozen=True)
@@ -86,6 +89,10 @@ class Recovery:
     """The controllers on new hosts, without Kafka."""
     manifest: dict[str, Any] = field(default_factory=dict)
     """What their manifests have in common with the others."""
+    starting: list[str] = field(default_factory=list)
+    """The controllers that are stopped and have Kafka."""
+    next_steps: list[NextStep] = field(default_factory=list)
+    """The ways out of the problems; without any, what follows this run."""
 
     def as_dict(self) -> dict[str, Any]:
         """Return it as plain data."""
@@ -134,6 +141,11 @@ class Quorum:
         return len(self.kept) > len(self.directory_ids) // 2
 
     @property
+    def needs_restore(self) -> bool:
+        """Whether the lost controllers get their logs back: there is no majority without them, or a recovery has begun."""
+        return bool(self.lost) and (not self.has_majority or all(item.is_prepared for item in self.lost))
+
+    @property
     def leader(self) -> Optional[Member]:
         """The active controller."""
         return next((item for item in self.members.values() if item.leader_id == item.node.node_id), None)
@@ -154,12 +166,16 @@ def read_member(node: Node, results: Optional[HostResults]) -> Member:
 def plan_recovery(model: Model, results: RunResults, chosen: str) -> Recovery:
     """Plan the recovery of the cluster of the `chosen` host, or only look at all clusters if it is empty."""
     if chosen and chosen not in model.nodes:
-        return Recovery([], [f"{VARIABLE} = {chosen}: no host in group kafka has this name."])
+        return Recovery([], [f"{VARIABLE} = {chosen}: no host in group kafka has this name."], next_steps=[LOOK])
     names = [model.nodes[chosen].cluster] if chosen else list(model.clusters)
     found = [judge_quorum(read_quorum(model, name, results, chosen)) for name in names]
     if chosen:
         return found[0]
-    return Recovery([line for item in found for line in item.lines], [text for item in found for text in item.problems])
+    lines, problems = (
+        [line for item in found for line in item.lines],
+        [text for item in found for text in item.problems],
+    )
+    return Recovery(lines, problems, next_steps=[step for item in found for step in item.next_steps])
 
 
 def read_quorum(model: Model, name: str, results: RunResults, chosen: str) -> Quorum:
@@ -173,7 +189,7 @@ def judge_quorum(quorum: Quorum) -> Recovery:
     name, lost = quorum.name, quorum.lost
     foreign = judge_action(describe_restore(quorum), Known()) if quorum.copies else []
     if foreign:
-        return Recovery([], [f"{name}: {text}." for text in foreign])
+        return refuse_recovery(name, [], foreign)
     is_healthy = bool(quorum.leader) and not lost and not quorum.is_forgetful
     if quorum.leader and is_healthy:
         lines = [f"{name}: {quorum.leader.name} leads the quorum, and no controller has lost its metadata log."]
@@ -181,21 +197,50 @@ def judge_quorum(quorum: Quorum) -> Recovery:
         lines += [f"{name}: {silent} did not answer. The quorum needs no recovery for that."] if silent else []
     else:
         lines = [f"{name}: {text}" for text in describe_quorum(quorum)]
-    problems = [] if is_healthy else [f"{name}: {text}" for text in find_obstacles(quorum)]
-    if problems or not quorum.copies:
-        return Recovery(lines, problems)
+    obstacles = [] if is_healthy else list(find_obstacles(quorum))
+    if obstacles or not quorum.copies:
+        return refuse_recovery(name, lines, obstacles)
+    # With a majority of intact logs, the quorum only has to start. replace.yml then deals with the others.
+    lost = lost if quorum.needs_restore else []
+    voters = quorum.voters if lost else quorum.kept
     epochs = [max(item.log["epoch"], item.log["state_epoch"]) for item in quorum.copies]
     return Recovery(
         lines,
         confirmed=bool(quorum.chosen),
         source=(quorum.chosen or quorum.copies[0].name) if lost else "",
         epoch=max(epochs) + 1,
-        voters=[item.name for item in quorum.voters],
+        voters=[item.name for item in voters],
         hosts=[item.name for item in quorum.members.values() if item.report],
         lost={item.name: find_identity(quorum, item) for item in lost},
-        bare=[item.name for item in quorum.voters if item.report and not item.report["kafka_version"]],
+        bare=[item.name for item in voters if not item.report["kafka_version"]],
         manifest=find_manifest(quorum),
+        starting=[item.name for item in voters if item.report["kafka_version"] and not item.report["kafka_active"]],
+        next_steps=[] if is_healthy else list(find_next(quorum)),
     )
+
+
+def refuse_recovery(name: str, lines: list[str], refusals: list[Refusal]) -> Recovery:
+    """Return a recovery that does nothing."""
+    problems = [f"{name}: {refusal}." for refusal in refusals]
+    return Recovery(lines, problems, next_steps=merge_steps(refusal.step for refusal in refusals))
+
+
+def find_next(quorum: Quorum) -> Iterator[NextStep]:
+    """Yield what follows a run that only looks, or one that has recovered the quorum."""
+    stopped = [item for item in quorum.kept if not item.report["kafka_active"]]
+    bare = [item for item in quorum.voters if not item.report["kafka_version"]]
+    blank = [
+        item.name for item in quorum.voters if item.empty_data or (item in quorum.lost and not quorum.needs_restore)
+    ]
+    if not quorum.chosen and (quorum.needs_restore or stopped):
+        text = "If the disks are lost for good, recover the quorum" if quorum.needs_restore else "Start the controllers"
+        yield NextStep(text, "recover_quorum", {VARIABLE: quorum.copies[0].name})
+    elif not quorum.chosen:
+        yield NextStep("Find out why the controllers do not reach each other", "doctor")
+    elif blank:
+        yield advise_replacement(",".join(blank))
+    elif bare:
+        yield NextStep("Set up the new hosts", "site")
 
 
 def describe_restore(quorum: Quorum) -> Restore:
@@ -229,13 +274,15 @@ def describe_quorum(quorum: Quorum) -> Iterator[str]:
     lost, copies = [item.name for item in quorum.lost], quorum.copies
     if not lost and not quorum.leader:
         stopped = [item.name for item in quorum.voters if not item.report.get("kafka_active")]
-        hint = f" Start Kafka on {shorten_names(stopped)}." if stopped else ""
+        hint = f" Kafka is stopped on {shorten_names(stopped)}." if stopped else ""
         yield f"no controller leads the quorum, but none that answered has lost its metadata log.{hint}"
     elif lost:
         yield f"{len(lost)} of {len(quorum.directory_ids)} controllers have lost their metadata log: {shorten_names(lost)}."
+    if lost and not quorum.needs_restore and not quorum.leader:
+        yield f"a majority can still come back: {shorten_names(item.name for item in quorum.kept)} have their metadata logs."
     for item in copies:
         yield f"copy on {item.name}: epoch {item.end.epoch}, {item.end.offset} records."
-    if lost and copies and not quorum.chosen:
+    if quorum.needs_restore and copies and not quorum.chosen:
         yield (
             f"a recovery takes the copy of {copies[0].name}. Changes of metadata that no copy has are lost: normally those of the last "
             "second before the loss, such as a new topic. Messages are not affected."
@@ -248,88 +295,98 @@ def describe_way(quorum: Quorum) -> Iterator[str]:
     combined = [item.name for item in quorum.voters if item.node.is_broker and item.report.get("kafka_active")]
     if combined:
         yield f"controllers that will restart although they are also brokers: {shorten_names(combined)}."
+    blank = [item.name for item in quorum.lost if item.empty_data]
+    if blank:
+        yield f"nodes that have lost messages too, and will run as controllers only until they are replaced: {shorten_names(blank)}."
     yield f"until then, restart no broker. To recover: -e {VARIABLE}={quorum.copies[0].name}"
 
 
-def find_obstacles(quorum: Quorum) -> Iterator[str]:
+def by_hand(reason: str, work: str) -> Refusal:
+    """Return a refusal after which the operator does something, and runs again."""
+    return Refusal(reason, NextStep(work, AGAIN))
+
+
+def find_obstacles(quorum: Quorum) -> Iterator[Refusal]:
     """Yield every reason not to recover."""
     silent = [item.name for item in quorum.members.values() if not item.report]
     if silent:
-        yield (
-            f"{shorten_names(silent)} did not answer, and may have a better copy. Make every host reachable: a lost one with its new, "
-            "empty disk; remove brokers that are gone forever from the inventory."
+        yield by_hand(
+            f"{shorten_names(silent)} did not answer, and may have a better copy",
+            "Make every host reachable: a lost one with its new, empty disk; remove brokers that are gone forever from the inventory",
         )
     for item in quorum.members.values():
         other = find_predecessor(item.report) if item.report else None
         if other:
-            yield f"{item.name} runs as {other['unit'] or 'a process without a unit'}, which this playbook cannot stop. Run site.yml first."
+            reason = (
+                f"{item.name} runs as {other['unit'] or 'a process without a unit'}, which this playbook cannot stop"
+            )
+            yield Refusal(reason, NextStep("Run site.yml first", "site"))
     if not quorum.copies:
-        yield "no host that answered has a copy of the metadata log."
+        yield by_hand(
+            "no host that answered has a copy of the metadata log", "Mount the disk of any controller or broker"
+        )
         return
     yield from find_strangers(quorum)
     if quorum.leader and quorum.is_forgetful:
         yield describe_forgetful(quorum.leader, quorum.copies[0])
-    elif quorum.lost:
-        yield from find_ways_without(quorum)
+    elif quorum.leader and quorum.lost:
+        lost = [item.name for item in quorum.lost]
+        reason = f"{quorum.leader.name} leads the quorum. There is nothing to recover for {shorten_names(lost)}"
+        yield Refusal(reason, advise_replacement(",".join(lost)))
+    elif quorum.needs_restore:
         yield from check_disks(quorum)
         yield from check_choice(quorum)
 
 
-def describe_forgetful(leader: Member, best: Member) -> str:
+def describe_forgetful(leader: Member, best: Member) -> Refusal:
     """Describe a quorum of controllers that were formatted as on a first start, and what to do about it.
 
     An election between two answers looks the same, so ask for a second look.
     """
-    return (
-        f"{leader.name} leads in epoch {leader.end.epoch}, but {best.name} has records of epoch {best.end.epoch}. Run this again. If it "
-        "says the same, controllers were formatted after a loss, and their quorum began with an empty log. As soon as it reaches the other "
-        "epoch, brokers stop, and set all topics aside. Stop Kafka on these controllers at once, move away what is in their "
-        "kafka_metadata_log_dir, and run this again."
+    return by_hand(
+        f"{leader.name} leads in epoch {leader.end.epoch}, but {best.name} has records of epoch {best.end.epoch}",
+        "Run this again. If it says the same, controllers were formatted after a loss, and their quorum began with an empty log. As soon "
+        "as it reaches the other epoch, brokers stop, and set all topics aside. Stop Kafka on these controllers at once, move away what "
+        "is in their kafka_metadata_log_dir, and run this again",
     )
 
 
-def find_strangers(quorum: Quorum) -> Iterator[str]:
+def find_strangers(quorum: Quorum) -> Iterator[Refusal]:
     """Yield why the voters of the log are not those of the inventory."""
     if not quorum.directory_ids:
-        yield "the quorum is static (kraft.version 0), and this playbook recovers only dynamic ones."
+        step = NextStep("Bring back the disks of a majority of the controllers, and start them", "site")
+        yield Refusal("the quorum is static (kraft.version 0), and this playbook recovers only dynamic ones", step)
     known = {item.node.node_id for item in quorum.members.values() if item.node.is_controller}
     missing = [str(node_id) for node_id in quorum.directory_ids if node_id not in known]
     if missing:
-        yield f"controller {', '.join(missing)} votes, but is not in the inventory. Add it to kafka_controllers."
+        yield by_hand(
+            f"controller {', '.join(missing)} votes, but is not in the inventory", "Add it to kafka_controllers"
+        )
 
 
-def find_ways_without(quorum: Quorum) -> Iterator[str]:
-    """Yield why the quorum does not need a recovery."""
-    lost, kept = (shorten_names(item.name for item in members) for members in (quorum.lost, quorum.kept))
-    if quorum.leader:
-        yield f"{quorum.leader.name} leads the quorum. There is nothing to recover. Run replace.yml for {lost}."
-    elif quorum.has_majority and not all(item.is_prepared for item in quorum.lost):
-        yield f"a majority can still come back: {kept} have their metadata logs. Start Kafka there."
-
-
-def check_disks(quorum: Quorum) -> Iterator[str]:
+def check_disks(quorum: Quorum) -> Iterator[Refusal]:
     """Yield which lost controllers cannot get their log back yet."""
     for item in quorum.lost:
         path, place = item.node.metadata_log_dir, item.disk["mountpoint"]
         record = (item.report["manifest"] or {}).get("directories", {}).get(path, {})
         if record.get("mountpoint", place) != place:
-            yield f"{item.name}: {path} was on {record['mountpoint']}, and is now on {place}. Mount the old disk or a new one there."
-        if item.empty_data:
-            yield (
-                f"{item.name} is also a broker, and {', '.join(item.empty_data)} is empty. It must not start like this: the cluster still "
-                "counts it as in sync, and as a leader it would delete the messages on the other brokers. Mount its data disk."
+            yield by_hand(
+                f"{item.name}: {path} was on {record['mountpoint']}, and is now on {place}",
+                "Mount the old disk or a new one there",
             )
 
 
-def check_choice(quorum: Quorum) -> Iterator[str]:
+def check_choice(quorum: Quorum) -> Iterator[Refusal]:
     """Yield why the copy that the operator chose is not taken."""
     if not quorum.chosen:
         return
     chosen, best = quorum.members[quorum.chosen], quorum.copies[0]
+    step = NextStep(f"Take that of {best.name}", "recover_quorum", {VARIABLE: best.name})
     if not chosen.log:
-        yield f"{VARIABLE} = {chosen.name}: it has no copy of the metadata log. Take that of {best.name}."
+        yield Refusal(f"{VARIABLE} = {chosen.name}: it has no copy of the metadata log", step)
     elif chosen.end < best.end:
-        yield (
+        reason = (
             f"{VARIABLE} = {chosen.name}: its copy ends in epoch {chosen.end.epoch} after {chosen.end.offset} records, that of "
-            f"{best.name} in epoch {best.end.epoch} after {best.end.offset}. Take that of {best.name}."
+            f"{best.name} in epoch {best.end.epoch} after {best.end.offset}"
         )
+        yield Refusal(reason, step)

@@ -141,7 +141,8 @@ def partitions_gate(snapshot: Snapshot, question: Question) -> Verdict:
     unsafe: dict[str, list[Partition]] = {}
     for partition in snapshot.partitions:
         taken = [node for node in partition.isr if node in serving]
-        if not taken:
+        # Without eligible leader replicas, a broker stays the last one in sync when its directory has failed.
+        if not taken or partition.leader < 0:
             continue
         minimum = snapshot.minimum(partition)
         if sum(node in left for node in partition.isr) < min(minimum, len(partition.replicas) - 1):

@@ -67,5 +67,6 @@ def describe_look(look: Look) -> dict[str, Any]:
         "behind": {str(node_id): asdict(replica) for node_id, replica in look.sample.behind.items()}
         if look.sample
         else {},
+        "offline": sum(partition.leader < 0 for partition in look.sample.snapshot.partitions) if look.sample else 0,
         "leader_id": quorum.leader_id if quorum else -1,
     }

@@ -1,4 +1,17 @@
 ---
+# Before the files and the format, with which a reboot or systemd itself could start the broker.
+- name: Configure | Hold the broker back
+  kraftops.kafka.kafka_hold:
+    state: stopped
+  register: __kafka_hold
+  when: __kafka_held | bool
+
+- name: Configure | Group the brokers that are held back
+  ansible.builtin.group_by:
+    key: kafka_held
+  changed_when: false
+  when: __kafka_held | bool and not ansible_check_mode
+
 - name: Configure | Write the files
   kraftops.kafka.component:
     role: kafka

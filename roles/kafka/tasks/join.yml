@@ -6,4 +6,4 @@
     node_id: "{{ __kafka_node.node_id }}"
     metadata_log_dir: "{{ __kafka_node.metadata_log_dir }}"
     listeners: "{{ __kafka_model | kraftops.kafka.controller_listeners(inventory_hostname) }}"
-    replace: "{{ lookup('kraftops.kafka.confirmed', 'kafka_replace') == inventory_hostname }}"
+    replace: "{{ inventory_hostname in lookup('kraftops.kafka.confirmed', 'kafka_replace').split(',') }}"

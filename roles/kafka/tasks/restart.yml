@@ -6,10 +6,23 @@
     keep: /var/lib/kraftops/previous
   register: __kafka_turn
 
+- name: Change the directories
+  when: (__kafka_disks | length > 0 or __kafka_is_short | bool) and not ansible_check_mode
+  block:
+    - name: Restart | Stop Kafka
+      kraftops.kafka.kafka_stop:
+
+    # With the mark of a clean shutdown, Kafka would go on counting on the copies in a directory that has failed.
+    - name: Restart | Prepare the directories
+      kraftops.kafka.kafka_directories:
+        stage: stopped
+        emptied: "{{ __kafka_emptied }}"
+        unclean: "{{ __kafka_is_short | bool or __kafka_leaving_dirs | difference(__kafka_emptied) | length > 0 }}"
+
 - name: Restart | Format added directories
   kraftops.kafka.kafka_storage:
     stage: formatted
-    decision: "{{ __kafka_decision | combine(__kafka_decision.added) }}"
+    decision: "{{ __kafka_format | combine(__kafka_decision.added) }}"
     java: "{{ __kafka_java }}"
     class_path: "{{ __kafka_class_path }}"
     config: /etc/kafka/server.properties

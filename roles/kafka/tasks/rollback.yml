@@ -6,6 +6,16 @@
     files: "{{ __kafka_turn.previous | default([]) }}"
   register: __kafka_turn_failed
 
+- name: Move the metadata log back
+  when: __kafka_disks.moves_metadata | default(false) and not ansible_check_mode
+  block:
+    - name: Rollback | Stop Kafka
+      kraftops.kafka.kafka_stop:
+
+    - name: Rollback | Move the metadata log back
+      kraftops.kafka.kafka_directories:
+        stage: stopped
+
 - name: Rollback | Restart Kafka with them
   kraftops.kafka.kafka_restart:
     unit: "{{ __kafka_predecessor.unit | default(omit) }}"

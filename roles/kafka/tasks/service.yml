@@ -11,11 +11,16 @@
   failed_when: false # systemd may not have loaded the unit yet
   when: __kafka_decision.started and not __kafka_running
 
+- name: Service | Let a node whose broker is held back start as a controller
+  kraftops.kafka.kafka_hold:
+    state: "{{ 'controller' if __kafka_controller_address else 'stopped' }}"
+  when: __kafka_held | bool
+
 - name: Service | Start Kafka
   ansible.builtin.systemd_service:
     name: kafka.service
     enabled: true
-    state: started
+    state: "{{ omit if __kafka_stays_stopped | bool else 'started' }}"
     daemon_reload: "{{ __kafka_configured is changed or __kafka_loaded.state.unit.need_daemon_reload | default(false) }}"
   register: __kafka_started
   # A node of another installation runs already, and changes its unit at its turn.
@@ -26,12 +31,20 @@
   kraftops.kafka.kafka_node_ready:
     node_id: "{{ __kafka_node.node_id }}"
     controller: "{{ __kafka_controller_address }}"
-    broker: "{{ __kafka_broker_address }}"
+    broker: "{{ '' if __kafka_held | bool else __kafka_broker_address }}"
     log: "{{ __kafka_node.app_log_dir }}/server.log"
     timeout: "{{ kafka_start_timeout }}"
     stall_timeout: "{{ kafka_start_stall_timeout }}"
   register: __kafka_ready
-  when: not __kafka_running or inventory_hostname not in __kafka_turns.first | default([]) + __kafka_turns.last | default([])
+  when:
+    - not __kafka_stays_stopped | bool
+    - not __kafka_running or inventory_hostname not in __kafka_turns.first | default([]) + __kafka_turns.last | default([])
+
+- name: Forget the directories that have left
+  ansible.builtin.include_role:
+    name: kraftops.kafka.kafka_start
+    tasks_from: forget.yml
+  when: __kafka_decision.has_former is defined and not __kafka_running and not __kafka_held | bool and not ansible_check_mode
 
 # These only write metrics, so a failure does not end the run. With any_errors_fatal, one would run the rescue tasks on all hosts.
 - name: Run the periodic probes, or record the failure

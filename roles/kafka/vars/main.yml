@@ -32,6 +32,12 @@ __kafka_loaded_script: /usr/local/lib/kafka-loaded
 # Most are held back while the node is running, so that an unplanned restart never loads files that no rolling restart has tested.
 __kafka_start_files: "{{ lookup('kraftops.kafka.template_text', 'start_files.yml.j2') | from_yaml }}"
 
+__kafka_held: "{{ inventory_hostname in __kafka_plan.held | default([]) }}"
+__kafka_stays_stopped: "{{ __kafka_held | bool and not __kafka_controller_address }}"
+# After a plan, the guard has judged brokers by their copies, and holds those back that must not start. Controllers are asked about again.
+__kafka_format: >-
+  {{ __kafka_decision | combine({'guard': {'brokers': []}} if __kafka_decision.guard and __kafka_plan is defined else {}, recursive=true) }}
+
 # --- Commands of the collection on the host (docs/host_commands.md). One name per line, sorted. ---
 __kafka_command_home: /opt/kraftops_kafka
 __kafka_commands:
@@ -61,6 +67,8 @@ __kafka_probe_facts: >-
 
 # --- A node's turn in a rolling restart. ---
 __kafka_turn_files: "{{ (__kafka_start_files + __kafka_tools.files) | map('combine', {'hold': false}) }}"
+__kafka_emptied: "{{ __kafka_drained.emptied | default([]) }}"
+__kafka_is_short: "{{ inventory_hostname in __kafka_starts.unclean | default([]) }}"
 __kafka_turn_reverted: >-
   {{ (['unit: kafka.service → ' ~ __kafka_predecessor.unit] if __kafka_predecessor else [])
      | union(__kafka_turn.written | map(attribute='text') | list) | join('; ') }}

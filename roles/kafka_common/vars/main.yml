@@ -8,6 +8,11 @@ __kafka_decision: "{{ __kafka_preflight.nodes[inventory_hostname] }}"
 __kafka_running: "{{ __kafka_report.report.kafka_active }}"
 # The process of another installation that runs this node until its turn; empty if there is none.
 __kafka_predecessor: "{{ __kafka_preflight.predecessors[inventory_hostname] | default({}) }}"
+# How the directories of a running node change at its turn; empty if they do not.
+__kafka_disks: "{{ __kafka_plan.disks[inventory_hostname] | default({}) }}"
+__kafka_leaving_dirs: "{{ __kafka_disks.leaving | default([]) | difference(__kafka_node.log_dirs) }}"
+# A broker that does not answer cannot move anything; the guard then judges what it would leave behind.
+__kafka_drains: "{{ __kafka_leaving_dirs | length > 0 and __kafka_data.reason | default('not asked') == '' and not ansible_check_mode }}"
 __kafka_controller_address: "{{ __kafka_node.controller }}"
 __kafka_broker_address: "{{ __kafka_node.broker }}"
 __kafka_properties: "{{ (__kafka_model | kraftops.kafka.server_properties(inventory_hostname)).properties }}"

@@ -8,21 +8,26 @@
   when: __kafka_informant | length > 0
 
 # The plan lists the refusals among its own, and takes a missing answer for one.
-- name: Plan | Ask the guard whether nodes may start empty
+- name: Plan | Ask the guard whether controllers may start empty
   kraftops.kafka.kafka_data_guard:
     nodes: "{{ __kafka_question.nodes }}"
     action: format
-    brokers: "{{ __kafka_question.brokers }}"
     controllers: "{{ __kafka_question.controllers }}"
     cluster_id: "{{ __kafka_question.cluster_id }}"
-    kept: "{{ __kafka_question.kept }}"
-    confirmed: "{{ __kafka_question.confirmed }}"
   vars:
     __kafka_question: "{{ __kafka_preflight.guard[__kafka_cluster.name] }}"
   delegate_to: "{{ __kafka_informant or inventory_hostname }}"
   register: __kafka_guard
   failed_when: false
   when: __kafka_question | length > 0
+
+- name: Ask the guard whether brokers may start with the copies that they have
+  ansible.builtin.include_role:
+    name: kraftops.kafka.kafka_start
+    tasks_from: judge.yml
+  vars:
+    __kafka_start_moment: plan
+  when: (__kafka_model | kraftops.kafka.start_plan(hostvars, inventory_hostname, ansible_play_hosts_all, 'plan', 'partitions')).hosts | length > 0
 
 - name: Plan | Read what an upgrade depends on
   kraftops.kafka.kafka_feature_info:

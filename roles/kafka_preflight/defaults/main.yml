@@ -5,5 +5,6 @@ kafka_accept_new_disk: []
 # Name of the cluster for which security.yml may open a secured cluster, or cut off clients without TLS. For use on the command line (-e).
 kafka_confirm_security: ""
 
-# Inventory name of the node that replace.yml starts with new disks, or on a new host, under its old id. For use on the command line (-e).
+# Comma-separated inventory names of the nodes that replace.yml starts with new disks, or on new hosts, under their old ids.
+# For use on the command line (-e).
 kafka_replace: ""

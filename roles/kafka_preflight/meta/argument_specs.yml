@@ -16,7 +16,7 @@ argument_specs:
         type: str
         default: ''
       kafka_replace:
-        description: Inventory name of the node that playbooks/replace.yml starts with new disks, or on a new host, under its old id. For use
-          on the command line (-e).
+        description: Comma-separated inventory names of the nodes that replace.yml starts with new disks, or on new hosts, under their old ids.
+          For use on the command line (-e).
         type: str
         default: ''

@@ -11,7 +11,8 @@
   run_once: true
 
 - name: Recovery | Stop if something is in the way
-  ansible.builtin.fail:
+  kraftops.kafka.refuse:
     msg: "{{ __kafka_recovery.problems | length }} problem(s) found, listed above. No disk was changed."
+    next_steps: "{{ __kafka_recovery.next_steps }}"
   run_once: true
   when: __kafka_recovery.problems | length > 0

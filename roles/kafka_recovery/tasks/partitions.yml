@@ -1,4 +1,5 @@
 ---
+# One round of elections. A partition that has got a leader may let a held broker start, and its copies may then be elected too.
 - name: Recovery | Find the partitions without a leader
   kraftops.kafka.kafka_offline_info:
     bootstrap: "{{ __kafka_cluster.bootstrap }}"
@@ -16,7 +17,8 @@
   ansible.builtin.set_fact:
     __kafka_election: >-
       {{ __kafka_model | kraftops.kafka.election_plan(
-           hostvars, ansible_play_hosts, lookup('kraftops.kafka.confirmed', 'kafka_recover_without')) }}
+           hostvars, ansible_play_hosts, lookup('kraftops.kafka.confirmed', 'kafka_recover_without'),
+           confirmed=lookup('kraftops.kafka.confirmed', 'kafka_confirm_data_loss')) }}
   run_once: true
 
 - name: Recovery | Show the copies
@@ -25,8 +27,9 @@
   run_once: true
 
 - name: Recovery | Stop if an election is not safe
-  ansible.builtin.fail:
+  kraftops.kafka.refuse:
     msg: "{{ __kafka_election.problems | length }} problem(s) found, listed above. No leader was elected."
+    next_steps: "{{ __kafka_election.next_steps }}"
   run_once: true
   when: __kafka_election.problems | length > 0
 
@@ -41,6 +44,20 @@
         leaders: "{{ __kafka_election.leaders }}"
         without: "{{ __kafka_election.without }}"
 
-    - name: Recovery | Show the next step
+    - name: Recovery | Show the outcome
       kraftops.kafka.show_text:
         lines: ["{{ 'No leader was elected, because of --check.' if ansible_check_mode else __kafka_election.after }}"]
+
+- name: Start the brokers that an earlier run has held back
+  ansible.builtin.include_role:
+    name: kraftops.kafka.kafka_start
+    tasks_from: release.yml
+  when: __kafka_election.cluster == __kafka_cluster.name and __kafka_election.held | length > 0 and not ansible_check_mode
+
+- name: Go on while something changes
+  ansible.builtin.include_tasks: partitions.yml
+  when: not ansible_check_mode and (__kafka_election.leaders | length > 0 or __kafka_election.held != __kafka_still_held)
+  vars:
+    __kafka_still_held: >-
+      {{ (__kafka_model | kraftops.kafka.election_plan(
+            hostvars, ansible_play_hosts, lookup('kraftops.kafka.confirmed', 'kafka_recover_without'))).held }}

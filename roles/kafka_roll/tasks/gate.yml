@@ -31,5 +31,6 @@
   changed_when: false
   when:
     - inventory_hostname in __kafka_turns.may_defer
+    - __kafka_disks.kept_meanwhile | default([]) | length == 0 # its two turns belong together
     - inventory_hostname not in groups['kafka_roll_deferred'] | default([])
     - __kafka_gate_before.leader_id == __kafka_node.node_id

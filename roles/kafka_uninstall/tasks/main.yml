@@ -9,6 +9,11 @@
     gone: "{{ item }}"
   loop: "{{ __kafka_installed.units }}"
 
+- name: Uninstall | End the hold on the broker
+  kraftops.kafka.kafka_hold:
+    state: released
+  when: __kafka_report.report.kafka_held is defined
+
 - name: Uninstall | Remove the files
   kraftops.kafka.config_files:
     absent_globs: "{{ __kafka_installed.files }}"

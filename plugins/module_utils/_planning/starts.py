@@ -1,0 +1,179 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What to read before brokers start or restart, and the guard's verdict on the answers."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from .._base.next_step import Refusal, list_steps
+from .._guard.actions import Known
+from .._guard.known import parse_known
+from .._guard.start_refusals import advise_replacement
+from .._host.installation import find_predecessor
+from .._host.replicas import parse_disks
+from .._model.model import Model, Node
+from .._model.results import HostResults, RunResults
+from .._preflight.answers import find_reports, gather_answers
+from .._recovery.start_order import Candidate, Round, plan_round
+from .disks import find_disk_change
+
+# When the guard is asked: for the plan, before a round of held brokers, and at a node's turn.
+PLAN, RELEASE, TURN = "plan", "release", "turn"
+# Kafka fences a stopped broker after broker.session.timeout.ms (9 s), and an election of the active controller takes some seconds.
+SETTLE_SECONDS = 40
+
+
+def is_held(node: Node, results: HostResults) -> bool:
+    """Return whether a broker is held back now, and may be released: one in maintenance stays as it is."""
+    is_skipped = node.maintenance or results.read_part("report", "report", "kafka_masked")
+    return not is_skipped and bool(results.hold.get("held", results.read_part("report", "report", "kafka_held")))
+
+
+@dataclass(frozen=True)
+class Starts:
+    """The starts of one cluster. `hosts` are those of the play; `host` is the one whose tasks read the others."""
+
+    model: Model
+    results: RunResults
+    host: str
+    hosts: Collection[str]
+    moment: str
+
+    @cached_property
+    def nodes(self) -> list[Node]:
+        """The nodes of the cluster."""
+        return self.model.nodes_of(self.model.nodes[self.host].cluster)
+
+    @cached_property
+    def reports(self) -> dict[str, Any]:
+        """The reports of those that answered, also outside the limit."""
+        return find_reports(gather_answers(self.results)[0])
+
+    @property
+    def own(self) -> HostResults:
+        """The results of the host that reads."""
+        return self.results[self.host]
+
+    @cached_property
+    def candidates(self) -> dict[str, bool]:
+        """The brokers that are to be judged, and whether each runs."""
+        if self.moment == TURN:
+            return {self.host: True}
+        brokers = [
+            node for node in self.nodes if node.is_broker and node.name in self.hosts and node.name in self.reports
+        ]
+        if self.moment == RELEASE:
+            return {node.name: False for node in brokers if is_held(node, self.results[node.name])}
+        if self.own.read_part("preflight", "nodes", self.host, "first_start"):
+            return {}
+        runs = {node.name: bool(self.reports[node.name]["kafka_active"]) for node in brokers}
+        return {node.name: runs[node.name] for node in brokers if not runs[node.name] or self._changes_copies(node)}
+
+    def _changes_copies(self, node: Node) -> bool:
+        return find_disk_change(node, self.results[node.name]).changes_copies
+
+    @cached_property
+    def view(self) -> dict[str, Any]:
+        """What a broker has said about the partitions, or else the best copy of the metadata log."""
+        live = self.own.exposed
+        recorded = [answer for answer in self.own.recorded.get("results", ()) if "end" in answer]
+        unread: dict[str, Any] = {"reason": live.get("reason") or "none runs", "names": [], "holders": []}
+        return live if live.get("reason") == "" else max(recorded, key=lambda answer: answer["end"], default=unread)
+
+    def ask_partitions(self) -> dict[str, Any]:
+        """Return whom to ask about the partitions, and how."""
+        ids = {
+            runs: [node.node_id for node in self.nodes if self.candidates.get(node.name) is runs]
+            for runs in (False, True)
+        }
+        answered = [node for node in self.nodes if node.name in self.reports]
+        active = [node for node in answered if self.reports[node.name]["kafka_active"]]
+        # A node of another installation lacks our library.
+        askers = [node.name for node in active if not find_predecessor(self.reports[node.name])]
+        asked = active if self.moment == PLAN else answered
+        # For the plan, the controllers may not run yet, and then no wait would end.
+        is_live = self.moment != PLAN or 2 * sum(node.is_controller for node in active) > sum(
+            node.is_controller for node in self.nodes
+        )
+        return {
+            "hosts": list(self.candidates),
+            "starting": ids[False],
+            "restarting": ids[True],
+            "through": next(iter(askers if self.moment == PLAN else self.candidates), ""),
+            "bootstrap": [node.broker for node in asked if node.is_broker and node.node_id not in ids[False]],
+            "logs": [{"host": node.name, "directory": self._find_log(node)} for node in answered if node.is_controller],
+            "timeout": SETTLE_SECONDS * is_live,
+        }
+
+    def _find_log(self, node: Node) -> str:
+        source = self.own.read_part("preflight", "nodes", node.name, "metadata_from")
+        return str(source if source and self.moment == PLAN else node.metadata_log_dir)
+
+    def ask_copies(self) -> dict[str, Any]:
+        """Return which brokers' disks to read. If no partition is exposed, only held brokers are asked whether they are set up."""
+        names = self.view["names"]
+        brokers = [node for node in self.nodes if node.is_broker and node.name in self.reports]
+        asked = [node for node in brokers if names or (self.moment == RELEASE and node.name in self.candidates)]
+        manifests = (self.reports[node.name]["manifest"] for node in self.nodes if node.name in self.reports)
+        return {
+            "partitions": names,
+            "cluster_id": next(
+                (manifest["cluster_id"] for manifest in manifests if manifest), self.view.get("cluster_id", "")
+            ),
+            "brokers": [{"host": node.name, "directories": self._list_directories(node)} for node in asked],
+        }
+
+    def _list_directories(self, node: Node) -> list[str]:
+        """Count the directories that the run empties before they leave."""
+        is_later = self.moment != TURN and node.name in self.results
+        return [*node.log_dirs, *(find_disk_change(node, self.results[node.name]).healthy if is_later else ())]
+
+    def judge_round(self, confirmed: Collection[str]) -> dict[str, Any]:
+        """Return the verdict; see the filter start_plan."""
+        known = parse_known(self.view, {node.node_id: node.name for node in self.nodes})
+        answers = {answer["item"]["host"]: answer for answer in self.own.copies.get("results", ()) if "ends" in answer}
+        disks = {self.model.nodes[host].node_id: parse_disks(answer) for host, answer in answers.items()}
+        candidates = {
+            self.model.nodes[host].node_id: Candidate(
+                runs, self.moment != RELEASE or bool(answers[host].get("is_ready"))
+            )
+            for host, runs in self.candidates.items()
+        }
+        planned = plan_round(known, disks, candidates, frozenset(confirmed))
+        starting, unclean = ([known.name(node) for node in ids] for ids in (planned.starting, planned.unclean))
+        stopped = [host for host, runs in self.candidates.items() if not runs]
+        refusals = self._find_unnamed(known) or ([] if self._can_go_on(known, planned) else planned.refusals)
+        return {
+            "starting": self._limit_voters(starting) if self.moment == RELEASE else starting,
+            "unclean": unclean,
+            "held": [
+                host
+                for host in stopped
+                if host not in starting or host in unclean or self.reports[host].get("kafka_held")
+            ],
+            "refusals": [{"reason": refusal.reason, "step": list_steps([refusal.step])[0]} for refusal in refusals],
+            "lines": [f"{self.nodes[0].cluster}: {refusal.reason}." for refusal in refusals],
+            "next_steps": list_steps(refusal.step for refusal in refusals),
+        }
+
+    def _can_go_on(self, known: Known, planned: Round) -> bool:
+        """Return whether the run starts a node, after which it asks again."""
+        controllers = (node.name for node in self.nodes if node.is_controller and node.name in self.hosts)
+        starts_quorum = self.moment == PLAN and any(not self.reports[host]["kafka_active"] for host in controllers)
+        return bool(planned.starting) or (starts_quorum and known.is_recorded)
+
+    def _limit_voters(self, hosts: list[str]) -> list[str]:
+        """Keep only one of the nodes that run as controllers: they restart, and the quorum cannot spare two."""
+        voters = [host for host in hosts if self.model.nodes[host].is_controller]
+        return [host for host in hosts if host not in voters[1:]]
+
+    def _find_unnamed(self, known: Known) -> list[Refusal]:
+        """Refuse a blank host that has replicas and was not named: it has no record of its mounts, and one may be missing."""
+        unknown = (host for host in self.candidates if self.own.read_part("preflight", "nodes", host, "is_unknown"))
+        ids = [node for host in unknown if (node := self.model.nodes[host].node_id) in self.view.get("holders", ())]
+        reason = f"{known.list_nodes(ids)} has replicas, but its host is blank: it was reinstalled, and its data disks may not be mounted"
+        return [Refusal(reason, advise_replacement(known.join_nodes(ids)))] if ids and self.moment == PLAN else []

@@ -1,0 +1,123 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Carry out a change of a node's directories. Each function follows server.properties, so it also serves a rollback."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import shutil
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from .._base.errors import InputError
+from .._base.text import shorten_names
+from .._files.atomic import open_replacement
+from .._files.remove import remove_entry
+from .._host.kafka_files import CLEAN_SHUTDOWN, META, find_own, is_own_file, list_names, list_partitions
+from .._host.metadata_log import FOLDER, read_metadata_log
+from .._host.storage import (
+    describe_directory,
+    find_metadata_logs,
+    list_former,
+    meta_properties,
+    read_layout,
+    read_manifest,
+    read_mounts,
+)
+from .kafka_storage import USER, is_locked, make_directories, write_manifest
+
+MODE = 0o640
+
+
+def prepare_start(module: AnsibleModule) -> dict[str, Any]:
+    """Do what needs a stopped Kafka."""
+    metadata, data = read_layout(module.params["config"])
+    for path in module.params["emptied"]:
+        if names := list_partitions(path):
+            raise InputError(
+                f"{path} has got new replicas since it was emptied: {shorten_names(names)}. Run again to move them"
+            )
+    marks = [os.path.join(path, CLEAN_SHUTDOWN) for path in data] if module.params["unclean"] else []
+    marks = [mark for mark in marks if os.path.exists(mark)]
+    source = find_source(metadata, data)
+    if not module.check_mode:
+        for mark in marks:
+            os.unlink(mark)
+        if source:
+            move_metadata(module, source, metadata)
+    return {"changed": bool(marks or source), "moved_from": source}
+
+
+def find_source(metadata: str, data: list[str]) -> str:
+    """Return the directory from which this node's metadata log has to be moved; an empty string if there is none."""
+    manifest = read_manifest()
+    if not manifest or metadata in data:
+        return ""
+    wanted = (meta_properties(metadata) or manifest["directories"].get(metadata) or {}).get("directory_id")
+    for log in find_metadata_logs([metadata, *data]):
+        meta, is_free = log["meta"] or {}, log["path"] not in data and not log["has_partitions"]
+        is_own = (meta.get("cluster_id"), meta.get("node_id")) == (manifest["cluster_id"], manifest["node_id"])
+        if is_own and is_free and wanted in (None, meta["directory_id"]):
+            return str(log["path"])
+    return ""
+
+
+def move_metadata(module: AnsibleModule, source: str, target: str) -> None:
+    """Move the metadata log with its directory id, so that a controller stays the voter that it is.
+
+    The target gets its meta.properties last, and the source loses it first. So a directory that has one always has the whole log.
+    """
+    if is_locked(source) or is_locked(target):
+        raise InputError(f"Kafka still runs with {source}, so its metadata log was not moved. Run again")
+    if not meta_properties(target) or _read_end(target) < _read_end(source):
+        _erase_own(target)
+        make_directories(module, [target, os.path.join(target, FOLDER)], USER)
+        own = [name for name in list_names(source) if is_own_file(name) and name != META]
+        for name in [*own, *(os.path.join(FOLDER, name) for name in list_names(os.path.join(source, FOLDER))), META]:
+            with (
+                open(os.path.join(source, name), "rb") as old,
+                open_replacement(os.path.join(target, name), MODE, USER, USER) as new,
+            ):
+                shutil.copyfileobj(old, new)
+    found, manifest = describe_directory(target, read_mounts()), read_manifest() or {}
+    place = {key: found[key] for key in ("mountpoint", "uuid", "fstype")}
+    records = {
+        **manifest["directories"],
+        target: {**place, "formatted": True, "directory_id": found["meta"]["directory_id"]},
+    }
+    write_manifest(module, {**manifest, "directories": records})
+    _erase_own(source)
+    write_manifest(
+        module, {**manifest, "directories": {path: record for path, record in records.items() if path != source}}
+    )
+
+
+def _read_end(directory: str) -> tuple[int, ...]:
+    log = read_metadata_log(directory) or {}
+    return tuple(log[key] for key in ("epoch", "offset", "state_epoch") if log)
+
+
+def _erase_own(directory: str) -> None:
+    """Delete Kafka's files in a directory that has no replica, beginning with its identity."""
+    for entry in sorted(find_own(directory), key=lambda entry: entry != os.path.join(directory, META)):
+        remove_entry(entry)
+
+
+def forget_former(module: AnsibleModule) -> dict[str, Any]:
+    """Drop the directories that the node no longer uses from its manifest. One without replicas becomes blank, and can be added again."""
+    metadata, data = read_layout(module.params["config"])
+    former, manifest = list_former([metadata, *data]), read_manifest() or {}
+    for path in [] if module.check_mode else former:
+        with contextlib.suppress(OSError):  # a failed disk
+            is_recorded = (meta_properties(path) or {}).get("directory_id") == manifest["directories"][path][
+                "directory_id"
+            ]
+            is_used = any(os.path.realpath(path) == os.path.realpath(used) for used in (metadata, *data))
+            if is_recorded and not is_used and not list_partitions(path):
+                _erase_own(path)
+    if former:
+        records = {path: record for path, record in manifest["directories"].items() if path not in former}
+        write_manifest(module, {**manifest, "directories": records})
+    return {"changed": bool(former), "forgotten": former}

@@ -1,0 +1,31 @@
+---
+- name: Start | Stop the node, if it runs as a controller
+  kraftops.kafka.kafka_stop:
+
+- name: Start | Let Kafka know that copies are short
+  kraftops.kafka.kafka_directories:
+    stage: stopped
+    unclean: true
+  when: inventory_hostname in __kafka_round.unclean
+
+- name: Start | Release the broker
+  kraftops.kafka.kafka_hold:
+    state: released
+  register: __kafka_hold
+
+- name: Start | Start Kafka
+  kraftops.kafka.kafka_restart:
+  register: __kafka_started
+
+- name: Start | Wait until the node is ready
+  kraftops.kafka.kafka_node_ready:
+    node_id: "{{ __kafka_node.node_id }}"
+    controller: "{{ __kafka_controller_address }}"
+    broker: "{{ __kafka_broker_address }}"
+    log: "{{ __kafka_node.app_log_dir }}/server.log"
+    timeout: "{{ kafka_start_timeout }}"
+    stall_timeout: "{{ kafka_start_stall_timeout }}"
+  register: __kafka_ready
+
+- name: Forget the directories that have left
+  ansible.builtin.import_tasks: forget.yml
