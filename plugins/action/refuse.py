@@ -5,13 +5,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 from ansible import constants, context
 from ansible.parsing.splitter import parse_kv
 from ansible.plugins.action import ActionBase
 
-from ..module_utils._base.confirmations import CONFIRMATIONS, list_given
+from ..module_utils._base.confirmations import CONFIRMATIONS, list_given, split_items
 from ..module_utils._base.next_step import NextStep, merge_steps
 from ..module_utils._base.text_block import text_block
 from ..module_utils._base.untag import untag_value
@@ -41,7 +42,7 @@ class ActionModule(ActionBase):
     """Documented with the module of the same name."""
 
     _requires_connection = False
-    _VALID_ARGS = frozenset(("msg", "next_steps", "fail", "again"))
+    _VALID_ARGS = frozenset(("msg", "next_steps", "fail", "again", "keep"))
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Print the steps verbatim, because a callback would quote and fold the commands in a result."""
@@ -52,6 +53,7 @@ class ActionModule(ActionBase):
                 "next_steps": {"type": "list", "elements": "dict", "default": []},
                 "fail": {"type": "bool", "default": True},
                 "again": {"type": "str", "default": ""},
+                "keep": {"type": "list", "elements": "str", "default": []},
             }
         )
         variables, typed = task_vars or {}, read_typed()
@@ -65,7 +67,10 @@ class ActionModule(ActionBase):
             find_cluster_limit(variables),
         )
         steps = merge_steps(NextStep(**step) for step in untag_value(given["next_steps"], templated=False))
-        text = text_block(format_steps(steps, run, [name for name in typed if name not in CONFIRMATIONS]))
+        kept = {name: ",".join(split_items(value)) for name, value in typed.items() if name in given["keep"]}
+        steps = [replace(step, variables={**kept, **step.variables}) for step in steps]
+        shown = {*CONFIRMATIONS, *(name for step in steps for name in step.variables)}
+        text = text_block(format_steps(steps, run, [name for name in typed if name not in shown]))
         # The collection's own callback prints them as the last lines of the run.
         if text and (self._display.verbosity or f"{COLLECTION}short" != constants.DEFAULT_STDOUT_CALLBACK):
             self._display.display(f"\n{text}")

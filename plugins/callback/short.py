@@ -77,6 +77,7 @@ REPEATED = frozenset(
         "item",
         "last_lines",
         "msg",
+        "next_steps",
         "problems",
         "stderr_lines",
         "stdout_lines",

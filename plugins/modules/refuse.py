@@ -25,6 +25,7 @@ options:
     default: []
   fail: {description: Set to V(false) in a run that only shows something or has done its part., type: bool, default: true}
   again: {description: "The playbook that C(again) stands for, if this run only shows what that one would do.", type: str, default: ""}
+  keep: {description: Variables that are no secrets. Each command repeats those that were typed., type: list, elements: str, default: []}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

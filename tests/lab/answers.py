@@ -27,7 +27,7 @@ COMPARE = "Compare | Compare the components of this host"  # before anything is 
 MONTH = 30 * 24 * 3600
 ABOUT_THE_CLUSTER = ("kafka_cluster_info", "kafka_partition_balance", "kafka_topics")
 # What any module may answer, whatever it documents.
-COMMON = {"changed", "failed", "msg", "rc", "unreachable"}
+COMMON = {"changed", "failed", "msg", "next_steps", "rc", "unreachable"}
 
 Answer = dict[str, Any]
 
