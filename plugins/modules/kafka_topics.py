@@ -14,6 +14,7 @@ description:
     for topics).
   - Checks everything first, itself and with Kafka (C(validate_only)). Reports all problems at once, and changes nothing if there is any.
   - Never changes undeclared topics. Undeclared configs are left unchanged, and reported in RV(undeclared).
+  - Never creates Kafka's own topics, such as C(__consumer_offsets). Their declaration counts once Kafka has created them.
   - Never removes partitions. A different replication factor means moving data; the module only reports it in RV(factors), and
     C(kraftops.kafka.balance) plans the change.
   - Runs on any host that can reach the brokers.
@@ -52,6 +53,7 @@ options:
     type: list
     elements: str
     default: []
+  cluster: {description: "The cluster's name in the inventory, for the confirmations in RV(next_steps).", type: str, default: ""}
   timeout: {description: Seconds without progress after which to stop waiting for the leaders of new partitions., type: int, default: 30}
 author: The kraftops.kafka maintainers (@kraftops)
 """
@@ -90,16 +92,23 @@ factors:
 undeclared: {description: "Undeclared configs of declared topics, by topic.", returned: success, type: dict}
 lines: {description: "Warnings and notes.", returned: success, type: list, elements: str}
 problems: {description: "All problems.", returned: failure, type: list, elements: str}
+next_steps:
+  description: The way out, each step with a C(text), and a C(playbook) with its C(variables) if a run follows.
+  returned: failure
+  type: list
+  elements: dict
 """
 
 from typing import Any, Optional
 
+from ..module_utils._admin.failures import ASK_DOCTOR, add_next_steps
 from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ..module_utils._admin.node import first_current
 from ..module_utils._admin.resources import ResourcesNode
+from ..module_utils._base.next_step import list_steps
 from ..module_utils._topics.apply import add_sizes, apply_plan, find_objections, read_topics
 from ..module_utils._topics.declared import parse_topics
-from ..module_utils._topics.plan import Permissions, TopicPlan, plan_topics, show_value
+from ..module_utils._topics.plan import Permissions, TopicPlan, find_next_step, plan_topics, show_value
 
 NAMED = 10
 
@@ -193,10 +202,11 @@ def keep_topics(module: KafkaModule) -> dict[str, Any]:
         plan.problems += find_objections(node, plan)
         if plan.problems:
             message = f"nothing was changed, {len(plan.problems)} problem(s): " + "; ".join(plan.problems)
-            module.fail_json(msg=message, problems=plan.problems)
+            steps = list_steps([find_next_step(plan, params["cluster"])])
+            module.fail_json(msg=message, problems=plan.problems, next_steps=steps)
         failures = apply_plan(node, plan, params["timeout"]) if plan.changed and not module.check_mode else []
     if failures:
-        module.fail_json(msg="; ".join(failures), **result_of(plan))
+        module.fail_json(msg="; ".join(failures), next_steps=list_steps([ASK_DOCTOR]), **result_of(plan))
     return result_of(plan)
 
 
@@ -216,9 +226,10 @@ def main() -> None:
         "allow_delete": {"type": "bool", "default": False},
         "confirm_delete": {"type": "list", "elements": "str", "default": []},
         "confirm_data_loss": {"type": "list", "elements": "str", "default": []},
+        "cluster": {"type": "str", "default": ""},
         "timeout": {"type": "int", "default": 30},
     }
-    KafkaModule(options).run_action(keep_topics)
+    KafkaModule(options).run_action(add_next_steps(keep_topics))
 
 
 if __name__ == "__main__":

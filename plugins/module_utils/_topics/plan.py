@@ -8,6 +8,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Optional
 
+from .._base.internal_topics import KAFKA_TOPICS
+from .._base.next_step import AGAIN, NextStep, join_variables
 from .._config.property_types import TOPIC, normalize_value, whole_number
 from .._planning import data_loss
 from .declared import ABSENT, MIN_ISR, POLICY, Declared, Existing, Seen, name_problems, value_problems
@@ -48,6 +50,14 @@ class TopicPlan:
     undeclared: dict[str, dict[str, Optional[str]]] = field(default_factory=dict)
     warnings: list[str] = field(default_factory=list)
     problems: list[str] = field(default_factory=list)
+    confirmable: dict[str, tuple[str, str]] = field(default_factory=dict)
+    """The problems that a confirmation lifts, each with its variable and its topic."""
+
+    def ask_confirmation(self, variable: str, topic: str, why: str) -> None:
+        """Add a problem that a confirmation lifts."""
+        problem = f"{topic}: {why}. To confirm, run again with -e {variable}={topic}"
+        self.problems.append(problem)
+        self.confirmable[problem] = variable, topic
 
     @property
     def changed(self) -> bool:
@@ -64,6 +74,11 @@ def plan_topics(topics: list[Declared], seen: Seen, allowed: Permissions) -> Top
             if there is not None:
                 _delete(plan, topic, seen, allowed)
             continue
+        if there is None and topic.name in KAFKA_TOPICS:
+            plan.warnings.append(
+                f"{topic.name}: not created, because Kafka creates it when it needs it. Its declaration counts from then on"
+            )
+            continue
         _judge_replicas(plan, topic, there, seen)
         if there is None:
             plan.create.append(topic)
@@ -72,15 +87,27 @@ def plan_topics(topics: list[Declared], seen: Seen, allowed: Permissions) -> Top
     return plan
 
 
+def find_next_step(plan: TopicPlan, cluster: str) -> NextStep:
+    """Return the way out of a plan's problems. Confirmations come last and all at once, so that their command succeeds."""
+    if any(problem not in plan.confirmable for problem in plan.problems):
+        return NextStep(
+            "Correct kafka_topics or start the missing brokers, as the problems above say, then run again", AGAIN
+        )
+    variables: dict[str, str] = {}
+    for variable, topic in plan.confirmable.values():
+        variables = join_variables(variables, {variable: f"{cluster}:{topic}" if cluster else topic})
+    return NextStep(
+        "Take these changes out of kafka_topics. Or, to accept the losses that are listed above", AGAIN, variables
+    )
+
+
 def _delete(plan: TopicPlan, topic: Declared, seen: Seen, allowed: Permissions) -> None:
     plan.delete.append(topic.name)
     holds = data_loss.format_limit(seen.bytes.get(topic.name, 0))
     if topic.name.startswith(INTERNAL):
         plan.problems.append(f"{topic.name}: Kafka's own topics are never deleted. Remove it from kafka_topics")
     elif not allowed.delete and topic.name not in allowed.deletable:
-        plan.problems.append(
-            f"{topic.name}: would be deleted with {holds} of messages. To confirm, run again with -e {ALLOW_DELETE}={topic.name}"
-        )
+        plan.ask_confirmation(ALLOW_DELETE, topic.name, f"would be deleted with {holds} of messages")
     else:
         plan.warnings.append(f"{topic.name}: deleted with {holds} of messages")
 
@@ -118,6 +145,9 @@ def _change(plan: TopicPlan, topic: Declared, there: Existing, seen: Seen, allow
     elif topic.partitions is not None and topic.partitions > there.partitions:
         plan.grow[topic.name] = there.partitions, topic.partitions
         plan.warnings.append(_about_keys(topic, there))
+        if topic.name in KAFKA_TOPICS and topic.name not in allowed.data_loss:
+            why = f"with {topic.partitions} instead of {there.partitions} partitions, Kafka would no longer find what it has stored there"
+            plan.ask_confirmation(data_loss.CONFIRM, topic.name, why)
     changes = {
         key: (there.configs.get(key) if key in there.own else None, value)
         for key, value in sorted(topic.configs.items())
@@ -125,7 +155,8 @@ def _change(plan: TopicPlan, topic: Declared, there: Existing, seen: Seen, allow
     }
     if changes:
         plan.configs[topic.name] = changes
-        plan.problems += _dangers(topic, there, seen, allowed)
+        for why in _dangers(topic, there, seen, allowed):
+            plan.ask_confirmation(data_loss.CONFIRM, topic.name, why)
     others = {key: there.configs.get(key) for key in sorted(there.own - set(topic.configs))}
     if others:
         plan.undeclared[topic.name] = others
@@ -180,8 +211,7 @@ def _dangers(topic: Declared, there: Existing, seen: Seen, allowed: Permissions)
                 sentence = f"the cluster's default applies again instead of {there.configs.get(key)}, whatever it is"
             sentences[key] = sentence
     return [
-        f"{topic.name}: {key}={show_value(topic.configs[key])}: {sentence}; {_at_stake(topic.name, key, seen)}. "
-        f"To confirm, run again with -e {data_loss.CONFIRM}={topic.name}"
+        f"{key}={show_value(topic.configs[key])}: {sentence}; {_at_stake(topic.name, key, seen)}"
         for key, sentence in sentences.items()
         if sentence
     ]

@@ -237,3 +237,31 @@ def test_many_undeclared_are_counted(topics: Run, cluster: Cluster) -> None:
     cluster.topics.update(dict.fromkeys(names, 1))
     cluster.own.update({name: {"segment.ms": "1"} for name in names})
     assert topics(*({"name": name} for name in names))["lines"][-1] == ("... and 2 more topics with undeclared configs")
+
+
+@pytest.mark.parametrize("create_only", [False, True])
+@pytest.mark.parametrize(
+    "name", ["__consumer_offsets", "__transaction_state", "__share_group_state", "__remote_log_metadata"]
+)
+def test_kafkas_own_topics_are_never_created(topics, cluster, name, create_only):
+    result = topics({"name": name, "replication_factor": 3}, {"name": "__heartbeat"}, create_only=create_only)
+    assert cluster.log == ["create __heartbeat"]
+    assert result["lines"][0].startswith(f"{name}: not created")
+
+
+def test_one_command_confirms_all_that_is_refused(topics, cluster):
+    cluster.topics["__consumer_offsets"], cluster.own["__consumer_offsets"] = 50, {}
+    given = ({"name": "orders", "state": "absent"}, {"name": "__consumer_offsets", "partitions": 60})
+    (step,) = topics(*given, cluster="shop")["next_steps"]
+    assert (step["playbook"], cluster.log) == ("again", [])
+    assert step["variables"] == {
+        "kafka_confirm_data_loss": "shop:__consumer_offsets",
+        "kafka_topics_allow_delete": "shop:orders",
+    }
+    (step,) = topics(*given, {"name": "no good"})["next_steps"]
+    assert (step["text"].startswith("Correct kafka_topics"), step["variables"]) == (True, {})
+    assert topics(*given, confirm_delete=["orders"], confirm_data_loss=["__consumer_offsets"])["changed"] is True
+
+
+def test_a_cluster_that_does_not_answer_leads_to_the_doctor(topics):
+    assert [step["playbook"] for step in topics(NEW, bootstrap=["dead:9092"])["next_steps"]] == ["doctor"]
