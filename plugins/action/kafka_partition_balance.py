@@ -9,12 +9,16 @@ throttle; the report shows it, and the next run finishes it.
 from __future__ import annotations
 
 import time
+from collections.abc import Mapping
 from typing import Any
 
 from ansible.plugins.action import ActionBase
 
+from ..module_utils._admin.failures import ASK_DOCTOR
+from ..module_utils._balance.next_steps import CATCH_UP, CLEAN_UP, LOWER_THROTTLE
 from ..module_utils._balance.progress import Done, Progress
 from ..module_utils._balance.report import plan_batches
+from ..module_utils._base.next_step import NextStep, list_steps
 from ..module_utils._base.text import count_things
 from ..module_utils._base.units import format_duration
 from ..module_utils._run.owner import is_over
@@ -29,6 +33,16 @@ STALLED_SECONDS = 600
 
 class StoppedError(Exception):
     """The execution has stopped; the message has the reason."""
+
+    def __init__(self, reason: str, *steps: NextStep) -> None:
+        """Keep the ways out; without one, the doctor has to find it."""
+        super().__init__(reason)
+        self.steps = steps or (ASK_DOCTOR,)
+
+
+def read_steps(answer: Mapping[str, Any]) -> list[NextStep]:
+    """Return the ways out that the module has named."""
+    return [NextStep(**step) for step in answer.get("next_steps", ())]
 
 
 class ActionModule(ActionBase):
@@ -57,7 +71,13 @@ class ActionModule(ActionBase):
         except StoppedError as reason:
             done = self._done.lines()
             before = f". Completed before that: {'; '.join(done)}" if done else ""
-            result.update(failed=True, changed=self._moved, done=done, msg=f"{reason}{before}")
+            result.update(
+                failed=True,
+                changed=self._moved,
+                done=done,
+                msg=f"{reason}{before}",
+                next_steps=list_steps(reason.steps),
+            )
         return result
 
     def _truth(self, name: str) -> bool:
@@ -71,7 +91,7 @@ class ActionModule(ActionBase):
             module_name=MODULE, module_args={**self._task.args, "step": step, **arguments}, task_vars=self._vars
         )
         if answer.get("failed") or answer.get("unreachable"):
-            raise StoppedError(f"{step}: {answer.get('msg', 'the host does not answer')}")
+            raise StoppedError(f"{step}: {answer.get('msg', 'the host does not answer')}", *read_steps(answer))
         return dict(answer)
 
     def _say(self, text: str) -> None:
@@ -82,7 +102,7 @@ class ActionModule(ActionBase):
         done = self._step("cancel")
         self._moved = bool(done["back"])
         if done["problems"]:
-            raise StoppedError("; ".join(done["problems"]))
+            raise StoppedError("; ".join(done["problems"]), CLEAN_UP)
         outcome = f"cancelled the move of {count_things(done['back'], 'partition')} and removed all throttles"
         self._done.others.append(outcome)
         self._say(outcome)
@@ -101,7 +121,7 @@ class ActionModule(ActionBase):
         for _round in range(ROUNDS):
             found = self._step("look")
             if found["impossible"]:
-                raise StoppedError("; ".join(found["impossible"]))
+                raise StoppedError("; ".join(found["impossible"]), *read_steps(found))
             if not found["planned"]:
                 return
             parts = list(plan_batches(found["plan"], max(int(self._task.args.get("batch", 20)), 1)))
@@ -117,14 +137,14 @@ class ActionModule(ActionBase):
             answer = self._step("begin", work=work)
             if answer["refused"]:
                 begun = False
-                raise StoppedError(f"{what} was not started: {answer['refused']}")
+                raise StoppedError(f"{what} was not started: {answer['refused']}", *read_steps(answer))
             self._moved = True
             if answer["problems"]:
                 raise StoppedError(f"{what}: {'; '.join(answer['problems'][:NAMED])}")
             self._watch(work, progress)
         except StoppedError as reason:
             if begun and copies:
-                raise StoppedError(f"{reason}{self._put_back(work)}") from reason
+                raise StoppedError(f"{reason}{self._put_back(work)}", *reason.steps) from reason
             raise
         self._done.add(work)
         if copies:
@@ -145,16 +165,18 @@ class ActionModule(ActionBase):
                 raise StoppedError(f"stopped: the moving replicas have received no data for {format_duration(idle)}")
             if seen["behind"]:
                 names = ", ".join(seen["behind"][:NAMED])
-                raise StoppedError(f"stopped: {len(seen['behind'])} other partitions are falling behind: {names}")
+                raise StoppedError(
+                    f"stopped: {len(seen['behind'])} other partitions are falling behind: {names}", CATCH_UP
+                )
             busy = {name: part for name, part in seen["network"].items() if part > most}
             if busy:
                 links = ", ".join(f"{name} uses {part:.1%} of its link" for name, part in sorted(busy.items()))
-                raise StoppedError(f"stopped: {links}, but kafka_balance_network allows {most:.0%}")
+                raise StoppedError(f"stopped: {links}, but kafka_balance_network allows {most:.0%}", LOWER_THROTTLE)
 
     def _finish(self) -> None:
         done = self._step("finish")
         if done["problems"]:
-            raise StoppedError("cannot remove all throttles: " + "; ".join(done["problems"][:NAMED]))
+            raise StoppedError("cannot remove all throttles: " + "; ".join(done["problems"][:NAMED]), CLEAN_UP)
 
     def _put_back(self, work: dict[str, Any]) -> str:
         """Revert a batch; return a sentence about the result."""

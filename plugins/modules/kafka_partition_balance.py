@@ -30,6 +30,12 @@ options:
     type: list
     elements: dict
     default: []
+  replication_factor:
+    description:
+      - The plan raises the factor of Kafka's own topics and of the canary's topic to this one, and never lowers it.
+      - A C(replication_factor) in O(topics) wins. V(0) raises none.
+    type: int
+    default: 0
   tolerance: {description: Maximum deviation of a broker from its fair share in percent., type: float, default: 10.0}
   throttle:
     description: Maximum bytes per second that each broker sends and receives for moves, such as C(50MB).
@@ -75,21 +81,30 @@ done:
   elements: str
 planned: {description: Whether the plan has any actions., returned: success, type: bool}
 impossible: {description: Requests that cannot be fulfilled., returned: success, type: list, elements: str}
+next_steps:
+  description: The way out, each step with a C(text), and a C(playbook) if a run follows.
+  returned: on failure, or with something in RV(impossible)
+  type: list
+  elements: dict
 """
 
 from typing import Any
 
+from ..module_utils._admin.failures import ASK_DOCTOR, add_next_steps
 from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ..module_utils._balance import execute as steps
 from ..module_utils._balance.cluster import Layout, Wishes
 from ..module_utils._balance.collect import Found, connect_cluster, read_cluster
 from ..module_utils._balance.execute import Batch, Crew
+from ..module_utils._balance.factors import add_factors, describe_pauses
 from ..module_utils._balance.metrics import measure_layout
 from ..module_utils._balance.network import Links
+from ..module_utils._balance.next_steps import PLAN_AGAIN, RAISE_THROTTLE, find_next_steps
 from ..module_utils._balance.plan import apply_plan, plan_moves
 from ..module_utils._balance.report import batch_of, describe_leftovers, describe_limits, plain_plan, under_way
 from ..module_utils._balance.text import describe_imbalance, describe_plan, describe_refusals, describe_remainder
 from ..module_utils._base.errors import InputError
+from ..module_utils._base.next_step import NextStep, list_steps
 from ..module_utils._base.units import read_size
 from ..module_utils._guard.verdict import judge_action
 
@@ -118,37 +133,41 @@ def node_ids(option: str, given: list[str], layout: Layout) -> frozenset[int]:
 
 
 def wishes_of(params: dict[str, Any], layout: Layout) -> Wishes:
-    """Return the requested goals."""
+    """Return the requested goals, without the replication factors."""
     if not 0 <= params["tolerance"] <= 100:
         raise InputError(f"tolerance {params['tolerance']:g}: must be a percentage between 0 and 100")
-    wanted = {str(topic.get("name")): int(topic.get("replication_factor") or 0) for topic in params["topics"]}
-    # Any partition counts: an interrupted change leaves a topic with both factors.
-    differing = {
-        item.topic for item in layout.partitions if wanted.get(item.topic) not in (None, 0, len(item.replicas))
-    }
-    factors = {name: count for name, count in wanted.items() if name in differing}
     return Wishes(
         params["tolerance"] / 100,
         node_ids("kafka_balance_drain", params["drain"], layout),
         node_ids("kafka_balance_exclude_brokers", params["exclude_brokers"], layout),
         tuple(params["exclude_topics"]),
-        factors,
     )
 
 
 def report(params: dict[str, Any], found: Found, throttle: int) -> dict[str, Any]:
     """Return the measures and the plan."""
     layout = found.layout
-    wishes = wishes_of(params, layout)
+    declared = {
+        str(topic.get("name")): count
+        for topic in params["topics"]
+        if (count := int(topic.get("replication_factor") or 0))
+    }
+    wishes, short = add_factors(wishes_of(params, layout), layout, declared, params["replication_factor"])
     plan = plan_moves(layout, wishes)
     now, then = measure_layout(layout, wishes), measure_layout(apply_plan(layout, plan), wishes)
     faults, left, doing = describe_imbalance(now), describe_leftovers(found), describe_plan(plan, layout, throttle)
-    lines = [*left, *describe_limits(found, layout, wishes)]
+    lines = [*left, *describe_limits(found, layout, wishes), *short]
     lines += faults or ["the cluster is balanced"]
     lines += ["the plan:", *doing] if doing else ["nothing to do"]
-    unsafe = [str(refusal) for refusal in judge_action(steps.describe_moves(plan.moves), found.known)]
-    lines += [*describe_remainder(then), *(f"refused: {text}" for text in unsafe)]
+    unsafe = judge_action(steps.describe_moves(plan.moves), found.known)
+    lines += [
+        *describe_pauses(plan.moves, found.known),
+        *describe_remainder(then),
+        *(f"refused: {refusal}" for refusal in unsafe),
+    ]
+    ways_out = list_steps(find_next_steps(plan, unsafe))
     return {
+        **({"next_steps": ways_out} if ways_out else {}),
         "changed": params["execute"] and not plan.empty,
         "planned": not plan.empty,
         "lines": lines,
@@ -156,7 +175,7 @@ def report(params: dict[str, Any], found: Found, throttle: int) -> dict[str, Any
         "measures": {"now": now, "planned": then},
         "plan": plain_plan(plan),
         "leftovers": left,
-        "impossible": [*describe_refusals(plan), *unsafe],
+        "impossible": [*describe_refusals(plan), *map(str, unsafe)],
         "under_way": under_way(found),
         "throttled": bool(found.rates or found.throttled),
         "throttle": throttle,
@@ -214,19 +233,22 @@ def begin(params: dict[str, Any], crew: Crew, batch: Batch, found: Found) -> dic
     throttle = rate(params["throttle"])
     behind = elsewhere(found, params, batch)
     if behind:
-        return {
-            "refused": f"{len(behind)} partitions are not in sync: {', '.join(behind[: steps.NAMED])}",
-            "problems": [],
-        }
+        return refuse_batch(f"{len(behind)} partitions are not in sync: {', '.join(behind[: steps.NAMED])}", ASK_DOCTOR)
     changed = {(partition.topic, partition.number): partition.replicas for partition in found.layout.partitions}
     stale = [move.name for move in batch.moves if changed.get((move.topic, move.number)) != move.before]
     if stale and not params["work"].get("adopted"):
-        return {
-            "refused": f"{', '.join(stale[: steps.NAMED])}: changed since the plan was made; run it again",
-            "problems": [],
-        }
+        return refuse_batch(
+            f"{', '.join(stale[: steps.NAMED])}: changed since the plan was made; run it again", PLAN_AGAIN
+        )
     refused = steps.find_refusal(crew, batch, throttle)
-    return {"refused": refused, "problems": [] if refused else steps.start_moves(crew, batch, throttle, found.known)}
+    if refused:
+        return refuse_batch(refused, RAISE_THROTTLE)
+    return {"refused": "", "problems": steps.start_moves(crew, batch, throttle, found.known)}
+
+
+def refuse_batch(why: str, step: NextStep) -> dict[str, Any]:
+    """Return the result for a batch that is not started."""
+    return {"refused": why, "problems": [], "next_steps": list_steps([step])}
 
 
 def balance(module: KafkaModule) -> dict[str, Any]:
@@ -251,6 +273,7 @@ def main() -> None:
         "exclude_brokers": texts,
         "exclude_topics": texts,
         "topics": {"type": "list", "elements": "dict", "default": []},
+        "replication_factor": {"type": "int", "default": 0},
         "tolerance": {"type": "float", "default": 10.0},
         "throttle": {"type": "str", "default": "50MB"},
         "batch": {"type": "int", "default": 20},
@@ -260,7 +283,7 @@ def main() -> None:
         "work": {"type": "dict", "default": {}},
         "wait": {"type": "float", "default": 5.0},
     }
-    KafkaModule(options).run_action(balance)
+    KafkaModule(options).run_action(add_next_steps(balance))
 
 
 if __name__ == "__main__":

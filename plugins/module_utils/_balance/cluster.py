@@ -85,6 +85,12 @@ class Wishes:
     factors: Mapping[str, int] = field(default_factory=dict)
     """Requested replication factors of topics, where they differ from the current ones."""
     ignored_bytes: int = IGNORED_BYTES
+    least_factors: Mapping[str, int] = field(default_factory=dict)
+    """Replication factors that topics are raised to, but never lowered to."""
+
+    def count_replicas(self, placed: Placed) -> int:
+        """Return how many replicas a partition should have."""
+        return self.factors.get(placed.topic, max(len(placed.replicas), self.least_factors.get(placed.topic, 0)))
 
     def leaves(self, topic: str) -> bool:
         """Return whether a topic must be left unchanged."""

@@ -63,7 +63,7 @@ def _shared(layout: Layout, wishes: Wishes, weights: Iterable[int]) -> dict[int,
     by_factor: dict[int, float] = defaultdict(float)
     apart: dict[str, float] = defaultdict(float)
     for placed, weight in zip(layout.partitions, weights):
-        by_factor[wishes.factors.get(placed.topic, len(placed.replicas))] += weight
+        by_factor[wishes.count_replicas(placed)] += weight
         for node in placed.replicas:
             if node in layout.brokers and node not in taking and node not in wishes.drain:
                 apart[layout.brokers[node].rack] += weight

@@ -43,7 +43,7 @@ def set_replicas(bench: Bench) -> list[str]:
     """Give partitions the requested number of replicas; return those for which no broker is left."""
     left = []
     for number, placed in enumerate(bench.partitions):
-        wanted = bench.wishes.factors.get(placed.topic, len(placed.replicas))
+        wanted = bench.wishes.count_replicas(placed)
         while len(bench.replicas[number]) > wanted:
             bench.remove(number, worst_replica(bench, number))
         while len(bench.replicas[number]) < wanted:

@@ -18,6 +18,7 @@
     exclude_brokers: "{{ kafka_balance_exclude_brokers }}"
     exclude_topics: "{{ kafka_balance_exclude_topics }}"
     topics: "{{ [] if __kafka_drain is defined else kafka_topics }}"
+    replication_factor: "{{ 0 if __kafka_drain is defined else __kafka_cluster.replication_factor }}"
     tolerance: "{{ kafka_balance_tolerance }}"
     throttle: "{{ kafka_balance_throttle }}"
     batch: "{{ kafka_balance_batch }}"
@@ -27,9 +28,34 @@
     __kafka_mates: "{{ __kafka_cluster.brokers | map('extract', __kafka_model.nodes) | list }}"
     __kafka_exporters: "{{ (__kafka_model | kraftops.kafka.scrape_targets(hostvars)).exporters }}"
   register: __kafka_balance
+  failed_when: __kafka_balance is failed and (__kafka_drain is defined or 'next_steps' not in __kafka_balance)
   when: inventory_hostname == (__kafka_drain.through if __kafka_drain is defined else __kafka_observer)
 
 - name: Balance | Show
   kraftops.kafka.show_text:
     lines: "{{ __kafka_balance.lines }}"
   when: "'lines' in __kafka_balance"
+
+# Only a failure has a message. remove.yml has next steps of its own.
+- name: Balance | End with the next step
+  kraftops.kafka.refuse:
+    fail: "{{ 'msg' in __kafka_balance }}"
+    msg: "{{ __kafka_balance.msg | default('') }}"
+    next_steps: "{{ __kafka_balance.next_steps | default([__kafka_execution]) }}"
+    keep:
+      - kafka_balance_batch
+      - kafka_balance_drain
+      - kafka_balance_exclude_brokers
+      - kafka_balance_exclude_topics
+      - kafka_balance_network
+      - kafka_balance_throttle
+      - kafka_balance_tolerance
+      - kafka_replication_factor
+  vars:
+    __kafka_execution:
+      text: To execute the plan for {{ __kafka_cluster.name }}
+      playbook: balance
+      variables: {kafka_balance_execute: "{{ __kafka_cluster.name }}"}
+  when:
+    - __kafka_drain is not defined
+    - "'next_steps' in __kafka_balance or __kafka_balance.planned | default(false) or __kafka_balance.leftovers | default([]) | length > 0"

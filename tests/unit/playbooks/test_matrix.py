@@ -284,6 +284,7 @@ def test_a_broker_is_drained_through_another_one_without_new_replication_factors
     )
     (drain,) = (call for call in run.calls if call.module == "kafka_partition_balance")
     assert (drain.host != host, drain.arguments["drain"], drain.arguments["topics"]) == (True, [str(BROKERS[host])], [])
+    assert int(drain.arguments["replication_factor"]) == 0
 
 
 def test_a_node_that_has_reached_its_start_limit_is_started_with_its_new_disk(replay):

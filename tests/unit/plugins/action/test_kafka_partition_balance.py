@@ -221,3 +221,20 @@ def test_a_worker_that_has_outlived_its_run_takes_no_further_step(
     monkeypatch.setattr(action, "is_over", lambda: "begin" in host.steps)
     assert call(execute=True)["failed"] is True
     assert host.steps == ["look", "look", "begin"]
+
+
+@pytest.mark.parametrize(
+    ("step", "answer", "begins"),
+    [
+        ("watch", {**WATCH, "network": {"broker-1": 0.9}}, "Lower kafka_balance_throttle"),
+        ("watch", {**WATCH, "behind": ["a-1"]}, "Wait until"),
+        ("watch", {**WATCH, "away": ["broker-1"]}, "Find out"),
+        ("finish", {"problems": ["no"]}, "When all brokers serve"),
+        ("begin", {"refused": "no", "next_steps": [{"text": "From the host"}]}, "From the host"),
+        ("look", {"failed": True, "msg": "no", "next_steps": [{"text": "From the host"}]}, "From the host"),
+    ],
+)
+def test_each_stop_has_a_next_step(call, host, step, answer, begins):
+    host.plans, host.answers = [NOTHING, {**NOTHING, "moves": [MOVE]}], {step: answer}
+    (found,) = call(execute=True)["next_steps"]
+    assert found["text"].startswith(begins)

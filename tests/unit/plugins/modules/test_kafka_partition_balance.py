@@ -288,3 +288,18 @@ def test_an_interrupted_change_of_the_replication_factor_is_finished(balance, cl
     cluster.partitions = {("orders", 0): (11, 12), ("orders", 1): (12, 13, 11)}
     moves = balance(topics=[{"name": "orders", "replication_factor": 3}])["plan"]["moves"]
     assert [len(move["after"]) for move in moves if move["number"] == 0] == [3]
+
+
+def test_each_refusal_has_a_next_step(balance, cluster):
+    def said(**arguments):
+        return " ".join(step["text"] for step in balance(**arguments).get("next_steps", ()))
+
+    assert said() == ""
+    assert said(drain=["13", "14"]).startswith("Add a broker")
+    assert "lower replication_factor" in said(topics=[{"name": "orders", "replication_factor": 5}])
+    assert said(drain=["nobody"]).startswith("Correct")
+    assert said(step="begin", work={"moves": [{**MOVE, "before": [11]}]}).startswith("Plan again")
+    cluster.grows = GIB
+    assert said(step="begin", work=WORK).startswith("Raise kafka_balance_throttle")
+    cluster.isr["orders", 5] = (13,)
+    assert said(step="begin", work=WORK).startswith("Find out")

@@ -1,0 +1,33 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The ways out of what balance.yml refuses or stops."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from .._base.next_step import AGAIN, NextStep, Refusal
+from .plan import Plan
+
+MAKE_ROOM = NextStep(
+    "Add a broker or disk space with site.yml, or drain or exclude less, so that another broker can take each replica. Then run again",
+    AGAIN,
+)
+ADD_BROKERS = NextStep(
+    "Start or add brokers with site.yml, free disk space, or lower replication_factor in kafka_topics. Then run again",
+    AGAIN,
+)
+PLAN_AGAIN = NextStep("Plan again from the cluster as it is now, and go on", AGAIN)
+RAISE_THROTTLE = NextStep("Raise kafka_balance_throttle, or exclude the topic. Then repeat this run")
+LOWER_THROTTLE = NextStep("Lower kafka_balance_throttle, or raise kafka_balance_network. Then repeat this run")
+CATCH_UP = NextStep(
+    "Wait until all partitions are in sync. If the moves have slowed them, lower kafka_balance_throttle. Then run again",
+    AGAIN,
+)
+CLEAN_UP = NextStep("When all brokers serve, run again, which first ends the moves and removes the throttles", AGAIN)
+
+
+def find_next_steps(plan: Plan, unsafe: Iterable[Refusal]) -> list[NextStep]:
+    """Return the ways out of what is impossible in a plan; `unsafe` are the guard's refusals."""
+    causes = ((plan.undrained, MAKE_ROOM), (plan.factorless, ADD_BROKERS))
+    return [step for found, step in causes if found] + [refusal.step for refusal in unsafe]
