@@ -20,7 +20,7 @@ options:
     type: str
     choices: [present, absent]
     default: present
-  replication_factor: {description: Of a new topic., type: int, required: true}
+  replication_factor: {description: Partitions with fewer replicas get more; none loses one., type: int, required: true}
   principal: {description: The canary's user or the subject of its certificate; empty in a cluster without TLS., type: str, default: ""}
   password: {description: "The user's password; if empty, it is left unchanged.", type: str, default: ""}
   clients: {description: "Where to try the password, as C(host:port).", type: list, elements: str, default: []}
@@ -36,7 +36,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 lines:
-  description: The changes.
+  description: The changes, and the partitions that still have too few replicas.
   returned: success
   type: list
   elements: str
@@ -83,12 +83,13 @@ def keep_canary(module: KafkaModule) -> dict[str, Any]:
     with first_current(CanaryNode, module.read_bootstrap()) as node:
         lines = keep_access(module, node) if module.params["principal"] else []
         if module.params["state"] == PRESENT:
-            lines += keep_topic(node, module.params["replication_factor"], module.check_mode)
+            changes, notes = keep_topic(node, module.params["replication_factor"], module.check_mode)
         else:
-            lines += delete_topic(node, module.check_mode)
+            changes, notes = delete_topic(node, module.check_mode), []
+    lines += changes
     return {
         "changed": bool(lines),
-        "lines": lines,
+        "lines": lines + notes,
         "diff": {"before": "", "after": "".join(f"{line}\n" for line in lines)},
     }
 

@@ -14,9 +14,12 @@ def place_partitions(present: Sequence[Replicas], racks: Mapping[int, str], fact
     """Return the replicas of each partition; `racks` has the rack of each broker that serves.
 
     Kafka cannot remove partitions, so a broker that needs one first takes a spare one over, such as that of a removed broker. Partitions
-    with a replica that is down stay as they are: their broker may come back.
+    with a replica that is down stay as they are: their broker may come back. Others are filled up to `factor`, and none loses a replica.
     """
-    placed = list(present)
+    placed = [
+        _add_replicas(replicas, racks, factor) if racks.keys() >= set(replicas) and len(racks) >= factor else replicas
+        for replicas in present
+    ]
     for broker in sorted(racks.keys() - {replicas[0] for replicas in placed}):
         leaders = Counter(replicas[0] for replicas in placed)
         spare = [
@@ -24,17 +27,18 @@ def place_partitions(present: Sequence[Replicas], racks: Mapping[int, str], fact
             for number, replicas in enumerate(placed)
             if leaders[replicas[0]] > 1 and racks.keys() >= set(replicas)
         ]
-        number = max(spare, default=len(placed))
-        # All partitions that are added to a topic must have as many replicas as its first one.
-        count = len(placed[0]) if placed else factor
-        placed[number : number + 1] = [_choose_replicas(broker, racks, count)]
+        if spare:
+            placed[spare[-1]] = _add_replicas((broker,), racks, len(placed[spare[-1]]))
+        else:
+            # All partitions that are added to a topic must have as many replicas as its first one.
+            placed.append(_add_replicas((broker,), racks, len(placed[0]) if placed else factor))
     return placed
 
 
-def _choose_replicas(leader: int, racks: Mapping[int, str], count: int) -> Replicas:
-    """Return the leader with followers in the racks that have the fewest so far, and among those the next ids."""
-    chosen = [leader]
-    others = sorted(racks.keys() - {leader}, key=lambda broker: (broker < leader, broker))
+def _add_replicas(replicas: Replicas, racks: Mapping[int, str], count: int) -> Replicas:
+    """Return the replicas with more followers in the racks that have the fewest so far, and among those the next ids."""
+    chosen = list(replicas)
+    others = sorted(racks.keys() - set(replicas), key=lambda broker: (broker < replicas[0], broker))
     while others and len(chosen) < count:
         used = [racks[broker] for broker in chosen]
         chosen.append(others.pop(min((used.count(racks[broker]), at) for at, broker in enumerate(others))[1]))

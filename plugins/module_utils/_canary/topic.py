@@ -11,6 +11,7 @@ from .._admin.node import POLL_SECONDS, AdminError
 from .._admin.resources import NewTopic
 from .._admin.topics import Metadata, Partition
 from .._base.canary import TOPIC
+from .._base.text import shorten_names
 from .placement import Replicas, place_partitions
 
 # The canary's messages have no key, and it has no library for compression. All else is the cluster's default, as for applications.
@@ -23,27 +24,50 @@ CONFIGS = {
 SETTLE_SECONDS = 60.0
 
 
-def keep_topic(node: MovesNode, factor: int, check_mode: bool) -> list[str]:
-    """Give each broker that serves a partition to lead; return the changes, or raise AdminError."""
+def keep_topic(node: MovesNode, factor: int, check_mode: bool) -> tuple[list[str], list[str]]:
+    """Give each broker that serves a partition to lead, with `factor` replicas; return the changes and the notes, or raise AdminError."""
     metadata, moving = node.metadata(), node.moving()
+    partitions = _find_partitions(metadata)
     present = [
         moving[item.topic, item.number].after if (item.topic, item.number) in moving else item.replicas
-        for item in _find_partitions(metadata)
+        for item in partitions
     ]
     racks = {node_id: broker.rack or "" for node_id, broker in metadata.brokers.items()}
+    lines = []
+    # Kafka can neither copy nor move such a partition, so its broker could never be removed. No one needs the messages.
+    if len(racks) >= factor and any(item.leader < 0 and len(item.replicas) < factor for item in partitions):
+        lines = [
+            f"{line}, which has too few replicas and a partition without a leader"
+            for line in delete_topic(node, check_mode)
+        ]
+        present = []
     placed = place_partitions(present, racks, factor)
     changed = {number: replicas for number, replicas in enumerate(placed) if [replicas] != present[number : number + 1]}
-    needed = len(present[0]) if present else factor
-    if changed and len(racks) < needed:
+    needed = len(placed[0]) if present else factor
+    if len(placed) > len(present) and len(racks) < needed:
         raise AdminError(
             f"{TOPIC} needs {needed} brokers, but only {len(racks)} serve. Start the others, and run again"
         )
     if changed and not check_mode:
         _place(node, len(present), changed)
-        _wait_for_leaders(node, changed)
+    return lines + _describe_changes(present, changed), _describe_shortage(placed, factor)
+
+
+def _describe_changes(present: list[Replicas], changed: dict[int, Replicas]) -> list[str]:
     if not present:
-        return [f"create topic {TOPIC} with a partition for each of {len(placed)} brokers"]
-    return [f"let broker {replicas[0]} lead {TOPIC}-{number}" for number, replicas in changed.items()]
+        return [f"create topic {TOPIC} with a partition for each of {len(changed)} brokers"]
+    return [
+        f"raise {TOPIC}-{number} to {len(replicas)} replicas"
+        if number < len(present) and present[number][0] == replicas[0]
+        else f"let broker {replicas[0]} lead {TOPIC}-{number}"
+        for number, replicas in changed.items()
+    ]
+
+
+def _describe_shortage(placed: list[Replicas], factor: int) -> list[str]:
+    short = [f"{TOPIC}-{number}" for number, replicas in enumerate(placed) if len(replicas) < factor]
+    why = f"fewer replicas than kafka_replication_factor {factor}. site.yml adds them when all brokers serve"
+    return [f"{shorten_names(short)}: {why}"] if short else []
 
 
 def delete_topic(node: MovesNode, check_mode: bool) -> list[str]:
@@ -59,15 +83,18 @@ def _find_partitions(metadata: Metadata) -> list[Partition]:
 
 
 def _place(node: MovesNode, count: int, changed: dict[int, Replicas]) -> None:
-    """Add and move partitions of a topic that has `count`. They are too small to need a throttle."""
+    """Move and add partitions of a topic that has `count`. They are too small to need a throttle."""
     new = [replicas for number, replicas in changed.items() if number >= count]
-    moved = {(TOPIC, number): replicas for number, replicas in changed.items() if number < count}
+    moved = {number: replicas for number, replicas in changed.items() if number < count}
+    # Moves come first, because Kafka accepts only new partitions with as many replicas as the old ones have.
+    if moved:
+        _check_refusals(list(node.reassign({(TOPIC, number): replicas for number, replicas in moved.items()}).values()))
+        _wait_for_leaders(node, moved)
     if not count:
         _check_refusals(list(node.create([NewTopic(TOPIC, configs=CONFIGS, replicas=new)]).values()))
     elif new:
         _check_refusals(list(node.grow({TOPIC: count + len(new)}, replicas={TOPIC: new}).values()))
-    if moved:
-        _check_refusals(list(node.reassign(moved).values()))
+    _wait_for_leaders(node, changed)
 
 
 def _check_refusals(reasons: list[str]) -> None:
