@@ -8,6 +8,7 @@ action_groups:
     - kafka_features
     - kafka_offline_info
     - kafka_partition_balance
+    - kafka_replication_info
     - kafka_topics
     - kafka_unclean_election
     - kafka_users

@@ -113,6 +113,7 @@ internal:
     - kafka_quorum_voter
     - kafka_registration
     - kafka_replica_info
+    - kafka_replication_info
     - kafka_restart
     - kafka_restart_request
     - kafka_retention_info
@@ -166,6 +167,7 @@ internal:
     - log_levels_report
     - log_window
     - logs_link
+    - minimum_rises
     - moved_controllers
     - other_versions
     - own_authorities

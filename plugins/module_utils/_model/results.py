@@ -64,6 +64,7 @@ class HostResults:
     hold = Registered()
     features = Registered()
     clients = Registered()
+    replication = Registered()
     # Decisions, the same on all hosts.
     preflight = Registered()
     plan = Registered()
@@ -124,6 +125,10 @@ class HostResults:
         for key in keys:
             value = value.get(key) if value else None
         return untag_value(value, templated=False)
+
+    def read_variable(self, name: str) -> Any:
+        """Return a variable of the inventory that is not in the model; None if it is not set."""
+        return untag_value(self._variables.get(name))
 
     def failure(self, stage: str) -> str:
         """Return why a stage other than Kafka's failed on this host, in one line, or an empty string."""

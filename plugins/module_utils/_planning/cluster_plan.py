@@ -28,6 +28,7 @@ from .node_input import ClusterState, NodeState, read_node_state
 from .operation import CLUSTER, DELETE
 from .options import Options
 from .phase import Phase
+from .spare_replicas import find_unsafe_minimum
 from .staged_files import stage_files
 from .upgrade import Upgrade, plan_upgrade
 
@@ -52,6 +53,7 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
         upgrade = plan_upgrade(model, name, state.nodes, results, confirmed=options.old_clients == name)
     obstacles = (
         *upgrade.obstacles,
+        *(() if options.settle else find_unsafe_minimum(model, name, results)),
         *find_unsafe_starts(model, name, results),
         *find_unsafe_moves(model, name, results),
     )

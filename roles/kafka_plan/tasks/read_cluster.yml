@@ -45,3 +45,15 @@
   delegate_to: "{{ item }}"
   loop: "{{ __kafka_cluster.brokers | difference(__kafka_absent) if __kafka_features is not skipped else [] }}"
   register: __kafka_clients
+
+# The plan takes a missing answer for a refusal.
+- name: Plan | Read the topics that a higher min.insync.replicas would affect
+  kraftops.kafka.kafka_replication_info:
+    bootstrap: "{{ __kafka_cluster.bootstrap }}"
+    replicas: "{{ __kafka_cluster.min_insync_replicas }}"
+  delegate_to: "{{ __kafka_informant or inventory_hostname }}"
+  register: __kafka_replication
+  failed_when: false
+  when:
+    - __kafka_informant | length > 0
+    - __kafka_model | kraftops.kafka.minimum_rises(hostvars, __kafka_cluster.name)

@@ -36,6 +36,7 @@ ANSWERS = {
     "kafka_offline_info": {"partitions": [], "names": [], "unfenced": [11, 12, 13], "cluster_id": "c", "reason": ""},
     "kafka_registration": {"changed": True, "remaining": []},
     "kafka_replica_info": {"ends": {}},
+    "kafka_replication_info": {"topics": {}, "brokers": [11, 12, 13]},
     "kafka_restart": {"changed": True, "seconds": 1, "ended": 1.0, "new_process": True},
     "kafka_restart_gate": GATE,
     "kafka_restart_request": {"changed": True},
