@@ -69,8 +69,8 @@ class ActionModule(ActionBase):
         steps = merge_steps(NextStep(**step) for step in untag_value(given["next_steps"], templated=False))
         kept = {name: ",".join(split_items(value)) for name, value in typed.items() if name in given["keep"]}
         steps = [replace(step, variables={**kept, **step.variables}) for step in steps]
-        shown = {*CONFIRMATIONS, *(name for step in steps for name in step.variables)}
-        text = text_block(format_steps(steps, run, [name for name in typed if name not in shown]))
+        printed_names = {*CONFIRMATIONS, *(name for step in steps for name in step.variables)}
+        text = text_block(format_steps(steps, run, [name for name in typed if name not in printed_names]))
         # The collection's own callback prints them as the last lines of the run.
         if text and (self._display.verbosity or f"{COLLECTION}short" != constants.DEFAULT_STDOUT_CALLBACK):
             self._display.display(f"\n{text}")
