@@ -49,6 +49,11 @@ options:
     description: The cluster whose upgrade may cut off clients that are too old for the new version.
     type: str
     default: ""
+  change_roles:
+    description: The combined nodes that may become brokers; a list, or comma-separated text.
+    type: list
+    elements: str
+    default: []
   upgrade:
     description: Whether the run may change the release line of Kafka, or go back to an older patch.
     type: bool
@@ -84,6 +89,8 @@ _value:
       or failed run has stored; only hosts with new properties.
     - C(dynamic_keys), by host the managed properties that have a dynamic value after the plan; the host stores the list.
     - C(until_restart), by cluster those of them that are no longer in the inventory; they are deleted after every node has restarted.
+    - C(leaving_quorum), the hosts that give up their vote at their turn.
+    - C(unregister), by cluster the ids of brokers whose registration as a controller is left over.
     - C(waiting), by host the changes that wait for a restart of the running process, even while other changes are refused.
   type: dict
 """
@@ -125,6 +132,10 @@ def cluster_plans(model: Any, hostvars: Any, hosts: Any, **given: Any) -> dict[s
         },
         "until_restart": {
             name: planned["until_restart"] for name, planned in planned_clusters.items() if planned["until_restart"]
+        },
+        "leaving_quorum": [host for planned in planned_clusters.values() for host in planned["leaving_quorum"]],
+        "unregister": {
+            name: planned["unregister"] for name, planned in planned_clusters.items() if planned["unregister"]
         },
         "waiting": {host: what for planned in planned_clusters.values() for host, what in planned["waiting"].items()},
         "staged": {host: found for planned in planned_clusters.values() for host, found in planned["staged"].items()},

@@ -106,6 +106,7 @@ from ..module_utils._preflight.machines import check_machines
 from ..module_utils._preflight.maintenance import advise_maintenance, left_alone
 from ..module_utils._preflight.monitoring import check_monitors
 from ..module_utils._preflight.nodes import check_cluster
+from ..module_utils._preflight.roles import check_handover
 from ..module_utils._preflight.security import (
     check_course,
     describe_course,
@@ -223,7 +224,7 @@ class Verdict:
             for name, node in zip(cluster["nodes"], nodes)
         ]
         decision = _identity.judge_cluster(cluster["name"], members)
-        self.problems += decision.problems
+        self.problems += check_handover(self.typed.clusters[cluster["name"]], members, decision)
         staying = [] if decision.first_start else [item for item in members if not item.leaves]
         given_up = select_confirmed("kafka_confirm_data_loss", lost, cluster["name"])
         self.questions[cluster["name"]], own = plan_questions(staying, decision.cluster_id, given_up)

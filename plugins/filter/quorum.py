@@ -17,6 +17,7 @@ extends_documentation_fragment: [kraftops.kafka.audience.public]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Refuses even numbers, and odd numbers that are not in C(kafka_quorum_sizes).
+  - Only warns if the cluster has combined nodes, and its dedicated controllers alone are a valid number.
 options:
   _input:
     description: The fact C(kafka_model), or the C(model) that the filter P(kraftops.kafka.inventory_check#filter) returns.

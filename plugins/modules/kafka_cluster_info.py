@@ -28,17 +28,23 @@ EXAMPLES = r"""
 
 RETURN = r"""
 summary:
-  description: The state of C(quorum), C(brokers) and C(partitions); empty if no broker answered.
+  description:
+    - The state of C(quorum), C(brokers) and C(partitions); empty if no broker answered.
+    - From metadata.version 33 (Kafka 4.4) on, C(controllers) has the ids of the registered controllers, if one of them answered.
   returned: always
   type: dict
 features: {description: Finalized features with their levels; empty if no broker answered., returned: always, type: dict}
 reason: {description: Why no broker answered; empty if one did., returned: always, type: str}
 """
 
+from contextlib import suppress
 from typing import Any
 
+from ..module_utils._admin.features import list_controllers
 from ..module_utils._admin.module import NODES, KafkaModule
 from ..module_utils._admin.node import AdminError
+from ..module_utils._admin.registration import UNREGISTERS_CONTROLLERS
+from ..module_utils._base.versions import METADATA
 from ..module_utils._rolling.collect import NoViewError, Peers, Probe
 from ..module_utils._rolling.gates import Question
 from ..module_utils._rolling.summary import summarize_snapshot
@@ -53,7 +59,12 @@ def read_cluster(module: KafkaModule) -> dict[str, Any]:
             features = probe.broker.features() if probe.broker else {}
     except (AdminError, NoViewError) as problem:
         return {"changed": False, "summary": {}, "features": {}, "reason": str(problem)}
-    return {"changed": False, "summary": summarize_snapshot(snapshot), "features": features, "reason": ""}
+    summary = summarize_snapshot(snapshot)
+    if features.get(METADATA, 0) >= UNREGISTERS_CONTROLLERS:  # before that, nothing can be done about a registration
+        controllers = module.read_listeners("controller")
+        with suppress(AdminError):
+            summary["controllers"] = list_controllers(controllers[key] for key in controllers if key not in unavailable)
+    return {"changed": False, "summary": summary, "features": features, "reason": ""}
 
 
 def main() -> None:

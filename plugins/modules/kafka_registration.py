@@ -36,14 +36,13 @@ from typing import Any
 
 from ..module_utils._admin.module import NODES, KafkaModule
 from ..module_utils._admin.node import first_current
-from ..module_utils._admin.registration import RegistrationNode
+from ..module_utils._admin.registration import UNREGISTERS_CONTROLLERS, RegistrationNode
 from ..module_utils._base.versions import METADATA
 from ..module_utils._guard.actions import Known, Unregister
 from ..module_utils._guard.known import read_known
 from ..module_utils._guard.verdict import require_safe
 
 IDS = {"type": "list", "elements": "int", "default": []}
-UNREGISTERS_CONTROLLERS = 33
 # A broker that ends without a controlled shutdown is fenced after broker.session.timeout.ms (9 s).
 FENCE_SECONDS = 20
 

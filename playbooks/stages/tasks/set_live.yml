@@ -11,6 +11,14 @@
     name: kraftops.kafka.kafka_plan
     tasks_from: publish_controllers.yml
 
+- name: Remove the registrations that an earlier run has left
+  ansible.builtin.include_role:
+    name: kraftops.kafka.kafka_roll
+    tasks_from: unregister.yml
+  vars:
+    __kafka_former_controllers: "{{ __kafka_plan.unregister[__kafka_cluster.name] }}"
+  when: __kafka_cluster.name in __kafka_plan.unregister and inventory_hostname == __kafka_observer
+
 - name: Set dynamic properties
   ansible.builtin.import_role:
     name: kraftops.kafka.kafka_plan

@@ -20,6 +20,12 @@
         tasks_from: drain.yml
       when: __kafka_drains | bool
 
+    - name: Give up the vote
+      ansible.builtin.include_role:
+        name: kraftops.kafka.kafka_roll
+        tasks_from: leave_quorum.yml
+      when: inventory_hostname in __kafka_plan.leaving_quorum
+
     - name: Pass the gate
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_roll
@@ -103,6 +109,14 @@
           ansible.builtin.import_role:
             name: kraftops.kafka.kafka_roll
             tasks_from: unsilence.yml
+
+        - name: Remove its registration as a controller
+          ansible.builtin.include_role:
+            name: kraftops.kafka.kafka_roll
+            tasks_from: unregister.yml
+          vars:
+            __kafka_former_controllers: ["{{ __kafka_node.node_id }}"]
+          when: inventory_hostname in __kafka_plan.leaving_quorum
 
     - name: Report the turn
       ansible.builtin.import_role:

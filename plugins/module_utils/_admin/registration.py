@@ -9,6 +9,8 @@ from .topics import BrokerNode
 
 # BROKER_ID_NOT_REGISTERED, and the same for controllers
 NOT_REGISTERED = (102, 136)
+# The metadata.version from which Kafka can unregister a controller.
+UNREGISTERS_CONTROLLERS = 33
 
 
 class RegistrationNode(BrokerNode):

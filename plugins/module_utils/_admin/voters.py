@@ -13,6 +13,7 @@ import uuid
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from types import SimpleNamespace
+from typing import Optional
 
 from .._base.addresses import normalize_host
 from .._base.endpoint import Endpoint
@@ -65,6 +66,15 @@ class VoterNode(AdminNode):
         voters, observers = (tuple(map(read_replica, rows)) for rows in (found.current_voters, found.observers))
         cluster_id = self.cluster(CONTROLLERS).cluster_id
         return Membership(cluster_id, found.leader_id, voters, observers, read_listeners(nodes))
+
+    def find_leader(self) -> Optional[Endpoint]:
+        """Return the address of the active controller, if this controller knows it."""
+        try:
+            view = self.cluster(CONTROLLERS)
+        except AdminError:
+            return None
+        leader = view.nodes.get(view.controller_id)
+        return leader.endpoint if leader else None
 
     def add_voter(self, cluster_id: str, node_id: int, directory_id: str, listeners: Listeners) -> bool:
         """Make a controller a voter. Return false if Kafka wants to be asked again, after a look at the quorum."""
@@ -135,14 +145,20 @@ def format_directory(text: str) -> str:
 
 
 def find_active(controllers: Iterable[Endpoint]) -> VoterNode:
-    """Return a connection to the active controller, the only one that answers about the quorum."""
-    others = []
-    for endpoint in controllers:
+    """Return a connection to the active controller, the only one that answers about the quorum.
+
+    It need not be one of `controllers`: a node that has left kafka_controllers can lead until its turn.
+    """
+    others, waiting = [], list(controllers)
+    for endpoint in waiting:
         node = VoterNode(endpoint)
         try:
             node.quorum()
             return node
         except AdminError as problem:
             others.append(str(problem))
+            leader = node.find_leader() if isinstance(problem, BehindError) else None
+            if leader is not None and leader not in waiting:
+                waiting.append(leader)
             node.close()
     raise BehindError(f"no active controller: {'; '.join(others)}")

@@ -34,6 +34,7 @@ CONFIRMATIONS = {
     "kafka_balance_cancel": Confirmation(SWITCH, "orders", "revert the moves in progress", False, is_task=True),
     "kafka_balance_execute": Confirmation(SWITCH, "orders", "move replicas as planned", False, is_task=True),
     "kafka_break_lock": Confirmation(SWITCH, "orders", "take the lock from another run", False),
+    "kafka_change_roles": Confirmation(NAME, "node-1", "turn combined nodes into brokers without a vote", []),
     "kafka_confirm_data_loss": Confirmation(
         LIST, "orders:log.retention.ms", "lose messages through a property, of a topic, or with a host's disk", []
     ),

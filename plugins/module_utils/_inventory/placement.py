@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Callable, Container
 
 from .._base.problems import Findings, list_hosts
+from .._config.handover import find_combined, find_successors, is_between_steps
 from .._model.model import Cluster, Model, Node
 
 Report = Callable[[tuple[str, str], object, str, str], None]
@@ -22,7 +23,7 @@ def check_placement(model: Model, refused: Container[tuple[str, str]] = ()) -> F
     findings = Findings()
     for cluster in model.clusters.values():
         _replication(cluster, findings)
-        _combined(model, cluster, findings)
+        _combined(cluster, findings)
         nodes = model.nodes_of(cluster.name)
         if any((node.name, "kafka_rack") in refused for node in nodes):
             continue
@@ -36,7 +37,8 @@ def check_placement(model: Model, refused: Container[tuple[str, str]] = ()) -> F
             report((cluster.name, "kafka_rack"), None, why, "Set it on every host of the cluster, or on none")
         else:
             _similar_racks(cluster, nodes, report)
-            _controller_racks(cluster, model.controllers_of(cluster.name), report)
+            staying = find_successors(cluster) if is_between_steps(cluster) else cluster.controllers
+            _controller_racks(cluster, [model.nodes[host] for host in staying], report)
             _broker_racks(cluster, model.brokers_of(cluster.name), findings)
     return findings
 
@@ -96,9 +98,9 @@ def _replication(cluster: Cluster, findings: Findings) -> None:
         findings.problem((cluster.name, "kafka_min_insync_replicas"), min_isr, why, least)
 
 
-def _combined(model: Model, cluster: Cluster, findings: Findings) -> None:
-    both = [node.name for node in model.nodes_of(cluster.name) if node.role == "combined"]
-    if both:
+def _combined(cluster: Cluster, findings: Findings) -> None:
+    both = find_combined(cluster)
+    if both and not is_between_steps(cluster):
         why = f"combined nodes ({list_hosts(both)}) are not recommended for production: both roles restart together"
         findings.warning((cluster.name, "kafka_controllers"), None, why, "Use dedicated hosts for the controllers")
 

@@ -4,7 +4,8 @@
 from __future__ import annotations
 
 from .._base.endpoint import Endpoint
-from .._base.problems import Findings
+from .._base.problems import Findings, list_hosts
+from .._config.handover import find_combined, is_between_steps
 from .._config.listeners import CONTROLLER
 from .._model.model import Cluster, Model
 
@@ -48,6 +49,13 @@ def _check(cluster: Cluster, voters: int, findings: Findings) -> None:
     wanted = " or ".join(str(size) for size in cluster.quorum_sizes)
     if voters == 0:
         findings.problem(where, None, "no controllers", f"Add {wanted} hosts of this cluster to kafka_controllers")
+    elif is_between_steps(cluster) and cluster.quorum_voters:
+        why = f"{voters} controllers, but a static quorum cannot replace its combined nodes with dedicated controllers"
+        findings.problem(where, None, why, "From Kafka 4.1 on, make the quorum dynamic first (docs/lifecycle.md)")
+    elif is_between_steps(cluster):
+        why = f"{voters} controllers are allowed only on the way from combined nodes to dedicated controllers"
+        fix = f"After site.yml has added them, take {list_hosts(find_combined(cluster))} out of kafka_controllers, and run it again"
+        findings.warning(where, None, why, f"{fix} (docs/lifecycle.md)")
     elif voters % 2 == 0:
         why = f"{voters} controllers tolerate no more losses than {voters - 1}"
         findings.problem(where, None, why, f"Use an odd number: {wanted}")

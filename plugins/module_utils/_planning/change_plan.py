@@ -7,7 +7,7 @@ whether anything differs or not.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -22,11 +22,13 @@ from .options import Options
 from .phase import STOPPED, Phase, Restart
 from .property_changes import find_changes, find_unmanaged
 from .restart_only import fixed_changes, is_fixed
+from .roles import RoleChanges
 
 # Set node values before deleting the cluster-wide value, and delete them after setting it, so that no node ever uses a
 # value in between.
 ORDER = ((False, SET), (True, SET), (True, DELETE), (False, DELETE))
 UNDO = NextStep("Correct the refused changes that are listed above, then run again", AGAIN)
+SAME_ROLES = RoleChanges()
 
 
 @dataclass(frozen=True)
@@ -54,7 +56,8 @@ class ChangePlan:
     @property
     def next_steps(self) -> list[NextStep]:
         """The way out of each refusal."""
-        return [line.step or UNDO for phase in self.phases for line in phase.differences if line.refused]
+        refused = (line for phase in self.phases for line in phase.differences if line.refused)
+        return [step for line in refused for step in (line.step or UNDO, *line.later)]
 
     def as_dict(self) -> dict[str, Any]:
         """Return it for the JSON plan, with its lines for people."""
@@ -83,12 +86,14 @@ class ChangePlan:
         )
 
 
-def plan_changes(state: ClusterState, targets: Sequence[Mapping[str, Properties]], options: Options) -> ChangePlan:
+def plan_changes(
+    state: ClusterState, targets: Sequence[Mapping[str, Properties]], options: Options, roles: RoleChanges = SAME_ROLES
+) -> ChangePlan:
     """Plan a cluster. `targets` are the desired properties at the end of each phase, by host; most changes need one phase."""
     phases: list[Phase] = []
     for target in targets:
         state = state.with_desired(target)
-        phases.append(plan_phase(state, options))
+        phases.append(plan_phase(state, options, SAME_ROLES if phases else roles))
         state = state.after_phase([restart.host for restart in phases[-1].restarts])
     plan = ChangePlan(state.name, tuple(phases))
     if not plan.refused:
@@ -96,10 +101,12 @@ def plan_changes(state: ClusterState, targets: Sequence[Mapping[str, Properties]
     return replace(plan, phases=tuple(replace(phase, operations=(), restarts=()) for phase in phases))
 
 
-def plan_phase(state: ClusterState, options: Options) -> Phase:
+def plan_phase(state: ClusterState, options: Options, roles: RoleChanges) -> Phase:
     """Plan one phase, from the state of the cluster when it begins."""
     cluster = decide_cluster(state, options)
-    lines = resize_pools_alike({node.host: find_node_differences(node, cluster) for node in state.nodes})
+    lines = resize_pools_alike(
+        {node.host: roles.adjust(node, find_node_differences(node, cluster)) for node in state.nodes}
+    )
     every = [line for found in lines.values() for line in found]
     merged = [*state.obstacles, *merge_cluster_lines(state.name, every), *(line for line in every if not line.wide)]
     reasons = find_restart_reasons(every)
@@ -111,8 +118,10 @@ def plan_phase(state: ClusterState, options: Options) -> Phase:
         properties={node.host: node.desired for node in state.nodes},
         differences=tuple(merged),
         operations=tuple(order_operations(merged)),
-        restarts=tuple(order_restarts(state, reasons)),
-        deferred={node.host: find_deferred(node, lines[node.host]) for node in state.nodes},
+        restarts=tuple(order_restarts(state, reasons, roles.leaving)),
+        deferred={
+            node.host: find_deferred(node, lines[node.host], node.host in roles.changing) for node in state.nodes
+        },
     )
 
 
@@ -151,10 +160,14 @@ def find_restart_reasons(lines: Iterable[Difference]) -> dict[str, list[str]]:
     }
 
 
-def order_restarts(state: ClusterState, reasons: Mapping[str, list[str]]) -> list[Restart]:
-    """Return the restarts in the order of their turns; `reasons` names the hosts."""
-    places = {node.host: why_then(node.roll_node, state.active) if node.running else STOPPED for node in state.nodes}
-    order = roll_order((node.roll_node for node in state.nodes), state.active)
+def order_restarts(state: ClusterState, reasons: Mapping[str, list[str]], voting: Collection[str]) -> list[Restart]:
+    """Return the restarts in the order of their turns; `reasons` names the hosts, `voting` the brokers that still have a vote."""
+    nodes = {
+        node.host: replace(node.roll_node, role="combined") if node.host in voting else node.roll_node
+        for node in state.nodes
+    }
+    places = {node.host: why_then(nodes[node.host], state.active) if node.running else STOPPED for node in state.nodes}
+    order = roll_order(nodes.values(), state.active)
     return [Restart(host, places[host], tuple(reasons[host])) for host in order if host in reasons]
 
 
@@ -210,7 +223,9 @@ def order_operations(lines: Iterable[Difference]) -> list[Operation]:
     return sorted(found, key=lambda operation: ORDER.index((operation.scope == CLUSTER, operation.kind)))
 
 
-def find_deferred(node: NodeState, lines: list[Difference]) -> list[str]:
-    """Return the properties that are written only at the node's turn, because Kafka loads them at start."""
+def find_deferred(node: NodeState, lines: list[Difference], whole: bool) -> list[str]:
+    """Return the properties that are written only at the node's turn, because Kafka loads them at start; or the `whole` file."""
     stated = {*node.desired, *(node.file or {})}
+    if whole:
+        return sorted(key for key in stated if node.file_differs(key, ()))
     return sorted({line.what for line in lines if line.apply == RESTART and line.what in stated})

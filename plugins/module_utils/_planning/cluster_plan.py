@@ -28,6 +28,7 @@ from .node_input import ClusterState, NodeState, read_node_state
 from .operation import CLUSTER, DELETE
 from .options import Options
 from .phase import Phase
+from .roles import plan_roles
 from .spare_replicas import find_unsafe_minimum
 from .staged_files import stage_files
 from .upgrade import Upgrade, plan_upgrade
@@ -57,7 +58,8 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
         *find_unsafe_starts(model, name, results),
         *find_unsafe_moves(model, name, results),
     )
-    plan = plan_changes(replace(state, obstacles=obstacles), [desired], options)
+    roles = plan_roles(model, state, results, options)
+    plan = plan_changes(replace(state, obstacles=obstacles), [desired], options, roles)
     phase = plan.phases[0]
     ours = state.managed - (CLEARS_ELR if state.elr else frozenset())  # Kafka itself manages that one then
     keys = {node.host: find_dynamic_keys(node, ours, phase.operations) for node in state.nodes}
@@ -93,6 +95,8 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
         "claimed": find_claims(phase.operations, noted, keys),
         "dynamic_keys": {host: found for host, found in keys.items() if found or noted[host]},
         "until_restart": sorted({key for found in keys.values() for key in found} - declared),
+        "leaving_quorum": list(roles.leaving),
+        "unregister": list(roles.unregister),
         "waiting": {node.host: _find_waiting(phase, node.host) for node in state.nodes if node.running},
     }
 

@@ -47,6 +47,8 @@ class Difference:
     beyond: Optional[int] = None
     step: Optional[NextStep] = None
     """The way out of a refusal; without one, it is to change the inventory as the reason says."""
+    later: tuple[NextStep, ...] = ()
+    """The steps after that one, if the way out takes several runs."""
 
     @property
     def acts(self) -> bool:

@@ -25,6 +25,7 @@ class Options:
     set_up: bool = True
     upgrade: bool = False
     old_clients: str = ""
+    change_roles: frozenset[str] = frozenset()
 
 
 def read_options(given: Mapping[str, Any], cluster: str = "") -> Options:
@@ -38,4 +39,5 @@ def read_options(given: Mapping[str, Any], cluster: str = "") -> Options:
         set_up=boolean(given.get("set_up", True), strict=False),
         upgrade=boolean(given.get("upgrade", False), strict=False),
         old_clients=str(given.get("old_clients") or ""),
+        change_roles=frozenset(select_confirmed("kafka_change_roles", given.get("change_roles"))),
     )

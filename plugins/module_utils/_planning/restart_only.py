@@ -18,9 +18,10 @@ from .upgrade import compare_versions
 IDENTITY = {
     "node.id": "a node's id cannot change: with another id it would be a new node on this node's disks",
     "broker.id": "a node's id cannot change: with another id it would be a new node on this node's disks",
-    "process.roles": "a node's roles cannot change: remove it from the cluster and add it again",
     STATIC: "a static quorum cannot change its controllers while it runs: some nodes would follow the old ones, others the new ones",
 }
+# roles.py decides about a change of the roles themselves.
+ROLES = "process.roles"
 DIRECTORIES, METADATA = ("log.dirs", "log.dir"), "metadata.log.dir"
 # Read at the first start. Later, a node finds the controllers in its metadata log (KIP-853), so adding one restarts no node.
 BOOTSTRAP = DYNAMIC
@@ -38,6 +39,7 @@ def fixed_changes(node: NodeState, cluster: Cluster) -> list[Difference]:
         *_cluster_id(node),
         *_identity(node),
         *_metadata_directory(node),
+        *_only_the_file(node, ROLES),
         *_directories(node),
         *compare_versions(node, cluster),
         *_process(node),
@@ -54,7 +56,7 @@ def fixed_changes(node: NodeState, cluster: Cluster) -> list[Difference]:
 
 def is_fixed(key: str) -> bool:
     """Return whether this module handles a property."""
-    return key in IDENTITY or key in DIRECTORIES or key in (METADATA, BOOTSTRAP)
+    return key in IDENTITY or key in DIRECTORIES or key in (METADATA, BOOTSTRAP, ROLES)
 
 
 def _refused(node: NodeState, what: str, old: str, new: str, reason: str) -> Difference:

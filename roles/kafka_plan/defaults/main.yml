@@ -5,6 +5,9 @@ kafka_foreign_overrides: report
 # Name of the cluster that playbooks/upgrade.yml may upgrade although its brokers have seen clients that are too old.
 kafka_confirm_old_clients: ""
 
+# Combined nodes that may give up their vote and become brokers, after they were taken out of kafka_controllers.
+kafka_change_roles: []
+
 # Restart every node, one at a time, even without pending changes. For use on the command line (-e).
 kafka_restart_all: false
 

@@ -17,6 +17,10 @@ argument_specs:
         description: Name of the cluster that playbooks/upgrade.yml may upgrade although its brokers have seen clients that are too old.
         type: str
         default: ''
+      kafka_change_roles:
+        description: Combined nodes that may give up their vote and become brokers, after they were taken out of kafka_controllers.
+        type: raw
+        default: []
       kafka_restart_all:
         description: Restart every node, one at a time, even without pending changes. For use on the command line (-e).
         type: bool

@@ -10,6 +10,7 @@
            set_up=__kafka_set_up | default(true),
            upgrade=__kafka_upgrade | default(false),
            old_clients=lookup('kraftops.kafka.confirmed', 'kafka_confirm_old_clients'),
+           change_roles=lookup('kraftops.kafka.confirmed', 'kafka_change_roles'),
            digest_key=lookup('kraftops.kafka.digest_key')) }}
   run_once: true
 

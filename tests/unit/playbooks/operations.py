@@ -34,6 +34,7 @@ ANSWERS = {
     "kafka_metadata_info": {"log": {"epoch": 1, "offset": 9, "state_epoch": 1, "voters": VOTERS}, "leader_id": -1},
     "kafka_metadata_restore": {"changed": True},
     "kafka_offline_info": {"partitions": [], "names": [], "unfenced": [11, 12, 13], "cluster_id": "c", "reason": ""},
+    "kafka_quorum_voter": {"changed": True},
     "kafka_registration": {"changed": True, "remaining": []},
     "kafka_replica_info": {"ends": {}},
     "kafka_replication_info": {"topics": {}, "brokers": [11, 12, 13]},

@@ -71,3 +71,10 @@ def test_a_cluster_that_does_not_answer_is_no_failure(cluster: Cluster, run_modu
     result = run_module(kafka_cluster_info.main, {"nodes": NODES})
     assert not result.get("failed")
     assert (result["summary"], result["features"], result["reason"]) == ({}, {}, "b-11 closed")
+
+
+def test_registered_controllers_are_listed_where_kafka_can_remove_them(cluster, run_module, monkeypatch):
+    monkeypatch.setattr(kafka_cluster_info, "list_controllers", lambda asked: [int(item.host[2:]) for item in asked])
+    assert "controllers" not in run_module(kafka_cluster_info.main, {"nodes": NODES})["summary"]
+    monkeypatch.setattr(cluster, "features", lambda: {"metadata.version": 33})
+    assert run_module(kafka_cluster_info.main, {"nodes": NODES})["summary"]["controllers"] == [1]

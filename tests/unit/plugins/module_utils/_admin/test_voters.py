@@ -9,7 +9,14 @@ from typing import Any
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin import voters
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import QuorumView, Replica
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import (
+    BehindError,
+    ClusterView,
+    QuorumView,
+    Registration,
+    Replica,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 
 
 @pytest.mark.parametrize("written", [str(uuid.UUID(int=7)), "AAAAAAAAAAAAAAAAAAAABw"])
@@ -43,3 +50,26 @@ def test_the_endpoints_of_a_controller(written: str, monkeypatch: pytest.MonkeyP
 @pytest.mark.parametrize("written", ["ad353e65-2ada-43ed-80af-959d11931bc4", "rTU-ZSraQ-2Ar5WdEZMbxA"])
 def test_a_directory_id_is_written_as_kafka_prints_it(written: str) -> None:
     assert voters.format_directory(written) == "rTU-ZSraQ-2Ar5WdEZMbxA"
+
+
+@pytest.mark.parametrize("leader", [11, -1])
+def test_the_active_controller_is_found_outside_of_the_inventory(leader, monkeypatch):
+    """A combined node leads until its turn, although it has left kafka_controllers."""
+    asked, former = [], Endpoint("b1", 9093)
+
+    def describe(node):
+        asked.append(node.endpoint.host)
+        if node.endpoint != former:
+            raise BehindError("not the leader")
+
+    view = ClusterView("abc", leader, {11: Registration(11, former, None)})
+    monkeypatch.setattr(voters.VoterNode, "__init__", lambda node, endpoint: setattr(node, "endpoint", endpoint))
+    monkeypatch.setattr(voters.VoterNode, "close", lambda _node: None)
+    monkeypatch.setattr(voters.VoterNode, "cluster", lambda _node, _kind: view)
+    monkeypatch.setattr(voters.VoterNode, "quorum", describe)
+    controllers = [Endpoint("c1", 9093), Endpoint("c2", 9093)]
+    if leader < 0:
+        with pytest.raises(BehindError, match="no active controller"):
+            voters.find_active(controllers)
+    else:
+        assert (voters.find_active(controllers).endpoint, asked) == (former, ["c1", "c2", "b1"])

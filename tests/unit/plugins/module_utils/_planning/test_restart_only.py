@@ -24,19 +24,6 @@ FIXED: list[tuple[str, dict[str, Any], list[Row]]] = [
         ],
     ),
     (
-        "roles",
-        node(desired={"process.roles": "broker,controller"}),
-        [
-            (
-                "process.roles",
-                "broker",
-                "broker,controller",
-                "forbidden none refused",
-                "a node's roles cannot change: remove it from the cluster and add it again",
-            )
-        ],
-    ),
-    (
         "roles in another order",
         node("combined", desired={"process.roles": "controller,broker"}),
         [("process.roles", "broker,controller", "controller,broker", "none", FILE)],
