@@ -1,0 +1,51 @@
+"""An inventory that the tests edit as an operator would, and messages that flow through every test."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+import pytest
+import yaml
+
+from tests.lab.ledger import Ledger
+
+FIRST = Path(__file__).parents[1] / "combined.yml"
+
+
+class Inventory:
+    """The file that takes the place of combined.yml. It lives as long as the containers, whose state it describes."""
+
+    def __init__(self, path):
+        self.path = path
+        self.data = yaml.safe_load((path if path.exists() else FIRST).read_text(encoding="utf-8"))
+        self._write()
+
+    def set_host(self, host, **variables):
+        """Give a host these variables, and no others."""
+        self.data["kafka"].setdefault("hosts", {})[host] = variables
+        self._write()
+
+    def set_controllers(self, *hosts):
+        self.data["kafka"]["children"]["kafka_controllers"]["hosts"] = {host: {} for host in hosts}
+        self._write()
+
+    def _write(self):
+        self.path.write_text(yaml.safe_dump(self.data), encoding="utf-8")
+
+
+@pytest.fixture(scope="session", autouse=True)
+def inventory():
+    edited = Inventory(Path(os.environ["KRAFTOPS_RUN"]) / "disks/edited.yml")
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("ANSIBLE_INVENTORY", os.environ["ANSIBLE_INVENTORY"].replace(str(FIRST), str(edited.path)))
+        yield edited
+
+
+@pytest.fixture(scope="session")
+def ledger(live):
+    """The topic `ledger`, with partitions on all disks."""
+    ledger = Ledger(live)
+    ledger.create("ledger", "--partitions=6")
+    ledger.write("ledger", 3000)
+    return ledger

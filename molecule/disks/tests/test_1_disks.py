@@ -1,0 +1,82 @@
+"""The whole life of a disk, from kafka_log_dirs alone, while messages flow."""
+
+from __future__ import annotations
+
+import json
+
+from tests.lab.accidents import run, wait_until_whole
+from tests.lab.advice import follow_advice
+from tests.lab.change import Background, Processes
+from tests.lab.disks import BROKERS, DATA, METADATA, SECOND, fail_disk, find_directory, list_replicas
+from tests.lab.live import figure
+
+
+def read_recorded(live, host):
+    return sorted(json.loads(live.run(host, "cat /etc/kafka/manifest.json"))["directories"])
+
+
+def test_a_disk_is_swapped_while_the_broker_runs_on_the_other(live, ledger):
+    before = Processes(live)
+    with ledger.traffic("ledger"):
+        fail_disk(live, "node-1", SECOND)
+        live.run("node-1", f"find {SECOND} -mindepth 1 -delete")
+        way = follow_advice("site")
+        wait_until_whole(live, BROKERS)
+    assert way.playbooks == ["site", "replace"]
+    assert before.restarted(Processes(live)) == {"node-1": 1}
+    assert list_replicas(live, "node-1", SECOND) != []
+    assert ledger.find_lost() == {}
+
+
+def test_a_dead_disk_is_dropped_and_a_new_one_added_later(live, ledger, inventory):
+    with ledger.traffic("ledger"):
+        fail_disk(live, "node-3", SECOND)
+        inventory.set_host("node-3", kafka_log_dirs=[DATA])
+        assert follow_advice("site").playbooks == ["site"]
+        wait_until_whole(live, BROKERS)
+        assert read_recorded(live, "node-3") == [DATA, METADATA]
+        live.run("node-3", f"rm -rf {SECOND}")
+        inventory.set_host("node-3")
+        run("site")
+    assert ledger.find_lost() == {}
+
+
+def test_a_healthy_disk_with_an_only_copy_is_emptied_and_dropped(live, ledger, inventory):
+    """The first run is killed while replicas move."""
+    ledger.create("single", "--replica-assignment=12 --config=min.insync.replicas=1")
+    ledger.write("single", 200_000)
+    old = find_directory(live, "node-2", "single-0")
+    (kept,) = {DATA, SECOND} - {old}
+    configs = "kafka-configs --entity-type=brokers --entity-name=12"
+    if "cordoned.log.dirs" in live.run("node-2", f"{configs} --describe --all"):
+        live.run("node-2", f"{configs} --alter --add-config=cordoned.log.dirs={old}")
+    inventory.set_host("node-2", kafka_log_dirs=[kept])
+    with ledger.traffic("ledger"):
+        killed = Background("-e", "kafka_balance_throttle=100KB")
+        assert any("node-2, emptying data directories" in line for line in killed.process.stdout)
+        killed.kill()
+        assert "throttled" in live.run("node-2", f"{configs} --describe").replace("io.max.bytes", "throttled")
+        assert follow_advice("site").playbooks == ["site"]
+        wait_until_whole(live, BROKERS)
+    assert find_directory(live, "node-2", "single-0") == kept
+    assert (live.run("node-2", f"ls -A {old}"), read_recorded(live, "node-2")) == ("", sorted([kept, METADATA]))
+    assert "=" not in live.run("node-2", f"{configs} --describe"), "a cordon or a throttle is left"
+    assert ledger.find_lost() == {}
+
+
+def test_data_and_metadata_move_to_other_paths(live, ledger, inventory):
+    voters = "kafka-metadata-quorum describe --status | grep CurrentVoters"
+    before = live.run("node-1", voters)
+    paths = {"kafka_log_dirs": ["/var/lib/kafka/new"], "kafka_metadata_log_dir": "/var/lib/kafka/log"}
+    inventory.set_host("node-2", **paths)
+    with ledger.traffic("ledger"):
+        way = follow_advice("site")
+        wait_until_whole(live, BROKERS)
+    assert (way.playbooks, live.run("node-1", voters)) == (["site"], before)
+    assert read_recorded(live, "node-2") == ["/var/lib/kafka/log", "/var/lib/kafka/new"]
+    assert live.run("node-2", f"find {DATA} {SECOND} {METADATA} -mindepth 1") == ""
+    assert run("site").total("changed") == 0
+    assert ledger.find_lost() == {}
+    figure(f"the life of a disk: {ledger.count} messages acknowledged, 0 lost")
+    live.run("node-1", "kafka-topics --delete --if-exists --topic=single")
+    ledger.acknowledged.pop("single", None)

@@ -1,0 +1,45 @@
+"""Break and look at the disks of real brokers."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+from pathlib import Path
+
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode
+from tests.lab.change import docker, name_container
+from tests.lab.live import ROOT, wait_for
+from tests.lab.wire import library
+
+BROKERS = ("node-1", "node-2", "node-3")
+DATA, SECOND, METADATA = "/var/lib/kafka/data", "/var/lib/kafka/d2", "/var/lib/kafka/metadata"
+
+
+def fail_disk(live, host, path):
+    """Let every access to a data directory fail, and wait until the broker has given it up."""
+    live.run(host, f"chmod 000 {path}")
+
+    def has_failed():
+        with BrokerNode(live.nodes[host].endpoint, library()) as node:
+            return any(directory.path == path and directory.error for directory in node.log_dirs())
+
+    wait_for(f"{path} to go offline", 30, has_failed)
+
+
+def list_replicas(live, host, path):
+    return live.run(host, f"cd {path} && ls -d *-[0-9]*/ || true").split()
+
+
+def find_directory(live, host, partition):
+    """Return the data directory that has a partition."""
+    return live.run(host, f"dirname /var/lib/kafka/*/{partition}").strip()
+
+
+def renew_hosts(live, *hosts):
+    """Replace the containers of the scenario `disks` by new ones, which have nothing of Kafka."""
+    for connection in Path(os.environ["KRAFTOPS_RUN"], "disks/cp").iterdir():
+        if connection.name != "client-1":
+            subprocess.run(["ssh", "-S", str(connection), "-O", "exit", "any"], capture_output=True, check=False)
+    docker("rm", "--force", "--volumes", *map(name_container, hosts))
+    start = ["tools/containers", "up", "--inventory=molecule/disks/inventory", "--name=disks"]
+    subprocess.run(start, cwd=ROOT, check=True, capture_output=True)
