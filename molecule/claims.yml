@@ -37,6 +37,7 @@ clusters:
   K17: {hosts: "`molecule/alone/hosts`, Debian 13, hardened; one Kafka set up without this collection"}
   K21: {hosts: "`inventories/example` with the demo's traffic, Debian 13"}
   K22: {hosts: "`molecule/canary/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
+  K24: {hosts: "`molecule/disks/inventory`, Debian 13, with TLS, logins and ACLs"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
 claims:
@@ -279,6 +280,19 @@ claims:
       after a power failure with a dead disk, the empty broker is refused and the best copy is elected; the first broker is drained before it
       stops; a requested restart continues; comments restart nothing; random operations and accidents; an uninstall keeps the data; no
       acknowledged message is lost
+  disks:
+    cluster: K24
+    minutes: 30
+    limit: 75
+    fresh: true
+    affected_by:
+      [roles/kafka_start/*, roles/kafka_recovery/*, playbooks/stages/tasks/add_directories.yml, plugins/module_utils/_guard/*,
+       plugins/module_utils/_recovery/*, plugins/module_utils/_host/hold.py, plugins/module_utils/_planning/di*.py,
+       plugins/module_utils/_planning/roles.py, plugins/module_utils/_planning/starts.py, plugins/module_utils/_steps/kafka_directories.py]
+    shows: >-
+      by the commands that the runs print, while messages flow and none is lost: a disk is swapped, a dead one dropped, a healthy one emptied,
+      and data and metadata move to other paths; two of three combined hosts are lost; combined nodes hand their votes to dedicated
+      controllers; deleted and truncated copies do not lead; a higher minimum waits for replicas; controllers with new names are told the old ones
   release:
     cluster: K16
     minutes: 9

@@ -11,7 +11,7 @@ from tests.lab.change import docker, name_container
 from tests.lab.live import ROOT, wait_for
 from tests.lab.wire import library
 
-BROKERS = ("node-1", "node-2", "node-3")
+BROKERS, CONTROLLERS = ("node-1", "node-2", "node-3"), ("controller-1", "controller-2", "controller-3")
 DATA, SECOND, METADATA = "/var/lib/kafka/data", "/var/lib/kafka/d2", "/var/lib/kafka/metadata"
 
 

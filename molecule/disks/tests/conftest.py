@@ -8,7 +8,10 @@ from pathlib import Path
 import pytest
 import yaml
 
+from tests.lab.accidents import run
+from tests.lab.disks import BROKERS, CONTROLLERS
 from tests.lab.ledger import Ledger
+from tests.lab.live import Live
 
 FIRST = Path(__file__).parents[1] / "combined.yml"
 
@@ -24,6 +27,11 @@ class Inventory:
     def set_host(self, host, **variables):
         """Give a host these variables, and no others."""
         self.data["kafka"].setdefault("hosts", {})[host] = variables
+        self._write()
+
+    def set_cluster(self, **variables):
+        """Give all nodes these variables, and no others but their version."""
+        self.data["kafka"]["vars"] = {"kafka_version": self.data["kafka"]["vars"]["kafka_version"], **variables}
         self._write()
 
     def set_controllers(self, *hosts):
@@ -49,3 +57,16 @@ def ledger(live):
     ledger.create("ledger", "--partitions=6")
     ledger.write("ledger", 3000)
     return ledger
+
+
+@pytest.fixture
+def dedicated(live, inventory):
+    """Dedicated controllers, which keep their quorum when all brokers die. The test of the roles usually leaves them behind."""
+    if set(inventory.data["kafka"]["children"]["kafka_controllers"]["hosts"]) != set(CONTROLLERS):
+        inventory.set_controllers(*BROKERS, *CONTROLLERS)
+        run("site")
+        inventory.set_controllers(*CONTROLLERS)
+        run("site", "-e", f"kafka_change_roles={','.join(BROKERS)}")
+    now = Live()
+    live.hosts.update(now.hosts)
+    live.ips.update(now.ips)

@@ -191,7 +191,7 @@ def _advise_dynamic() -> NextStep:
 
 
 def _refuse_other(node: NodeState, voters: set[int], is_static: bool) -> Difference:
-    """Return the refusal with the long way. remove.yml reads the roles from the inventory, and replace.yml takes one host."""
+    """Return the refusal with the long way. remove.yml reads the roles from the inventory."""
     reason = "a node's roles cannot change in this way while it is in the cluster"
     if is_static and CONTROLLER in read_roles(node) | _read_desired(node):
         return _refuse(node, reason, _advise_dynamic())

@@ -1,0 +1,89 @@
+"""The broker that a partition waits for has less of it than the others."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.lab.accidents import refuse, wait_until_whole
+from tests.lab.advice import follow_advice
+from tests.lab.disks import BROKERS, CONTROLLERS, find_directory
+from tests.lab.doctor import ask_doctor
+from tests.lab.live import figure, wait_for
+from tests.lab.power_failure import POWER_OFF, POWER_ON, read_partition
+
+# Each runs in the folder of the partition.
+DAMAGES = {
+    "folder": 'rm -r "$PWD"',
+    "segments": "rm 00000000000000000000.*",
+    "tail": 'last=$(ls *.log | tail -1); truncate --size=$(($(stat --format=%s "$last") / 2)) "$last"',
+}
+
+
+def fill(live, ledger, topic):
+    """Write several segments to a topic that node-3 will be the last to lead."""
+    ledger.create(topic, "--replica-assignment=11:12:13 --config=segment.bytes=1048576")
+    for _batch in range(3):
+        ledger.write(topic, 20_000)
+
+
+def switch_off(live, topic):
+    """Let the brokers die one after the other, each only when the controller has noticed the one before."""
+    for number, host in enumerate(BROKERS[:2]):
+        live.run(host, POWER_OFF)
+        left = len(BROKERS) - number - 1
+        wait_for("a smaller ISR", 30, lambda left=left: len(read_partition(live.brokers[2:], topic).isr) == left)
+    live.run("node-3", POWER_OFF)
+
+
+@pytest.mark.usefixtures("dedicated")
+def test_deleted_and_truncated_copies_do_not_lead(live, ledger):
+    for topic in DAMAGES:
+        fill(live, ledger, topic)
+    with ledger.traffic("ledger"):
+        switch_off(live, "folder")
+        for topic, damage in DAMAGES.items():
+            live.run("node-3", f"cd {find_directory(live, 'node-3', f'{topic}-0')}/{topic}-0 && {damage}")
+        live.everywhere(POWER_ON, BROKERS[:2])
+        wait_for(
+            "a partition without a leader",
+            60,
+            lambda: getattr(read_partition(live.brokers[:2], "tail"), "leader", 0) < 0,
+        )
+        assert ask_doctor().first[1] == ["node-3"]
+        way = follow_advice("replace", "-e", "kafka_replace=node-3")
+        wait_until_whole(live, BROKERS)
+    assert "node-3 must not start: it has the last in-sync copy of" in way.said
+    assert way.playbooks == ["replace", "recover_partitions", "site"]
+    assert (way.confirms_loss, ledger.find_lost()) == (False, {})
+    figure(f"three short copies on the last leader: {ledger.count} messages acknowledged so far, 0 lost")
+
+
+@pytest.mark.usefixtures("dedicated")
+def test_nor_when_the_whole_cluster_is_down(live, ledger):
+    """No broker can be asked, so the run reads the metadata log. It starts the others, and holds this one back."""
+    fill(live, ledger, "dark")
+    with ledger.traffic("ledger"):
+        switch_off(live, "dark")
+        live.everywhere(POWER_OFF, CONTROLLERS)
+        live.run("node-3", "rm -r /var/lib/kafka/*/dark-0")
+        way = follow_advice("site")
+        wait_until_whole(live, BROKERS)
+    assert "dark-0 is missing there" in way.said
+    assert way.playbooks == ["site", "recover_partitions"]
+    assert (way.confirms_loss, ledger.find_lost()) == (False, {})
+
+
+@pytest.mark.usefixtures("dedicated")
+def test_nor_when_the_directory_with_an_only_copy_has_left_the_list(live, ledger, inventory):
+    ledger.create("alone", "--replica-assignment=11 --config=min.insync.replicas=1")
+    ledger.write("alone", 1000)
+    live.run("node-1", "systemctl stop kafka")
+    inventory.set_host("node-1", kafka_log_dirs=["/var/lib/kafka/other"])
+    said = refuse("site")
+    assert "the best copy of alone-0 is in /var/lib/kafka/" in said, said
+    assert "back into kafka_log_dirs of node-1" in said
+    inventory.set_host("node-1")
+    assert follow_advice("site").playbooks == ["site"]
+    assert ledger.find_lost() == {}
+    live.run("node-1", "kafka-topics --delete --topic=alone")
+    del ledger.acknowledged["alone"]
