@@ -103,7 +103,7 @@ from ..module_utils._preflight.authorities import judge_certificates
 from ..module_utils._preflight.empty_starts import plan_questions
 from ..module_utils._preflight.firewall import check_firewalls
 from ..module_utils._preflight.machines import check_machines
-from ..module_utils._preflight.maintenance import advise_maintenance, left_alone
+from ..module_utils._preflight.maintenance import advise_maintenance, left_alone, refuse_skipped
 from ..module_utils._preflight.monitoring import check_monitors
 from ..module_utils._preflight.nodes import check_cluster
 from ..module_utils._preflight.roles import check_handover
@@ -284,6 +284,7 @@ def preflight(
     )
     accepted, decisions = confirmed(untag_value(accept_new_disk or [])), {}
     verdict.check_hosts()
+    verdict.problems += refuse_skipped(verdict.alone, split_items(untag_value(replace)), accepted)
     verdict.check_tags(untag_value(run_tags), untag_value(skip_tags))
     verdict.check_programs()
     certificates = verdict.check_certificates()

@@ -3,10 +3,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
-from .._base.problems import Problem
+from .._base.next_step import AGAIN, NextStep
+from .._base.problems import Obstacle, Problem
 
 MAINTENANCE = "in maintenance"
 MASKED = "its unit is masked"
@@ -23,6 +24,10 @@ WAY_BACK = {
         "",
         "Delete the host from the inventory. To add it to the cluster again, run replace.yml with kafka_replace=<host>",
     ),
+}
+RELEASE = {
+    MAINTENANCE: "Remove kafka_maintenance of {} from the inventory",
+    MASKED: "On {}, unmask Kafka without starting it (sudo systemctl unmask --runtime kafka.service)",
 }
 
 
@@ -52,3 +57,21 @@ def advise_maintenance(alone: Mapping[str, str]) -> list[Problem]:
         variable, value, fix = WAY_BACK[why]
         warnings.append(Problem(host, variable, value, "skipped; safety checks treat it as unavailable", fix))
     return warnings
+
+
+def refuse_skipped(alone: Mapping[str, str], replaced: Iterable[str], accepted: Iterable[str]) -> Iterator[Obstacle]:
+    """Yield a problem for each skipped node that the run is asked to replace, or whose directory (`host:/path`) it is to accept."""
+    asked = [
+        *((host, "kafka_replace", host) for host in replaced),
+        *((item.partition(":/")[0], "kafka_accept_new_disk", item) for item in sorted(accepted)),
+    ]
+    for host, variable, value in asked:
+        if host not in alone:
+            continue
+        if alone[host] == REMOVED:
+            step = NextStep(f"To add {host} to the cluster again", "replace", {"kafka_replace": host, variable: value})
+            fix = "Add it again with replace.yml"
+        else:
+            fix = RELEASE[alone[host]].format(host)
+            step = NextStep(f"{fix}, then run again", AGAIN)
+        yield Obstacle(host, variable, value, f"names a node that every run skips ({alone[host]})", fix, step)

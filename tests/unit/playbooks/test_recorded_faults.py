@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from tests.lab.answers import Record
+from tests.lab.next_steps import read_commands
 from tests.unit.playbooks.test_recorded_runs import BLANK, EMPTY, HOST, report
 
 RECOVER, STOP = "playbooks/recover_quorum.yml", "Recovery | Stop Kafka on all controllers"
@@ -24,3 +25,12 @@ def test_new_hosts_are_set_up_before_a_recovery_stops_a_controller(replay):
     tasks = [call.task for call in run.orders()]
     assert run.hosts_told(HOST) == NEW, run.output
     assert list(dict.fromkeys(tasks))[:2] == [HOST, STOP]
+
+
+def test_a_node_in_maintenance_is_not_replaced_in_silence(replay):
+    run = replay(
+        "playbooks/replace.yml", "-e", "kafka_replace=broker-3", hosts={"broker-3": {"kafka_maintenance": True}}
+    )
+    assert (run.code, run.orders()) == (2, []), run.output
+    [command] = read_commands(run.output)
+    assert " ".join(command).endswith("playbooks/replace.yml -e kafka_replace=broker-3")

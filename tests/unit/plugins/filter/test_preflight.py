@@ -170,6 +170,41 @@ def test_a_first_start_leaves_nobody_alone(fleet: Any, how: str, why: str, _said
     ]
 
 
+@pytest.mark.parametrize(("how", "way"), [("maintenance", "Remove kafka_maintenance"), ("masked", "systemctl unmask")])
+@pytest.mark.parametrize(
+    ("variable", "value"), [("kafka_replace", "broker-2"), ("kafka_accept_new_disk", "broker-2:/var/lib/kafka/data")]
+)
+def test_a_run_that_is_meant_for_a_skipped_node_is_refused(running, how, way, variable, value):
+    leave_alone(running, how)
+    running.wipe("broker-2")
+    if variable == "kafka_replace":
+        running.options["replace"] = value
+    else:
+        running.accepted = [value]
+    result = running.preflight()
+    assert [(item["host"], item["variable"], item["value"]) for item in result["problems"]] == [
+        ("broker-2", variable, value)
+    ]
+    [step] = result["next_steps"]
+    assert (step["playbook"], way in step["text"], "broker-2" in step["text"]) == ("again", True, True)
+
+
+def test_a_skipped_node_is_found_among_several_that_are_replaced(running):
+    leave_alone(running, "maintenance")
+    running.options["replace"] = "broker-1,broker-2"
+    assert [item["host"] for item in running.preflight()["problems"] if "skip" in item["why"]] == ["broker-2"]
+
+
+def test_a_new_disk_of_a_removed_node_leads_to_its_replacement(running):
+    running.reports["broker-2"]["manifest"]["removed"] = True
+    running.accepted = ["broker-2:/var/lib/kafka/data"]
+    [step] = running.preflight()["next_steps"]
+    assert (step["playbook"], step["variables"]) == (
+        "replace",
+        {"kafka_replace": "broker-2", "kafka_accept_new_disk": "broker-2:/var/lib/kafka/data"},
+    )
+
+
 def test_a_silent_node_in_maintenance_is_no_surprise(running: Any) -> None:
     leave_alone(running, "maintenance")
     running.silent = {"broker-2"}
