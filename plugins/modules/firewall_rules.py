@@ -37,6 +37,10 @@ options:
     default: []
   open: {description: Add the missing rules., type: bool, default: true}
   close: {description: Remove the rules that are not wanted., type: bool, default: true}
+  needs_successors:
+    description: Remove no rule of a port that lacks a wanted one, and warn instead. For runs that add no rule.
+    type: bool
+    default: false
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

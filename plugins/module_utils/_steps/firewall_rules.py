@@ -26,7 +26,12 @@ ARGUMENTS = {
     "users": {"type": "list", "elements": "str", "default": []},
     "open": {"type": "bool", "default": True},
     "close": {"type": "bool", "default": True},
+    "needs_successors": {"type": "bool", "default": False},
 }
+POSTPONED = (
+    "{kind}: did not {line}, because the inventory has other rules for that port, which this run does not add. "
+    "Run site.yml with --tags firewall,monitoring"
+)
 
 
 def describe_entries(verb: str, entries: Iterable[Entry], names: Mapping[str, str]) -> list[str]:
@@ -48,8 +53,8 @@ def find_used(params: Mapping[str, Any]) -> set[int]:
     return used - {item["port"] for item in params["ports"]}
 
 
-def settle_firewall(kind: Any, params: Mapping[str, Any], check_mode: bool) -> tuple[list[str], list[str]]:
-    """Return what was done in one firewall, and what is left to close."""
+def settle_firewall(kind: Any, params: Mapping[str, Any], check_mode: bool) -> tuple[list[str], list[str], list[str]]:
+    """Return what was done in one firewall, what is left to close, and warnings."""
     sources = resolve_sources({source for item in params["ports"] for source in item["sources"]})
     firewall, routes = kind.read_rules(), read_routes()
     wanted = {
@@ -65,14 +70,18 @@ def settle_firewall(kind: Any, params: Mapping[str, Any], check_mode: bool) -> t
     # Any rule for a single address may be that of a name that cannot be resolved just now.
     unsure, used = not all(sources.values()), find_used(params)
     kept = {entry for entry in stale if entry.port in used or (unsure and "/" not in show_network(entry.source))}
-    closing = stale - kept if params["close"] else set()
+    # A rule that the inventory has replaced still lets those in whom its successor is meant for.
+    lacking = {entry.port for store, own in stores.items() for entry in wanted - own - missing[store]}
+    postponed = {entry for entry in stale - kept if params["needs_successors"] and entry.port in lacking}
+    closing = stale - kept - postponed if params["close"] else set()
     for add, changes in ((True, missing), (False, {store: closing & own for store, own in stores.items()})):
         for store, entries in () if check_mode else changes.items():
             kind.change_rules(store, entries, add)
     names = {network: source for source, networks in sorted(sources.items()) for network in networks}
     done = describe_entries("open", set().union(*missing.values()), names) + describe_entries("close", closing, names)
     waiting = {entry for entry in stale if entry in closing or entry.port in used}
-    return [f"{kind.NAME}: {line}" for line in done], describe_entries("close", waiting, names)
+    warnings = [POSTPONED.format(kind=kind.NAME, line=line) for line in describe_entries("close", postponed, names)]
+    return [f"{kind.NAME}: {line}" for line in done], describe_entries("close", waiting, names), warnings
 
 
 def settle_rules(module: AnsibleModule) -> Result:
@@ -81,8 +90,10 @@ def settle_rules(module: AnsibleModule) -> Result:
         results = [settle_firewall(kind, module.params, module.check_mode) for kind in KINDS if kind.is_running()]
     except (FirewallError, subprocess.TimeoutExpired) as problem:
         module.fail_json(msg=f"{problem}. Repair the firewall, and run again.")
-    actions = [line for done, _waiting in results for line in done]
-    held = [line for _done, waiting in results for line in waiting]
+    actions = [line for done, _waiting, _warnings in results for line in done]
+    held = [line for _done, waiting, _warnings in results for line in waiting]
+    for line in (line for _done, _waiting, warnings in results for line in warnings):
+        module.warn(line)
     return {
         "changed": bool(actions),
         "actions": actions,

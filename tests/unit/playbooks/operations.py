@@ -17,6 +17,7 @@ VOTERS = [{"node_id": number, "directory_id": f"directory-{number}", "endpoints"
 ANSWERS = {
     "alertmanager_silence": {"silence": {}, "note": ""},
     "command": {"changed": True, "rc": 0},
+    "firewall_rules": {"actions": [], "held": []},
     "installed_files": {"changed": True, "kept": []},
     "kafka_backup": {"changed": True, "folder": "/backup/now", "files": [], "bytes": 1, "deleted": []},
     "kafka_configs": {"changed": True, "changes": [], "silent": {}, "notes": [], "waited_seconds": 0},

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from tests.lab.answers import Record
 from tests.lab.next_steps import read_commands
+from tests.unit.playbooks.test_matrix import partitions
 from tests.unit.playbooks.test_recorded_runs import BLANK, EMPTY, HOST, report
 
 RECOVER, STOP = "playbooks/recover_quorum.yml", "Recovery | Stop Kafka on all controllers"
@@ -34,3 +35,10 @@ def test_a_node_in_maintenance_is_not_replaced_in_silence(replay):
     assert (run.code, run.orders()) == (2, []), run.output
     [command] = read_commands(run.output)
     assert " ".join(command).endswith("playbooks/replace.yml -e kafka_replace=broker-3")
+
+
+def test_a_removal_closes_no_rule_before_its_successor_is_open(replay):
+    options = ("-e", "kafka_remove=broker-3", "-e", "kafka_firewall_enabled=true", "--check")
+    run = replay("playbooks/remove.yml", *options, changes=[partitions(most_replicas=2)])
+    asked = [call.arguments for call in run.calls if call.module == "firewall_rules"]
+    assert [(item["open"], item["needs_successors"]) for item in asked] == [(False, True)] * 6, run.output

@@ -78,6 +78,24 @@ def test_opening_and_closing_can_be_done_apart(settle: Any) -> None:
     assert settle("node-3", close=False) == ["open 9095/tcp to node-3"]
 
 
+@pytest.mark.parametrize("check", [False, True])
+def test_a_port_that_lacks_a_rule_loses_none_in_a_run_that_opens_nothing(run_module, firewall, check, monkeypatch):
+    warnings = []
+    monkeypatch.setattr(step.AnsibleModule, "warn", lambda _module, text: warnings.append(text))
+
+    def run(peers, clients, **options):
+        ports = [{"port": 9094, "sources": [*peers, clients]}, {"port": 9095, "sources": peers}]
+        return run_module(firewall_rules.main, {"ports": ports, **options}, check and bool(options))
+
+    run(["node-2", "node-3"], "10.213.0.0/16")
+    result = run(["node-2"], "10.0.0.0/8", open=False, needs_successors=True)
+    assert result["actions"] == ["firewalld: close 9095/tcp to 10.0.0.3"]
+    assert Entry("public", 9094, "tcp", "10.213.0.0/16") in firewall.stores[LIVE]
+    [warning] = warnings
+    assert "did not close 9094/tcp to 10.0.0.3, 10.213.0.0/16" in warning
+    assert "site.yml" in warning
+
+
 def test_a_name_that_does_not_resolve_loses_no_rule(settle: Any) -> None:
     settle("node-2", "10.5.0.0/16")
     assert settle("gone", "node-3") == ["open 9095/tcp to node-3", "close 9095/tcp to 10.5.0.0/16"]
