@@ -39,7 +39,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-failing: {description: The ids of all brokers that failed in the last round., returned: success, type: list, elements: int}
+failing:
+  description: The ids of all brokers that failed in the last round.
+  returned: unless the canary could not run
+  type: list
+  elements: int
 notes: {description: "What was not checked, and failures that do not stop the run.", returned: success, type: list, elements: str}
 """
 
@@ -71,7 +75,7 @@ def wait_for_round(params: dict[str, Any], settings: Settings) -> tuple[Round, l
     try:
         canary = Canary(settings, read_password(settings.cluster))
     except OSError as problem:
-        raise InputError(f"The canary cannot use its files for TLS: {problem}. Run site.yml. {OVERRIDE}") from problem
+        raise InputError(f"The canary cannot use its files for TLS: {problem}. Run site.yml.") from problem
     visit = target if gate != BEFORE and any(broker.node_id == target for broker in settings.brokers) else None
     deadline = time.monotonic() + SECONDS
     # Clients learn a moment after the election that the broker leads again.
@@ -102,12 +106,11 @@ def pass_gate(module: KafkaModule) -> dict[str, Any]:
         }
     sys.path.insert(0, LIBRARY)
     found, failures = wait_for_round(params, settings)
-    if failures and params["on_failure"] == "stop":
-        module.fail_json(
-            msg=f"The canary cannot use the cluster: {'; '.join(map(str, failures))}. {ADVICE[params['gate']]}."
-        )
-    noted = [*found.failures, *find_unprobed(found, params["node_id"])] if params["gate"] == AFTER else []
     failing = [probe.node_id for probe in found.failures]
+    if failures and params["on_failure"] == "stop":
+        why = f"The canary cannot use the cluster: {'; '.join(map(str, failures))}"
+        module.fail_json(msg=f"{why}. {ADVICE[params['gate']]}.", failing=failing)
+    noted = [*found.failures, *find_unprobed(found, params["node_id"])] if params["gate"] == AFTER else []
     return {"changed": False, "failing": failing, "notes": [f"canary: {probe}" for probe in noted]}
 
 

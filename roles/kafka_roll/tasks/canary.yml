@@ -12,6 +12,14 @@
   # Kafka does not depend on the monitoring host.
   any_errors_fatal: false # otherwise Ansible silently ends the play, although the error is ignored
   ignore_unreachable: true
+  failed_when: false
+  ignore_errors: true # failed_when does not apply to Ansible's own errors, as on a full disk
+
+# Only a verdict has `failing`. A canary that cannot run says nothing about the brokers, and must not roll a healthy one back.
+- name: Canary | Fail if clients cannot use the cluster
+  ansible.builtin.fail:
+    msg: "{{ __canary_round.msg }}"
+  when: __canary_round.failing is defined and __canary_round.msg is defined
 
 - name: Canary | Remember the brokers that fail already
   ansible.builtin.set_fact:
@@ -20,5 +28,7 @@
 
 - name: Canary | Report what was not checked, or does not stop the run
   kraftops.kafka.show_text:
-    lines: "{{ __canary_round.notes | default(['canary: ' ~ __kafka_model.monitoring | first ~ ' cannot be reached, so nothing was checked']) }}"
-  when: __kafka_canary_gate == 'after' and __canary_round.notes | default('unreachable') | length > 0
+    lines: "{{ __canary_round.notes | default([__canary_unchecked]) }}"
+  vars:
+    __canary_unchecked: "canary: cannot run on {{ __kafka_model.monitoring | first }}, so nothing was checked: {{ __canary_round.msg | default('no answer') }}"
+  when: __canary_round.notes is not defined or (__kafka_canary_gate == 'after' and __canary_round.notes | length > 0)

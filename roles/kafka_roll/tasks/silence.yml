@@ -13,6 +13,7 @@
   any_errors_fatal: false # otherwise Ansible silently ends the play, although the error is ignored
   ignore_unreachable: true
   failed_when: false
+  ignore_errors: true # failed_when does not apply to Ansible's own errors, as on a full disk
   when: __kafka_silencers | length > 0
 
 - name: Silence | Report that no alert is silenced

@@ -20,6 +20,7 @@ ANSWERS = {
     "firewall_rules": {"actions": [], "held": []},
     "installed_files": {"changed": True, "kept": []},
     "kafka_backup": {"changed": True, "folder": "/backup/now", "files": [], "bytes": 1, "deleted": []},
+    "kafka_canary_gate": {"failing": [], "notes": []},
     "kafka_configs": {"changed": True, "changes": [], "silent": {}, "notes": [], "waited_seconds": 0},
     "kafka_data_guard": {"refusals": []},
     "kafka_description_info": {"texts": {}, "reason": ""},

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.lab.answers import Record
 from tests.lab.next_steps import read_commands
 from tests.unit.playbooks.test_matrix import partitions
@@ -42,3 +44,32 @@ def test_a_removal_closes_no_rule_before_its_successor_is_open(replay):
     run = replay("playbooks/remove.yml", *options, changes=[partitions(most_replicas=2)])
     asked = [call.arguments for call in run.calls if call.module == "firewall_rules"]
     assert [(item["open"], item["needs_successors"]) for item in asked] == [(False, True)] * 6, run.output
+
+
+def roll(replay, **differing):
+    options = ("-e", "kafka_canary_enabled=true", "--limit", "broker-1")
+    return replay("playbooks/rolling_restart.yml", *options, **differing)
+
+
+NO_PYTHON = {"ansible_connection": "local", "ansible_become": False, "ansible_python_interpreter": "/bin/false"}
+BROKEN = {
+    "the module fails": ({"hosts": {"monitor-1": NO_PYTHON}}, "module"),
+    # As when a module cannot be copied to a full disk: Ansible then evaluates no failed_when.
+    "Ansible raises an error": ({"hosts": {"monitor-1": {"ansible_connection": "planted"}}}, "planted"),
+    "it is down": ({"dies": {"monitor-1": "Canary | Probe the brokers as a client"}}, "no route to host"),
+}
+
+
+@pytest.mark.parametrize(("fault", "why"), BROKEN.values(), ids=BROKEN)
+def test_a_broken_monitoring_host_stops_no_roll(replay, fault, why):
+    run = roll(replay, **fault)
+    assert (run.code, len(run.orders("kafka_restart"))) == (0, 1), run.output
+    assert why in run.said.partition("canary: cannot run on monitor-1, so nothing was checked: ")[2][:200].lower()
+
+
+@pytest.mark.parametrize(("gate", "restarts"), [("before", 0), ("back", 1)])
+def test_a_broker_that_clients_cannot_use_stops_a_roll(replay, gate, restarts):
+    verdict = {"failed": True, "msg": "The canary cannot use the cluster", "failing": [12]}
+    run = roll(replay, changes=[Record("kafka_canary_gate", ["*"], verdict, {"gate": gate})])
+    assert (run.code, len(run.orders("kafka_restart"))) == (2, restarts), run.output
+    assert verdict["msg"] in run.said
