@@ -4,3 +4,4 @@ bugfixes:
   - A run with kafka_replace or kafka_accept_new_disk for a node that is in maintenance or masked skipped it and succeeded. It is now refused.
   - remove.yml closed the firewall rules that the inventory had replaced, without opening the new ones, and so could cut clients off.
   - A broken monitoring host stopped every rolling restart, also with kafka_roll_canary=warn. It now counts like one that is down, and the run says so.
+  - After a run was killed between writing a node's files and restarting it, the next run could not roll that node back.

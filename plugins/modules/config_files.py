@@ -75,8 +75,15 @@ options:
     description:
       - A directory on the host, accessible only to root. Files are backed up there, under their full path, before O(files) replace
         them.
-      - A call that replaces anything removes the backups of earlier calls.
+      - A call that replaces anything removes the backups of earlier calls, unless it has the same O(keep_for).
     type: path
+  keep_for:
+    description:
+      - Identifies the start of the process that runs with the present files.
+      - Calls with the same value add to the backups, and RV(previous) has all of them.
+        So a run that was killed before the restart loses none.
+    type: str
+    default: ""
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

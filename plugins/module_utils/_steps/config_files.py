@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import glob
 import grp
+import json
 import os
 import pwd
 import re
@@ -22,6 +23,8 @@ from .._files.compare import Difference, compare_file, read_bytes, read_text
 from .._host.comments import rewrite_comments
 
 OCTAL = re.compile("[0-7]{3,5}")
+# Beside the backups: for which process they are, and how to restore them.
+KEPT = "kept.json"
 COMMON = {
     "path": {"type": "path", "required": True},
     "owner": {"type": "str", "default": "root"},
@@ -44,6 +47,7 @@ ARGUMENTS = {
     "absent_globs": {"type": "list", "elements": "str", "default": []},
     "absent_marked": {"type": "dict", "default": {}},
     "keep": {"type": "path"},
+    "keep_for": {"type": "str", "default": ""},
     "digest_key": {"type": "str", "no_log": True},
 }
 
@@ -88,13 +92,31 @@ def write_temporary(module: AnsibleModule, content: bytes) -> str:
     return path
 
 
-def keep_all(folder: str, entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Back up files to an empty folder that only root can access; return the entries that restore them."""
-    shutil.rmtree(folder, ignore_errors=True)
-    return [
+def read_kept(folder: str, process: str) -> list[dict[str, Any]]:
+    """Return the entries that restore what earlier calls have backed up for the same process."""
+    try:
+        record = json.loads(read_text(os.path.join(folder, KEPT)) or "")
+    except ValueError:
+        return []
+    return list(record["previous"]) if record["process"] == process else []
+
+
+def keep_all(folder: str, process: str, entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Back up files to a folder that only root can access; return the entries that restore them.
+
+    The first backup for a process stays: a run that was killed before the restart has left files that no process has tried.
+    """
+    kept = read_kept(folder, process)
+    new = [entry for entry in entries if entry["path"] not in {item["path"] for item in kept}]
+    if new and not kept:
+        shutil.rmtree(folder, ignore_errors=True)
+    kept += [
         {**keep_file(folder, entry["path"]), "sensitive": entry["sensitive"], "secrets": entry["secrets"]}
-        for entry in entries
+        for entry in new
     ]
+    if new and process:
+        replace_file(os.path.join(folder, KEPT), json.dumps({"process": process, "previous": kept}), 0o600)
+    return kept
 
 
 def keep_file(folder: str, path: str) -> dict[str, Any]:
@@ -102,7 +124,7 @@ def keep_file(folder: str, path: str) -> dict[str, Any]:
     copy, found = f"{folder}{path}", os.stat(path)
     directories.make_directory(folder, 0o700)
     directories.make_directory(os.path.dirname(copy))
-    with open(os.open(copy, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as stream:
+    with open(os.open(copy, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as stream:
         stream.write(read_bytes(path) or b"")
     return {
         "path": path,
@@ -215,8 +237,8 @@ def write_files(module: AnsibleModule, params: dict[str, Any]) -> dict[str, Any]
         for entry in [*params["directories"], *free]:
             owner_ids(entry["path"], entry["owner"], entry["group"])
     replaced = [entry for entry in free if is_replaced(differences[entry["path"]])]
-    keeps = params["keep"] and replaced and not module.check_mode
-    previous = keep_all(params["keep"], replaced) if keeps else []
+    keeps = params["keep"] and not module.check_mode
+    previous = keep_all(params["keep"], params["keep_for"], replaced) if keeps else []
     created = [entry["path"] for entry in params["directories"] if make_directory(module, entry)]
     changed = [entry["path"] for entry in free if write_file(module, entry, differences[entry["path"]])]
     if not module.check_mode:

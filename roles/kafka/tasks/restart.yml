@@ -4,6 +4,7 @@
     digest_key: "{{ __kafka_digest_key }}"
     files: "{{ __kafka_turn_files }}"
     keep: /var/lib/kraftops/previous
+    keep_for: "{{ __kafka_loaded.state.invocation | default('') }}"
   register: __kafka_turn
 
 - name: Change the directories

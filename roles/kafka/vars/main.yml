@@ -69,6 +69,8 @@ __kafka_probe_facts: >-
 __kafka_turn_files: "{{ (__kafka_start_files + __kafka_tools.files) | map('combine', {'hold': false}) }}"
 __kafka_emptied: "{{ __kafka_drained.emptied | default([]) }}"
 __kafka_is_short: "{{ inventory_hostname in __kafka_starts.unclean | default([]) }}"
+# A run that was killed before the restart has written these.
+__kafka_turn_earlier: "{{ __kafka_turn_failed.written | map(attribute='path') | reject('in', __kafka_turn.changed_files) | list }}"
 __kafka_turn_reverted: >-
   {{ (['unit: kafka.service → ' ~ __kafka_predecessor.unit] if __kafka_predecessor else [])
-     | union(__kafka_turn.written | map(attribute='text') | list) | join('; ') }}
+     | union(__kafka_turn.written | map(attribute='text') | list + __kafka_turn_earlier) | join('; ') }}

@@ -73,3 +73,19 @@ def test_a_broker_that_clients_cannot_use_stops_a_roll(replay, gate, restarts):
     run = roll(replay, changes=[Record("kafka_canary_gate", ["*"], verdict, {"gate": gate})])
     assert (run.code, len(run.orders("kafka_restart"))) == (2, restarts), run.output
     assert verdict["msg"] in run.said
+
+
+def test_a_resumed_turn_is_rolled_back_and_names_the_files(replay):
+    kept = {"path": "/etc/kafka/jvm.options", "copy_of": "/var/lib/kraftops/previous/etc/kafka/jvm.options"}
+    write, restore = "Restart | Write the files", "Rollback | Restore the previous files"
+    changes = [
+        Record("kafka_process_info", ["*"], {"state": {"invocation": "start-1"}}),
+        Record("config_files", ["*"], {"previous": [kept]}, {"task": write, "keep_for": "start-1"}),
+        Record(
+            "config_files", ["*"], {"written": [{"path": kept["path"], "text": ""}]}, {"files.path": [kept["path"]]}
+        ),
+        Record("kafka_restart_gate", ["*"], {"failed": True, "msg": "not in sync"}, {"gate": "after"}),
+    ]
+    run = replay("playbooks/rolling_restart.yml", "--limit", "broker-1", changes=changes)
+    assert (run.code, run.hosts_told(restore)) == (2, ["broker-1"]), run.output
+    assert "Reverted: /etc/kafka/jvm.options" in run.said

@@ -451,6 +451,28 @@ def test_the_copies_of_the_last_change_are_kept_until_the_next_one(folder: Path,
     assert not Path(f"{kept}{other}").exists()
 
 
+@pytest.mark.parametrize("again", ["second\n", "third\n"])
+def test_a_killed_turn_keeps_the_files_that_its_process_runs_with(folder: Path, run: Run, again: str) -> None:
+    """Also if it had written only some of them, and if the inventory has changed since."""
+    path, other, keep = folder / "x", folder / "y", {"keep": f"{folder}/kept", "keep_for": "start-1"}
+    path.write_text("first\n")
+    other.write_text("other\n")
+    run(entry(path, "second\n"), **keep)
+    run(entry(path, again), entry(other), **keep)
+    run(*run(entry(path, again), entry(other), **keep)["previous"])
+    assert (path.read_text(), other.read_text()) == ("first\n", "other\n")
+
+
+@pytest.mark.parametrize(("first", "later"), [("start-1", "start-2"), ("", "")])
+def test_the_files_of_an_earlier_process_never_come_back(folder: Path, run: Run, first: str, later: str) -> None:
+    path, kept = folder / "x", f"{folder}/kept"
+    path.write_text("first\n")
+    run(entry(path, "second\n"), keep=kept, keep_for=first)
+    assert run(entry(path, "second\n"), keep=kept, keep_for=later)["previous"] == []
+    run(*run(entry(path, "third\n"), keep=kept, keep_for=later)["previous"])
+    assert path.read_text() == "second\n"
+
+
 def test_check_mode_tells_what_would_be_written(folder: Path, run: Run) -> None:
     (folder / "x").write_text("old\n")
     result = run(entry(folder / "x"), keep=f"{folder}/kept", check=True)
