@@ -92,6 +92,7 @@ from ..module_utils._base.confirmations import select_confirmed, split_items
 from ..module_utils._base.next_step import list_steps
 from ..module_utils._base.problems import Problem, find_steps, format_finding, merge_findings
 from ..module_utils._base.untag import untag_value
+from ..module_utils._config.voter_addresses import advise_names
 from ..module_utils._host.installation import find_predecessor
 from ..module_utils._host.operating_systems import ARCHITECTURES
 from ..module_utils._logging.preflight import check_logs
@@ -225,6 +226,7 @@ class Verdict:
         ]
         decision = _identity.judge_cluster(cluster["name"], members)
         self.problems += check_handover(self.typed.clusters[cluster["name"]], members, decision)
+        self.warnings += advise_names(self.typed.controllers_of(cluster["name"]) if decision.first_start else ())
         staying = [] if decision.first_start else [item for item in members if not item.leaves]
         given_up = select_confirmed("kafka_confirm_data_loss", lost, cluster["name"])
         self.questions[cluster["name"]], own = plan_questions(staying, decision.cluster_id, given_up)

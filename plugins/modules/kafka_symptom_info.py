@@ -34,6 +34,7 @@ RETURN = r"""
 symptoms:
   description: >-
     C(units), C(disks), C(kernel), C(connections) and C(certificates); of a node also C(process), C(answer), C(logs) and C(last_words).
+    A controller that knows no quorum adds C(metadata_log), with the voters in its copy.
     C(unread) has the error for each part that is missing.
   returned: always
   type: dict

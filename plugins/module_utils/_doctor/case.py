@@ -10,6 +10,7 @@ from functools import cached_property
 from typing import Any, Optional
 
 from .._canary.result import Probe
+from .._config.voter_addresses import Move, find_moves
 from .._model.model import Model, Node
 from .._model.results import HostResults, RunResults
 from .._model.service import Service
@@ -145,6 +146,12 @@ class Case:
         """Each view of a quorum whose leader has a majority."""
         views = [host.read_part("answer", "quorum") for host in self.hosts.values()]
         return [view for view in [*views, self.state.quorum if self.state else None] if view]
+
+    @cached_property
+    def moves(self) -> list[Move]:
+        """The controllers that the metadata log has at other addresses, if that explains why there is no quorum."""
+        logs = [host.symptoms.get("metadata_log", {}) for host in self.hosts.values()]
+        return [] if self.quorums else find_moves((node for _host, node in self.nodes), logs)
 
     @cached_property
     def lagging(self) -> frozenset[int]:

@@ -25,6 +25,7 @@ PARTS = {
     "canaries": "the canary",
     "process": "Kafka's process",
     "answer": "the node's own answers",
+    "metadata_log": "the controllers' addresses in the metadata log",
     "logs": "Kafka's logs",
     "last_words": "Kafka's last error",
 }

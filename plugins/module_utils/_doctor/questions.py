@@ -84,5 +84,6 @@ def list_questions(model: Model, host: str) -> dict[str, Any]:
             "broker": node.broker,
             "controller": node.controller,
             "log_dir": node.app_log_dir,
+            "metadata_log_dir": node.metadata_log_dir,
         },
     }

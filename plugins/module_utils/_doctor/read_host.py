@@ -22,6 +22,7 @@ from .._canary.result import read_round
 from .._host import journal, process_state
 from .._host.certificate import find_expiry, read_certificate
 from .._host.info import find_container, read_text
+from .._host.metadata_log import read_metadata_log
 from .._host.mounts import mountpoint_of
 from .._host.node_file import read_invocation
 from .._host.node_probe import find_pending
@@ -59,6 +60,11 @@ def read_host(asked: Questions) -> dict[str, Any]:
     if asked["node"]:
         parts.update(process=read_process, answer=ask_node, logs=read_logs, last_words=read_last_words)
     found = {"time": time.time(), **read_parts(parts, asked)}
+    # Only now, because the log may be long, and matters only without a quorum.
+    if asked["node"] and asked["node"]["controller"] and not found.get("answer", {}).get("quorum"):
+        left = max(asked["timeout"] - int(time.time() - found["time"]), 1)
+        more = read_parts({"metadata_log": read_voters}, {**asked, "timeout": left})
+        found = {**found, **more, "unread": {**found["unread"], **more["unread"]}}
     secrets = read_secrets(asked["secrets"])
     return {name: redact_data(part, secrets) if name in QUOTING else part for name, part in found.items()}
 
@@ -230,6 +236,11 @@ def _ask_quorum(node: Questions) -> tuple[Optional[dict[str, Any]], str]:
     except NoViewError as problem:
         return summarize_quorum(view), str(problem)
     return summarize_quorum(view), ""
+
+
+def read_voters(asked: Questions) -> dict[str, Any]:
+    """Return how far this node's copy of the metadata log reaches, and its voters; empty if it has none."""
+    return read_metadata_log(asked["node"]["metadata_log_dir"]) or {}
 
 
 def read_logs(asked: Questions) -> dict[str, Any]:

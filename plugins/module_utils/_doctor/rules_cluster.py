@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from .._admin.topics import Partition
 from .._balance.cluster import Broker, Layout, Placed, Wishes, crowded_racks, rack_rule
 from .._base.text import count_things, shorten_names
+from .._config.voter_addresses import plan_return
 from .._rolling.snapshot import format_ids
 from .case import Case
 from .rule import PLAYBOOK, Finding, Stage, make_rule
@@ -37,6 +38,18 @@ def is_quorum_lost(case: Case) -> bool:
     return any(host.answers for host in case.hosts.values()) or 2 * len(list_lost_voters(case)) >= controllers
 
 
+@make_rule(Stage.HOST, "KafkaNoActiveController")
+def find_controllers_moved(case: Case) -> Iterator[Finding]:
+    """Find controllers that cannot find each other. No start or restart helps then, so this comes before the processes."""
+    if case.moves:
+        step, what = (
+            plan_return(case.moves),
+            "nodes look for these controllers at other addresses than the inventory has",
+        )
+        hosts, evidence = [move.host for move in case.moves], [str(move) for move in case.moves]
+        yield Finding(hosts, what, evidence, step.text, PLAYBOOK + step.playbook)
+
+
 @make_rule(Stage.QUORUM, "KafkaNoActiveController")
 def find_quorum_lost(case: Case) -> Iterator[Finding]:
     """Find a quorum without a leader."""
@@ -52,6 +65,7 @@ def find_quorum_lost(case: Case) -> Iterator[Finding]:
             *quotes,
         ]
         advice = "Bring the controllers back; until then no leader is elected. Only if their disks are lost, use recover_quorum.yml"
+        advice = FIRST if case.moves else advice
         yield Finding(lost or controllers, "the quorum is lost", evidence, advice, f"{PLAYBOOK}status")
 
 

@@ -193,6 +193,8 @@ def find_certificate_invalid(case: Case) -> Iterator[Finding]:
         if host.node and not host.unit.get("exists"):
             continue
         for item in host.symptoms.get("certificates", []):
+            if "mismatch" in item["flaw"] and any(move.host == host.name for move in case.moves):
+                continue  # it needs the certificate for its recorded address
             if item["flaw"]:
                 what = "has expired" if "expired" in item["flaw"] else "is not valid"
                 evidence = f"its peers reject it: {item['flaw']}"

@@ -232,6 +232,7 @@ def _node(reader: HostReader, roles: list[str]) -> Node:
         kafka_gid=reader.get("host_kafka_gid"),
         install_java=reader.get("host_install_java"),
         tls_names=_find_names(reader),
+        has_own_address=reader.has("kafka_address"),
         keep_kafka_user=reader.get("host_keep_kafka_user"),
     )
 

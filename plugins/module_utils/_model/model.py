@@ -56,6 +56,8 @@ class Node:
     """Where nodes and our tools reach this controller; empty on a pure broker."""
     tls_names: list[str] = field(default_factory=list)
     """Names and addresses in its certificate; its own address is the first."""
+    has_own_address: bool = True
+    """Whether `address` is its kafka_address, and not just the one by which Ansible reaches it."""
 
     @property
     def is_broker(self) -> bool:

@@ -13,15 +13,13 @@ from collections.abc import Iterator
 from .._admin.node import Listeners
 from .._admin.voters import has_moved
 from .._base.endpoint import Endpoint
+from .._base.next_step import NextStep
 from .._config.listeners import controller_endpoints
 from .._model.model import Cluster, Model, Node
 from .._model.results import RunResults, find_health
 from .difference import FORBIDDEN, Difference
 
-TOGETHER = (
-    "the quorum would be lost if several controllers changed their addresses at once ({}). Run site.yml with --limit for one of them, then "
-    "for the next"
-)
+TOGETHER = "the quorum would be lost if several controllers changed their addresses at once ({}). Move one at a time"
 
 
 def find_moved(model: Model, name: str, results: RunResults) -> dict[str, str]:
@@ -47,9 +45,26 @@ def find_unsafe_moves(model: Model, name: str, results: RunResults) -> Iterator[
     moved = find_moved(model, name, results)
     if len(moved) < 2 or all(_has_arrived(model, host, results) for host in moved):
         return
+    step = plan_first_move(model, name, moved, results)
     for host, place in moved.items():
         why = TOGETHER.format(", ".join(moved))
-        yield Difference(host, "kafka_address", place, model.nodes[host].address, FORBIDDEN, why, refused=True)
+        yield Difference(
+            host, "kafka_address", place, model.nodes[host].address, FORBIDDEN, why, refused=True, step=step
+        )
+
+
+def plan_first_move(model: Model, name: str, moved: dict[str, str], results: RunResults) -> NextStep:
+    """Return the run that moves one of the controllers: one that has left its recorded address already, if there is one."""
+    first, *others = sorted(moved, key=lambda host: not _has_arrived(model, host, results))
+    if not model.clusters[name].secured:
+        return NextStep(
+            f"Move {first} alone. Afterwards, do the same for {', then '.join(others)}", "site", limit=first
+        )
+    # The gate dials the others at the addresses of the inventory, which their certificates do not have yet.
+    back = ", ".join(f"kafka_address: {Endpoint.parse(moved[host]).host} for {host}" for host in others)
+    return NextStep(
+        f"In the inventory, set {back} again, and change one of them in each later run. Then move {first}", "site"
+    )
 
 
 def find_arrived(model: Model, name: str, results: RunResults) -> list[str]:

@@ -14,6 +14,7 @@ from typing import Any, Optional
 
 from .._base.next_step import AGAIN, NextStep, Refusal, merge_steps
 from .._base.text import shorten_names
+from .._config.voter_addresses import refuse_moves
 from .._guard.actions import Known, Restore
 from .._guard.start_refusals import advise_replacement
 from .._guard.verdict import judge_action
@@ -327,6 +328,9 @@ def find_obstacles(quorum: Quorum) -> Iterator[Refusal]:
         )
         return
     yield from find_strangers(quorum)
+    if not quorum.leader:
+        nodes, logs = (item.node for item in quorum.voters), (item.log for item in quorum.copies)
+        yield from refuse_moves(nodes, logs, bool(quorum.lost))
     if quorum.leader and quorum.is_forgetful:
         yield describe_forgetful(quorum.leader, quorum.copies[0])
     elif quorum.leader and quorum.lost:

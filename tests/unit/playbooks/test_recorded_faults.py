@@ -89,3 +89,11 @@ def test_a_resumed_turn_is_rolled_back_and_names_the_files(replay):
     run = replay("playbooks/rolling_restart.yml", "--limit", "broker-1", changes=changes)
     assert (run.code, run.hosts_told(restore)) == (2, ["broker-1"]), run.output
     assert "Reverted: /etc/kafka/jvm.options" in run.said
+
+
+def test_a_recovery_does_not_succeed_while_the_controllers_are_recorded_elsewhere(replay):
+    voters = {str(n - 1): {"endpoints": [{"name": "CONTROLLER", "host": f"old-{n}", "port": 9093}]} for n in (1, 2, 3)}
+    changes = [*map(keeps_its_log, (1, 2, 3)), Record("kafka_metadata_info", ["*"], {"log": {"voters": voters}})]
+    run = replay(RECOVER, changes=changes)
+    assert (run.code, run.orders()) == (2, []), run.output
+    assert "controller-3: kafka_address is controller-3, but the metadata log has old-3" in run.said

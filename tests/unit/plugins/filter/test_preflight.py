@@ -225,3 +225,21 @@ def test_a_host_whose_architecture_has_no_digest(fleet: Any) -> None:
         "broker-2: node_exporter_version = 9.9.9: no known digest for arm64 (known: amd64), and nothing is "
     )
     assert "set kafka_artifacts_catalogue" in line
+
+
+@pytest.mark.parametrize(
+    ("host", "address", "is_own", "runs", "warned"),
+    [
+        ("controller-1", "192.0.2.1", False, False, True),
+        ("controller-1", "2001:db8::1", False, False, True),
+        ("controller-1", "192.0.2.1", False, True, False),
+        ("controller-1", "192.0.2.1", True, False, False),
+        ("controller-1", "c1.example.com", False, False, False),
+        ("broker-1", "192.0.2.1", False, False, False),
+    ],
+)
+def test_a_first_start_advises_names_for_controllers(fleet, host, address, is_own, runs, warned):
+    if runs:
+        fleet.run()
+    fleet.model["nodes"][host].update(address=address, has_own_address=is_own)
+    assert [item["host"] for item in fleet.preflight()["warnings"] if "DNS name" in item["fix"]] == [host] * warned

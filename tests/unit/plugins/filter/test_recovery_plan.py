@@ -272,3 +272,56 @@ def test_a_look_at_a_healthy_quorum_names_the_host_that_is_down(disaster, silent
     assert plan["problems"] == []
     assert plan["lines"][1] == f"orders: {silent} did not answer. The quorum needs no recovery for that."
     assert silent not in plan["hosts"]
+
+
+def record(disaster, *places, port=9095, hosts=None):
+    """Let copies of the log have these addresses for the controllers."""
+    voters = [
+        {**voter, "endpoints": [{"name": "CONTROLLER_TLS", "host": place, "port": port}]}
+        for voter, place in zip(VOTERS, places)
+    ]
+    for host in hosts or disaster.hostvars:
+        disaster.log(host, voters=voters)
+
+
+def addresses(disaster):
+    return [disaster.model["nodes"][host]["address"] for host in CONTROLLERS]
+
+
+@pytest.mark.parametrize("chosen", ["", "controller-1"])
+def test_controllers_that_are_recorded_elsewhere_are_named_with_the_way_back(disaster, chosen):
+    record(disaster, "old-1", "198.51.100.2", addresses(disaster)[2])
+    [problem] = disaster.problems(chosen)
+    assert f"controller-1: kafka_address is {addresses(disaster)[0]}, but the metadata log has old-1" in problem
+    assert "point old-1 to controller-1. Give 198.51.100.2 back to controller-2." in problem
+    assert "set kafka_address: old-1 for controller-1, kafka_address: 198.51.100.2 for controller-2." in problem
+    assert "controller-3" not in problem
+
+
+def test_new_hosts_at_other_addresses_are_refused_before_anything_is_stopped(disaster):
+    record(disaster, addresses(disaster)[0], "2001:db8::2", "2001:db8::3")
+    disaster.wipe("controller-2", "controller-3")
+    [problem] = disaster.problems()
+    assert ("ip6tables" in problem, "stop Kafka" in problem, problem.endswith("run this again.")) == (True, False, True)
+    assert not disaster.plan("controller-1")["confirmed"]
+
+
+def test_a_minority_elsewhere_another_spelling_and_an_older_copy_are_no_obstacle(disaster):
+    record(disaster, "old-1", *(place.upper() for place in addresses(disaster)[1:]))
+    record(disaster, "old-1", "old-2", "old-3", hosts=["controller-1"])
+    disaster.log("controller-1", offset=50)
+    assert disaster.problems("") == []
+
+
+def test_addresses_are_left_to_the_plan_while_a_controller_leads(disaster):
+    record(disaster, "old-1", "old-2", "old-3")
+    disaster.lead("controller-1")
+    assert disaster.problems("") == []
+
+
+def test_other_ports_need_no_detour(disaster):
+    for host in CONTROLLERS:
+        disaster.model["nodes"][host]["step"] = 3
+    record(disaster, *addresses(disaster), port=19095)
+    [problem] = disaster.problems("")
+    assert "). In the inventory, set kafka_controller_tls_port: 19095 for controller-1" in problem

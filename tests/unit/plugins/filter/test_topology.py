@@ -178,6 +178,7 @@ BROKER = {
     "install_java": True,
     "keep_kafka_user": False,
     "tls_names": ["10.0.0.1"],
+    "has_own_address": False,
 }
 
 

@@ -8,6 +8,7 @@ import threading
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor import read_host
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.bundle_archive import write_bundle
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.bundle_files import (
     ENVIRONMENT,
@@ -15,11 +16,14 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.bundle_file
     keep_end,
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.positions import Marks, sum_reading
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.questions import list_questions
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.read_host import read_parts, try_connections
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.redaction import list_secret_values, redact_text
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.secret_texts import list_secret_texts
 from ansible_collections.kraftops.kafka.plugins.module_utils._logs import recent
 from ansible_collections.kraftops.kafka.plugins.module_utils._logs.events import group_events
+from tests.unit.plugins.module_utils._host.test_metadata_log import FIRST, SEGMENT, VOTER
+from tests.unit.plugins.patient import make_model
 
 AT = "[2026-12-26T05:00:00,000Z]"
 
@@ -171,3 +175,19 @@ def test_no_name_leads_out_of_the_archive(tmp_path):
         assert [(item.name, archive.extractfile(item).read()) for item in archive] == [
             ("kafka-bundle/host/etc/x", b"a (hidden)")
         ]
+
+
+@pytest.mark.parametrize(
+    ("host", "quorum", "voters"),
+    [("controller-1", None, [VOTER]), ("controller-1", {"leader_id": 1}, None), ("broker-1", None, None)],
+)
+def test_a_controller_without_a_quorum_reads_the_voters_from_its_disk(tmp_path, monkeypatch, host, quorum, voters):
+    (tmp_path / "__cluster_metadata-0").mkdir()
+    (tmp_path / "__cluster_metadata-0" / FIRST).write_bytes(SEGMENT)
+    for part in ("units", "disks", "kernel", "certificates", "process", "logs", "last_words"):
+        monkeypatch.setattr(read_host, f"read_{part}", lambda _asked: {})
+    monkeypatch.setattr(read_host, "ask_node", lambda _asked: {"quorum": quorum})
+    asked = {**list_questions(make_model(), host), "targets": [], "timeout": 10}
+    assert asked["node"]["metadata_log_dir"] == "/var/lib/kafka/metadata"
+    found = read_host.read_host({**asked, "node": {**asked["node"], "metadata_log_dir": str(tmp_path)}})
+    assert (found.get("metadata_log", {}).get("voters"), found["unread"]) == (voters, {})

@@ -57,6 +57,16 @@ def certificate(**values):
     return {"path": "/etc/kafka/tls/node.pem", "flaw": "", "ends": NOW + 9e6, "loaded": False, **values}
 
 
+def record(*places):
+    voters = [
+        {"node_id": number, "endpoints": [{"name": "CONTROLLER_TLS", "host": place, "port": 9095}]}
+        for number, place in enumerate(places, 1)
+    ]
+    return put(C1, metadata_log={"epoch": 3, "offset": 9, "voters": voters})
+
+
+MOVED = [call("fence", C1, C2), record("old-1", "old-2", "controller-3")]
+MISMATCH = certificate(flaw="Hostname mismatch, certificate is not valid for 'controller-1'.")
 # The first rule, its hosts, words of the finding, and the faults.
 CASES = [
     ("host_down", [B1], "0 of 4 connections", [call("stop", B1), call("lose", B1)]),
@@ -176,6 +186,14 @@ CASES = [
     ("clients_port_blocked", [B3], "9094", [call("block", "broker-3:9094", B1, B2)]),
     ("scrape_blocked", [B3, "monitor-1"], "9100", [call("block", "broker-3:9100", "monitor-1")]),
     ("quorum_lost", [C1, C2, "controller-3"], "no active controller", [call("fence", C1, C2)]),
+    ("controllers_moved", [C1, C2], "is controller-1, but the metadata log has old-1", MOVED),
+    (
+        "controllers_moved",
+        [C1, C2],
+        "point old-1 to",
+        [call("stop", C1, C2), MOVED[1], put(C1, certificates=[MISMATCH])],
+    ),
+    ("quorum_lost", [C1, C2, "controller-3"], "Bring", [call("fence", C1, C2), record("old-1", C2, "controller-3")]),
     ("voter_behind", [C1], "2 of 3 voters", [call("fence", C1)]),
     ("broker_fenced", [B2], "under-replicated", [call("fence", B2)]),
     (
@@ -275,6 +293,16 @@ def test_two_causes_come_before_all_effects():
     rules = [item["rule"] for item in report["problems"]]
     assert rules == ["disk_full", "kafka_failed", "kafka_stopped", "voter_behind", "partitions_under_replicated"]
     assert report["problems"][0]["effects"] == ["Kafka has ended with an error", "6 partitions are under-replicated"]
+
+
+def test_no_advice_works_against_the_return_to_the_recorded_addresses():
+    problems = examine([*MOVED, put(C1, certificates=[MISMATCH])])["problems"]
+    assert [item["rule"] for item in problems if "Renew" in item["advice"] or "Bring the" in item["advice"]] == []
+    assert problems[0]["command"].endswith("kraftops.kafka.site")
+
+
+def test_recorded_addresses_are_no_finding_while_there_is_a_quorum():
+    assert examine([record("old-1", "old-2", "old-3")])["problems"] == []
 
 
 def test_a_failure_that_is_over_comes_after_a_present_one():

@@ -70,4 +70,18 @@ def test_two_never_move_at_once(running: Any, advertised: tuple[str, ...], refus
     model, results = read(running, {"controller-1": "10.0.0.1", "controller-2": "10.0.0.2"}, advertised)
     found = list(find_unsafe_moves(model, "orders", results))
     assert [line.refused for line in found] == [True] * refused
-    assert all("(controller-1, controller-2). Run site.yml with --limit for one" in line.reason for line in found)
+    assert all("(controller-1, controller-2). Move one at a time" in line.reason for line in found)
+
+
+@pytest.mark.parametrize(("advertised", "first"), [((), "controller-1"), (("controller-2",), "controller-2")])
+def test_the_refusal_leads_to_the_one_that_moves_first(running, advertised, first):
+    """One that serves at its new address already must be recorded before another one leaves."""
+    found = read(running, {"controller-1": "10.0.0.1", "controller-2": "10.0.0.2"}, advertised)
+    assert {(line.step.playbook, line.step.limit) for line in find_unsafe_moves(*sort(found))} == {("site", first)}
+
+
+def test_with_tls_the_others_get_their_recorded_addresses_back_first(running):
+    running.model["clusters"]["orders"]["secured"] = True
+    line, _other = find_unsafe_moves(*sort(read(running, {"controller-1": "10.0.0.1", "controller-2": "10.0.0.2"})))
+    assert "kafka_address: 10.0.0.2 for controller-2" in line.step.text
+    assert "10.0.0.1" not in line.step.text
