@@ -185,6 +185,7 @@ internal:
     - scrape_targets
     - secured_brokers
     - server_properties
+    - skipped_nodes
     - start_plan
     - tagged_components
     - tools

@@ -33,7 +33,9 @@
     __kafka_backup_missing: "{{ ansible_play_hosts | difference(groups['kafka_found'] | default([])) }}"
   tasks:
     - name: Backup | Fail if a node did not answer
-      ansible.builtin.fail:
+      kraftops.kafka.refuse:
         msg: "Not saved, because these hosts did not answer: {{ __kafka_backup_missing | join(', ') }}."
+        next_steps:
+          - {text: "Make them reachable, and save them too", playbook: again, limit: "{{ __kafka_backup_missing | sort | join(',') }}"}
       run_once: true
       when: __kafka_backup_missing | length > 0

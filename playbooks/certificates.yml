@@ -21,6 +21,8 @@
 
 - name: Accept the hosts
   ansible.builtin.import_playbook: stages/accept_hosts.yml
+  vars:
+    __kafka_renews: true
 
 - name: Request certificates
   ansible.builtin.import_playbook: stages/request_certificates.yml
@@ -36,11 +38,20 @@
   any_errors_fatal: true
   tags: [kafka]
   tasks:
-    - name: Renew
-      ansible.builtin.import_role:
-        name: kraftops.kafka.kafka_tls
-        tasks_from: renew.yml
-      when: __kafka_running and __kafka_cluster.secured
+    - name: Renew, or show the way out
+      block:
+        - name: Renew
+          ansible.builtin.import_role:
+            name: kraftops.kafka.kafka_tls
+            tasks_from: renew.yml
+          when: __kafka_running and __kafka_cluster.secured
+      rescue:
+        - name: Certificates | Stop at this node
+          kraftops.kafka.refuse:
+            msg: "{{ inventory_hostname }} does not serve a renewed certificate (details above). No further node was renewed."
+            next_steps:
+              - {text: "Renew it with a restart, behind the gate", playbook: site, limit: "{{ inventory_hostname }}"}
+              - {text: Then renew those of the other nodes, playbook: again}
 
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml
@@ -60,3 +71,17 @@
           {{ ('Would renew' if ansible_check_mode else 'Renewed') ~ ' the certificates of ' ~ __kafka_renewed ~ ', without a restart.'
              if __kafka_renewed else 'No certificate of a running node was due, so none was renewed.' }}
       run_once: true
+
+- name: Name the nodes that are missing
+  hosts: kafka
+  gather_facts: false
+  tags: [kafka]
+  vars:
+    __kafka_missed: "{{ __kafka_model | kraftops.kafka.run_report(hostvars, groups['kafka_checked'] | default([])) }}"
+  tasks:
+    - name: Certificates | Fail if a node did not answer
+      kraftops.kafka.refuse:
+        msg: "{{ __kafka_missed.undone | join('. ') }}."
+        next_steps: "{{ __kafka_missed.next_steps }}"
+      run_once: true
+      when: __kafka_missed.undone | length > 0

@@ -9,6 +9,8 @@
 
 - name: Check the hosts
   ansible.builtin.import_playbook: stages/preflight.yml
+  vars:
+    __kafka_needs_nodes: true
 
 - name: Decide about the next step
   hosts: kafka_checked
@@ -23,11 +25,11 @@
       run_once: true
 
     - name: Authority | Stop if one cannot be replaced now
-      ansible.builtin.assert:
-        that: __kafka_clusters | rejectattr('refused') | length == __kafka_clusters | length > 0
-        fail_msg: "{{ 'See above' if __kafka_clusters else 'No cluster of this run is secured' }}. Nothing was changed."
-        quiet: true
+      kraftops.kafka.refuse:
+        msg: "{{ 'See above' if __kafka_clusters else 'No cluster of this run is secured' }}. Nothing was changed."
+        next_steps: "{{ __kafka_clusters | map(attribute='next_steps') | flatten }}"
       run_once: true
+      when: __kafka_clusters | length == 0 or __kafka_clusters | selectattr('refused') | length > 0
 
 - name: Lock the clusters
   ansible.builtin.import_playbook: stages/lock.yml
@@ -49,3 +51,5 @@
 
 - name: Bring the hosts up to date
   ansible.builtin.import_playbook: site.yml
+  vars:
+    __kafka_new_authority: true

@@ -29,3 +29,5 @@
 
 - name: Report
   ansible.builtin.import_playbook: stages/report.yml
+  vars:
+    __kafka_request: restart

@@ -40,15 +40,27 @@
       run_once: true
 
     - name: Uninstall | Check that all of its hosts take part
-      ansible.builtin.assert:
-        that: __kafka_missing | length == 0
-        fail_msg: >-
+      kraftops.kafka.refuse:
+        msg: >-
           {{ __kafka_missing | join(', ') }}: not in this run, so the cluster would go on without the others. To remove some nodes, use remove.yml.
           Nothing was changed.
-        quiet: true
+        next_steps: "{{ [__kafka_whole] + ([__kafka_part] if ansible_limit is defined and __kafka_present else []) }}"
       vars:
-        __kafka_missing: "{{ __kafka_model.clusters[kafka_uninstall].nodes | difference(ansible_play_hosts_all) }}"
+        __kafka_members: "{{ __kafka_model.clusters[kafka_uninstall].nodes }}"
+        __kafka_missing: "{{ __kafka_members | reject('in', ansible_play_hosts_all) | list }}"
+        __kafka_present: "{{ __kafka_members | select('in', ansible_play_hosts_all) | list }}"
+        __kafka_whole:
+          text: >-
+            Only to uninstall the whole cluster{{ ' and delete its data' if __kafka_erased else '' }}, when all its hosts answer, and those that
+            are gone are deleted from the inventory
+          playbook: again
+          limit: "{{ __kafka_members | join(',') if ansible_limit is defined else '' }}"
+        __kafka_part:
+          text: To remove only the nodes of this run, after their replicas have moved
+          playbook: remove
+          variables: {kafka_remove: "{{ __kafka_present | join(',') }}"}
       run_once: true
+      when: __kafka_missing | length > 0
 
     # Brokers hand over their partitions when they stop, for which they need a controller.
     - name: Uninstall | Group the brokers

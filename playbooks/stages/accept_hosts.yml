@@ -13,6 +13,20 @@
       run_once: true
       when: __kafka_preflight.problems | length > 0
 
+    - name: Preflight | Stop if a node that the run is for would be skipped
+      kraftops.kafka.refuse:
+        msg: "{{ __kafka_skipped.lines | join(' ') }} The run stops here."
+        next_steps: "{{ __kafka_skipped.next_steps }}"
+      vars:
+        __kafka_skipped: >-
+          {{ __kafka_model | kraftops.kafka.skipped_nodes(
+               hostvars, ansible_play_hosts_all, limit=ansible_limit | default(''), leaving=__kafka_leaving | default([]),
+               needs_nodes=__kafka_needs_nodes is defined, renews=__kafka_renews is defined) }}
+      run_once: true
+      when:
+        - __kafka_preflight.left_alone | length > 0 or __kafka_renews is defined
+        - __kafka_skipped.lines | length > 0
+
     # In the order of the inventory. group_by adds hosts in a random order, which would also make the host of run_once tasks random.
     - name: Preflight | Continue with the nodes that answered
       ansible.builtin.add_host:

@@ -7,8 +7,10 @@
   tags: [exporters]
   tasks:
     - name: External | Fail if the host did not answer
-      ansible.builtin.fail:
+      kraftops.kafka.refuse:
         msg: "{{ inventory_hostname }} did not answer, so its exporters were left unchanged. Run again when it is back."
+        next_steps:
+          - {text: "Make the hosts reachable, then run again", playbook: again}
       when: "'report' not in __kafka_components_report"
 
     - name: External | Set up the exporters

@@ -1,5 +1,19 @@
 ---
 # Add the reachable brokers to the group kafka_reached, for playbooks that need only one of them and read no files.
+- name: Check that the limit has a broker
+  hosts: "{{ ['kafka', 'monitoring'] if ansible_limit is defined else [] }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tags: [always]
+  tasks:
+    - name: Reach | Stop if the limit has no broker
+      kraftops.kafka.refuse:
+        msg: "--limit {{ ansible_limit }}: has no broker, and this playbook works through one. Nothing was changed."
+        next_steps:
+          - {text: Run again with the brokers, playbook: again, limit: all}
+      run_once: true
+      when: ansible_play_hosts_all | intersect(groups['kafka_brokers'] | default([])) | length == 0
+
 - name: Find the brokers that answer
   hosts: kafka_brokers
   gather_facts: false

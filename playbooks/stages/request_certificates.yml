@@ -33,7 +33,9 @@
       run_once: true
 
     - name: Certificates | Stop until they are signed
-      ansible.builtin.fail:
+      kraftops.kafka.refuse:
         msg: Certificates are missing (listed above). Nothing was restarted.
+        next_steps:
+          - {text: "Have the requests signed, put each certificate beside its request, then run again", playbook: again}
       run_once: true
       when: (ansible_play_hosts | kraftops.kafka.unsigned_requests(hostvars)).needed and not ansible_check_mode

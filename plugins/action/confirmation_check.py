@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils._base.confirmations import CONFIRMATIONS, check_confirmed, list_given
+from ..module_utils._base.confirmations import CONFIRMATIONS, check_confirmed, find_left_out, list_given
 from ..module_utils._base.problems import list_hosts
 from ..module_utils._base.untag import untag_value
 from ..module_utils._model.model import Model, from_plain
@@ -47,13 +47,15 @@ class ActionModule(ActionBase):
 
     def _find_problems(self, model: Model, variables: dict[str, Any]) -> Iterator[str]:
         hosts = untag_value(variables["ansible_play_hosts_all"])
-        chosen = sorted({model.nodes[host].cluster for host in hosts if host in model.nodes}) or list(model.clusters)
+        chosen = sorted({model.nodes[host].cluster for host in hosts if host in model.nodes})
         for name in sorted(CONFIRMATIONS.keys() & variables.keys()):
             value = self._templar.template(variables[name])
             plain = untag_value(value)
             if not list_given(name, plain) or is_from_inventory(variables, name, value, self._templar.template):
                 continue
-            yield from check_confirmed(name, plain, model.clusters, chosen, model.nodes)
+            yield from check_confirmed(name, plain, model.clusters, chosen or list(model.clusters), model.nodes)
+            for item in find_left_out(name, plain, model.clusters, chosen):
+                yield f"{name} = {item}: --limit leaves out its cluster, so it would not be done. Run again without --limit."
             if CONFIRMATIONS[name].is_task and not runs_kafka(variables):
                 yield f"{name}: the tags of this run leave out the tag kafka, so it would not be done. Run again without them."
 

@@ -5,19 +5,18 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import replace
 from typing import Any
 
 from ansible import constants, context
 from ansible.parsing.splitter import parse_kv
 from ansible.plugins.action import ActionBase
 
-from ..module_utils._base.confirmations import CONFIRMATIONS, list_given, split_items
+from ..module_utils._base.confirmations import CONFIRMATIONS, list_given
 from ..module_utils._base.next_step import NextStep, merge_steps
 from ..module_utils._base.text_block import text_block
 from ..module_utils._base.untag import untag_value
 from ..module_utils._model.model import from_plain
-from ..plugin_utils._command_line import COLLECTION, Invocation, format_program, format_steps
+from ..plugin_utils._command_line import COLLECTION, RUN_OPTION, Invocation, format_program, format_steps
 from ..plugin_utils._yaml import load_yaml
 
 
@@ -30,19 +29,22 @@ def read_typed() -> dict[str, Any]:
 
 
 def find_cluster_limit(variables: Mapping[str, Any]) -> str:
-    """Return the nodes of the clusters in this run, if its limit leaves another cluster out."""
+    """Return the nodes of the clusters in this run and the monitoring hosts, if its limit leaves another cluster out."""
     if "__kafka_model" not in variables or not variables.get("ansible_limit"):
         return ""
-    clusters = from_plain(variables["__kafka_model"]).clusters.values()
+    model = from_plain(variables["__kafka_model"])
+    clusters = model.clusters.values()
     chosen = [cluster for cluster in clusters if set(cluster.nodes) & set(variables["ansible_play_hosts_all"])]
-    return ",".join(host for cluster in chosen for host in cluster.nodes) if len(chosen) < len(clusters) else ""
+    hosts = [host for cluster in chosen for host in cluster.nodes]
+    monitors = [host for host in model.monitoring if host not in model.nodes]
+    return ",".join(hosts + monitors) if 0 < len(chosen) < len(clusters) else ""
 
 
 class ActionModule(ActionBase):
     """Documented with the module of the same name."""
 
     _requires_connection = False
-    _VALID_ARGS = frozenset(("msg", "next_steps", "fail", "again", "keep"))
+    _VALID_ARGS = frozenset(("msg", "next_steps", "fail", "again"))
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Print the steps verbatim, because a callback would quote and fold the commands in a result."""
@@ -53,11 +55,11 @@ class ActionModule(ActionBase):
                 "next_steps": {"type": "list", "elements": "dict", "default": []},
                 "fail": {"type": "bool", "default": True},
                 "again": {"type": "str", "default": ""},
-                "keep": {"type": "list", "elements": "str", "default": []},
             }
         )
         variables, typed = task_vars or {}, read_typed()
         confirmed = {name: list_given(name, value) for name, value in typed.items() if name in CONFIRMATIONS}
+        others = {name: value for name, value in typed.items() if name not in CONFIRMATIONS}
         run = Invocation(
             format_program(map(str, variables.get("ansible_inventory_sources") or ())),
             [COLLECTION + given["again"]] if given["again"] else list(context.CLIARGS.get("args") or ()),
@@ -65,12 +67,12 @@ class ActionModule(ActionBase):
             str(variables.get("ansible_limit") or ""),
             bool(context.CLIARGS.get("check")),
             find_cluster_limit(variables),
+            {name: value for name, value in others.items() if RUN_OPTION.fullmatch(name)},
+            sorted(context.CLIARGS.get("tags") or ()),
+            sorted(context.CLIARGS.get("skip_tags") or ()),
         )
         steps = merge_steps(NextStep(**step) for step in untag_value(given["next_steps"], templated=False))
-        kept = {name: ",".join(split_items(value)) for name, value in typed.items() if name in given["keep"]}
-        steps = [replace(step, variables={**kept, **step.variables}) for step in steps]
-        printed_names = {*CONFIRMATIONS, *(name for step in steps for name in step.variables)}
-        text = text_block(format_steps(steps, run, [name for name in typed if name not in printed_names]))
+        text = text_block(format_steps(steps, run, [name for name in others if name not in run.options]))
         # The collection's own callback prints them as the last lines of the run.
         if text and (self._display.verbosity or f"{COLLECTION}short" != constants.DEFAULT_STDOUT_CALLBACK):
             self._display.display(f"\n{text}")

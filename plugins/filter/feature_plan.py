@@ -30,7 +30,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: C(levels) to finalize by feature, in order; C(problems) that prevent it; C(lines) that explain each feature.
+  description: C(levels) to finalize by feature, in order; C(problems) that prevent it; C(lines) that explain each feature;
+    C(next_steps) for M(kraftops.kafka.refuse), out of the problems or out of a refusal by Kafka.
   type: dict
 """
 

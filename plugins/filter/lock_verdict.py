@@ -47,19 +47,21 @@ _value:
   description:
     - C(refusals), a line for each cluster that the run could not lock; C(notes), other lines for people.
     - C(replaced), the owners of the locks that were replaced.
+    - C(next_steps), the ways out of the refusals, for M(kraftops.kafka.refuse).
   type: dict
 """
 
 from typing import Any
 
 from ..module_utils._base.confirmations import select_confirmed
+from ..module_utils._base.next_step import list_steps
 from ..module_utils._base.untag import untag_value
 from ..module_utils._run.lock_majority import judge_answers, replaced_locks
 
 
 def lock_verdict(
     model: Any, results: Any, hosts: Any, majority: Any = True, broken: Any = False
-) -> dict[str, list[str]]:
+) -> dict[str, list[Any]]:
     """Judge the answers; see DOCUMENTATION."""
     answers = {str(result["item"]): result for result in untag_value(results) if not result.get("skipped")}
     clusters, asked = untag_value(model)["clusters"], {str(host) for host in untag_value(hosts)}
@@ -77,6 +79,7 @@ def lock_verdict(
         "refusals": [line for verdict in verdicts for line in verdict.refusals],
         "notes": [line for verdict in verdicts for line in verdict.notes],
         "replaced": replaced_locks(answers),
+        "next_steps": list_steps(step for verdict in verdicts for step in verdict.steps),
     }
 
 

@@ -34,16 +34,18 @@ RETURN = r"""
 _value:
   description: C(objections), the problems that prevent a run; C(stopped), why it stops at a step, if it does; C(skipped), lines about
     nodes that could not be asked; C(notes), these and other notes; C(lines), the summary at the end of a run; C(reached), the nodes
-    whose hosts answered.
+    whose hosts answered; C(next_steps) for M(kraftops.kafka.refuse), to set the levels that are missing.
   type: dict
 """
 
 from typing import Any
 
+from ..module_utils._base.next_step import list_steps
 from ..module_utils._base.untag import untag_value
 from ..module_utils._logging import report
 from ..module_utils._model.model import from_plain
 from ..module_utils._model.results import read_results
+from ..module_utils._planning.resume import advise_rest, find_stopped
 from ..plugin_utils._deprecated_calls import accept_wish
 
 
@@ -53,6 +55,8 @@ def log_levels_report(model: Any, hostvars: Any, hosts: Any, options: Any, check
     registered = read_results(hostvars, hosts)
     read, done = report.find_reads(registered), report.find_changes(registered)
     results = {name: result or read[name] for name, result in done.items()}
+    stopped = find_stopped(registered, report.find_unanswered(results))
+    failed = bool(report.find_unanswered(results) or report.find_refusals(results))
     return {
         "objections": report.list_objections(typed, read, run),
         "stopped": report.explain_stop(done),
@@ -60,6 +64,7 @@ def log_levels_report(model: Any, hostvars: Any, hosts: Any, options: Any, check
         "lines": report.summarize_run(typed, results, run, read, bool(check)),
         "notes": [*report.list_skipped(results, run), *report.list_notes(typed, results)],
         "reached": [name for name, result in read.items() if "answered" in result],
+        "next_steps": list_steps(advise_rest([], stopped, failed)),
     }
 
 

@@ -34,6 +34,7 @@ RETURN = r"""
 _value:
   description:
     - The C(cluster), C(lines) that explain each step, and C(problems), with which nothing may be changed.
+    - C(next_steps), the ways out of the problems, for M(kraftops.kafka.refuse).
     - C(brokers), C(voters) and C(controllers) are the ids of those that leave, C(drain) those with replicas, C(hosts) the names of those
       that the run stops, and C(through) a host that stays.
     - C(cordon) and C(uncordon) are operations for M(kraftops.kafka.kafka_configs), between which the brokers get no new replicas;

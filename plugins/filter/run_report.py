@@ -23,6 +23,8 @@ options:
   check: {description: Whether this is check mode., type: bool, default: false}
   finished: {description: Whether the run has finished., type: bool, default: false}
   lost: {description: The hosts that dropped out of the run., type: list, elements: str, default: []}
+  requested: {description: "Whether the run was asked to restart nodes, whatever has changed.", type: bool, default: false}
+  stopped_at: {description: The node whose turn has failed., type: str, default: ""}
 """
 
 EXAMPLES = r"""
@@ -37,18 +39,23 @@ _value:
     - C(undone), lines for which the run fails; C(notes), other lines for people.
     - C(lines), the results of nodes with completed or pending changes, by host; C(screen), the same as lines for people, with results
       shared by several nodes listed once.
+    - C(next_steps) for M(kraftops.kafka.refuse), to do what is undone or to go on after the failed turn.
     - C(document), the whole report as data.
   type: dict
 """
 
 from typing import Any
 
+from ..module_utils._base.next_step import list_steps
 from ..module_utils._base.untag import untag_value
 from ..module_utils._model.results import find_decision, read_results
+from ..module_utils._planning.resume import advise_rest, advise_turn
 from ..module_utils._run import change_report as reports
 from ..module_utils._run.report import (
     alone_lines,
     beside_lines,
+    find_silent,
+    find_unstarted,
     lost_lines,
     pending_lines,
     silent_lines,
@@ -113,7 +120,14 @@ class Run:
 
 
 def run_report(
-    model: Any, hostvars: Any, hosts: Any, check: Any = False, finished: Any = False, lost: Any = ()
+    model: Any,
+    hostvars: Any,
+    hosts: Any,
+    check: Any = False,
+    finished: Any = False,
+    lost: Any = (),
+    requested: Any = False,
+    stopped_at: Any = "",
 ) -> dict[str, Any]:
     """Collect the report; see DOCUMENTATION."""
     model, took_part = untag_value(model), [str(host) for host in untag_value(hosts)]
@@ -122,16 +136,21 @@ def run_report(
     nodes = {host: node for cluster in clusters.values() for host, node in cluster["nodes"].items()}
     ready = {host: reports.find_view(run.results[host]) for host in took_part}
     asked = {host: run.results[host].report for host in model["nodes"] if host not in run.left_alone}
-    stopped = [] if check else stopped_lines(nodes, asked, run.plan.get("restart", []))
+    stopped = [] if check else find_unstarted(nodes, asked, run.plan.get("restart", []))
     beside = [*([run.levels] if run.levels else []), *run.beside, *lost_lines(untag_value(lost), took_part)]
+    beside += unsettled_lines(run.results)
+    steps = advise_rest(find_silent(asked), stopped, bool(beside), bool(requested))
+    if stopped_at:
+        steps = advise_turn(run.results, model["clusters"][model["nodes"][stopped_at]["cluster"]]["nodes"])
     found = {
-        "undone": silent_lines(asked) + stopped + beside + unsettled_lines(run.results),
+        "undone": silent_lines(asked) + stopped_lines(stopped) + beside,
         "notes": unknown_lines(model, ready) + alone_lines(run.left_alone) + pending_lines(run.turns),
     }
     document = {"format": FORMAT, "check_mode": bool(check), "finished": bool(finished), "clusters": clusters, **found}
     touched = {host: node for host, node in nodes.items() if node["result"] not in QUIET}
     outcomes = {host: reports.in_words(host, node, bool(check)) for host, node in touched.items()}
-    return {**found, "lines": outcomes, "screen": reports.in_lines(touched, bool(check)), "document": document}
+    screen = reports.in_lines(touched, bool(check))
+    return {**found, "lines": outcomes, "screen": screen, "document": document, "next_steps": list_steps(steps)}
 
 
 class FilterModule:

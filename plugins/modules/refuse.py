@@ -12,20 +12,23 @@ version_added: 0.1.0
 description:
   - Prints each next step. If it is a playbook, prints its whole command on one line, with the inventories of this run and its options for
     vaults, logins and files of variables.
-  - Variables that were typed after C(-e) may be secrets, so only their names are printed. Confirmations are the exception.
+  - Variables that were typed after C(-e) may be secrets, so only their names are printed. Confirmations are the exception, and so
+    are the options of one run, such as C(kafka_roll_max_nodes).
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   msg: {description: Why the run ends., type: str, default: ""}
   next_steps:
     description:
-      - Each has a C(text) that names the work by hand or a condition, and optionally a C(playbook) with C(variables) and a C(limit).
-      - The playbook C(again) is this run, with its confirmations and its limit. The limit C(all) drops the limit of this run.
+      - Each has a C(text) that names the work by hand or a condition, and optionally a C(playbook) with C(variables), a C(limit)
+        and C(tags).
+      - The playbook C(again) is this run, with its confirmations, options, limit and tags. With C(instead), another playbook keeps
+        these too.
+      - The limit C(all) drops the limit of this run, and the tags C(all) drop its tags.
     type: list
     elements: dict
     default: []
   fail: {description: Set to V(false) in a run that only shows something or has done its part., type: bool, default: true}
-  again: {description: "The playbook that C(again) stands for, if this run only shows what that one would do.", type: str, default: ""}
-  keep: {description: Variables that are no secrets. Each command repeats those that were typed., type: list, elements: str, default: []}
+  again: {description: "The playbook that C(again) stands for, if that is not the one of this run.", type: str, default: ""}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+import json
+import re
 import shlex
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -11,7 +13,7 @@ from typing import Any
 
 from ansible import constants, context
 
-from ..module_utils._base.next_step import AGAIN, NO_LIMIT, NextStep, join_variables
+from ..module_utils._base.next_step import AGAIN, NO_LIMIT, NO_TAGS, NextStep, join_variables
 
 COLLECTION = "kraftops.kafka."
 SWITCHES = {"ask_vault_pass": "--ask-vault-pass", "ask_pass": "--ask-pass", "become_ask_pass": "--ask-become-pass"}
@@ -23,6 +25,10 @@ VALUES = {
     "become_password_file": ("--become-password-file", "BECOME_PASSWORD_FILE"),
     "connection_password_file": ("--connection-password-file", "CONNECTION_PASSWORD_FILE"),
 }
+# Variables that say how one run works, and hold no secret. Without them, a pasted command would do more or less than the refused one.
+RUN_OPTION = re.compile(
+    r"kafka_(roll_\w+|(reboot|adopt|backup|balance)_\w+|log_level_\w+|log_levels_\w+|(plan|report)_file)"
+)
 
 
 @dataclass(frozen=True)
@@ -36,6 +42,10 @@ class Invocation:
     check: bool = False
     cluster_limit: str = ""
     """The limit that keeps another playbook to the clusters of this run; empty if the run has all."""
+    options: Mapping[str, Any] = field(default_factory=dict)
+    """The typed variables that match RUN_OPTION."""
+    tags: Sequence[str] = ()
+    skip_tags: Sequence[str] = ()
 
 
 def format_program(inventories: Iterable[str]) -> str:
@@ -55,21 +65,30 @@ def _list_options(given: Mapping[str, Any]) -> Iterator[str]:
 
 def format_command(step: NextStep, run: Invocation) -> str:
     """Return the command of a step that has a playbook, on one line."""
-    is_same = step.playbook == AGAIN
-    variables = join_variables(run.confirmations if is_same else {}, step.variables)
+    is_same = step.playbook == AGAIN or step.instead
+    variables = {**run.options, **join_variables(run.confirmations, step.variables)} if is_same else step.variables
     limit = run.cluster_limit if step.limit == NO_LIMIT else step.limit or (run.limit if is_same else run.cluster_limit)
     words = [
-        *(run.playbooks if is_same else [COLLECTION + step.playbook]),
-        *(word for name, value in variables.items() for word in ("-e", f"{name}={_quote_value(value)}")),
+        *(run.playbooks if step.playbook == AGAIN else [COLLECTION + step.playbook]),
+        *(word for name, value in variables.items() for word in ("-e", _format_variable(name, value))),
         *(["--limit", limit] if limit else []),
+        *_list_tags(step, run if is_same else Invocation("")),
         *(["--check"] if is_same and run.check else []),
     ]
     return f"{run.program} {shlex.join(words)}"
 
 
-def _quote_value(value: str) -> str:
-    """Quote for Ansible, which splits the text after -e at spaces."""
-    return f'"{value}"' if " " in value else value
+def _list_tags(step: NextStep, run: Invocation) -> Iterator[str]:
+    tags = step.tags or ",".join(run.tags)
+    yield from ("--tags", tags) if tags not in ("", NO_TAGS) else ()
+    yield from ("--skip-tags", ",".join(run.skip_tags)) if run.skip_tags and not step.tags else ()
+
+
+def _format_variable(name: str, value: Any) -> str:
+    """Write a variable for Ansible, which splits the text after -e at spaces, and reads only JSON as other types than text."""
+    if not isinstance(value, str) or set(value) & set("\"'\\"):
+        return json.dumps({name: value})
+    return f'{name}="{value}"' if " " in value else f"{name}={value}"
 
 
 def format_steps(steps: Iterable[NextStep], run: Invocation, typed: Sequence[str] = ()) -> list[str]:

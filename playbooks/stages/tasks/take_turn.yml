@@ -140,5 +140,7 @@
         tasks_from: write.yml
 
     - name: Turn | Stop the rolling restart
-      ansible.builtin.fail:
+      kraftops.kafka.refuse:
         msg: "Rolling restart stopped at {{ inventory_hostname }} (details above). Run again to resume."
+        next_steps: "{{ (__kafka_model | kraftops.kafka.run_report(hostvars, groups['kafka_checked'], stopped_at=inventory_hostname)).next_steps }}"
+        again: "{{ 'site' if __kafka_new_authority is defined else '' }}"

@@ -83,6 +83,13 @@ def select_confirmed(name: str, value: Any, cluster: str = "") -> Any:
     return items if isinstance(known.unset, list) else ",".join(items) or known.unset
 
 
+def find_left_out(name: str, value: Any, clusters: Collection[str], chosen: Collection[str]) -> list[str]:
+    """Return the items of a task that a run with the nodes of the `chosen` clusters would not do."""
+    items = list_given(name, value) if CONFIRMATIONS[name].is_task else []
+    left_out = set(clusters) - set(chosen)
+    return [item for item in items if not chosen or item.partition(":")[0] in left_out]
+
+
 def check_confirmed(
     name: str, value: Any, clusters: Collection[str], chosen: Collection[str], hosts: Collection[str]
 ) -> Iterator[str]:

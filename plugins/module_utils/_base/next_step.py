@@ -14,6 +14,8 @@ from .confirmations import split_items
 AGAIN = "again"
 # In place of a limit: the one of the refused run is dropped.
 NO_LIMIT = "all"
+# In place of tags: those of the refused run are dropped.
+NO_TAGS = "all"
 
 
 @dataclass(frozen=True)
@@ -28,6 +30,19 @@ class NextStep:
     playbook: str = ""
     variables: Mapping[str, str] = field(default_factory=dict)
     limit: str = ""
+    tags: str = ""
+    instead: bool = False
+    """Whether the playbook takes the place of the refused one, and so keeps all that AGAIN keeps."""
+
+
+CORRECT = NextStep("Correct the problems that are listed above, then run again", AGAIN)
+DIAGNOSE = NextStep("To find out what is wrong with the cluster", "doctor")
+
+
+def advise_start(hosts: Iterable[str]) -> NextStep:
+    """Return the step that starts stopped nodes behind the guard, and changes no other node."""
+    names = list(hosts)
+    return NextStep(f"Start {', '.join(names)}", "site", limit=",".join(names))
 
 
 class Refusal(NamedTuple):
@@ -45,7 +60,7 @@ def merge_steps(steps: Iterable[Optional[NextStep]]) -> list[NextStep]:
     """Return each step once, in order. Steps that differ only in their variables become one."""
     merged: dict[tuple[str, ...], NextStep] = {}
     for step in filter(None, steps):
-        key = (step.text, step.playbook, step.limit)
+        key = (step.text, step.playbook, step.limit, step.tags)
         merged[key] = replace(step, variables=join_variables(merged.get(key, step).variables, step.variables))
     return list(merged.values())
 

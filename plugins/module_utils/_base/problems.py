@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from dataclasses import asdict, dataclass
 from typing import Any
 
-from .next_step import AGAIN, NextStep
+from .next_step import CORRECT, NextStep
 from .secrets import SECRET_NAME
 
 HIDDEN = "(hidden)"
@@ -78,8 +78,7 @@ class Findings:
 
 def find_steps(problems: Iterable[Problem]) -> list[NextStep]:
     """Return the way out of each problem."""
-    by_hand = NextStep("Correct the problems that are listed above, then run again", AGAIN)
-    return [problem.step if isinstance(problem, Obstacle) else by_hand for problem in problems]
+    return [problem.step if isinstance(problem, Obstacle) else CORRECT for problem in problems]
 
 
 def show_value(value: Any) -> str:

@@ -81,6 +81,7 @@ class HostResults:
     users_done = Registered()
     topics_created = Registered()
     # A node's turn.
+    drained = Registered()
     gate_before = Registered()
     turn = Registered()
     restart = Registered()

@@ -8,6 +8,7 @@ import time
 from dataclasses import asdict, replace
 from typing import Any, Optional
 
+from .._base.confirmations import split_items
 from .._base.versions import METADATA
 from .._config.properties import complete_properties
 from .._config.synonyms import head_of
@@ -51,7 +52,7 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
     state = _cluster_state(model, name, desired, facts, health)
     upgrade = Upgrade()
     if options.upgrade and not options.settle:
-        upgrade = plan_upgrade(model, name, state.nodes, results, confirmed=options.old_clients == name)
+        upgrade = plan_upgrade(model, name, state.nodes, results, confirmed=name in split_items(options.old_clients))
     obstacles = (
         *upgrade.obstacles,
         *(() if options.settle else find_unsafe_minimum(model, name, results)),

@@ -6,6 +6,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Optional
 
+from .._base.next_step import AGAIN, NextStep
 from .._config import synonyms as effective
 from .._config.update_mode import CLEARS_ELR
 from . import data_loss
@@ -35,8 +36,12 @@ def guard_change(
     else:
         end = f"refused unless {data_loss.CONFIRM}={line.what} is given"
     refused = not data_loss.is_confirmed(line.what, cluster.confirmed)
+    # With the name of the cluster, because a run with several refuses a confirmation without one.
+    confirmation = {data_loss.CONFIRM: f"{cluster.name}:{line.what}"}
+    step = NextStep("Restore the old values. Only if you accept the loss that is described above", AGAIN, confirmation)
     return replace(
         line,
+        step=step if refused else None,
         kind=DESTROYS_DATA,
         refused=refused,
         reason=f"{sentence}; {end}; {line.reason}",

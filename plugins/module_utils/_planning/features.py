@@ -5,13 +5,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from typing import Any
 
+from .._base.next_step import AGAIN, DIAGNOSE, NO_LIMIT, NextStep, Refusal, list_steps
 from .._base.text import shorten_names
 from .._base.versions import METADATA, minor_of, release_features, select_higher
 from .._model.model import Cluster, Model
-from .._model.results import RunResults
+from .._model.results import RunResults, find_decision
 
 # The kind of quorum: the controllers are a list in every file (0), or recorded in the metadata log (1; KIP-853).
 KRAFT = "kraft.version"
@@ -41,10 +42,17 @@ class FeaturePlan:
     levels: dict[str, int]
     problems: list[str]
     lines: list[str]
+    steps: list[NextStep]
+    """The ways out of the problems; without problems, those for the case that Kafka refuses."""
 
     def as_dict(self) -> dict[str, Any]:
         """Return it as plain data."""
-        return asdict(self)
+        return {
+            "levels": self.levels,
+            "problems": self.problems,
+            "lines": self.lines,
+            "next_steps": list_steps(self.steps),
+        }
 
 
 def plan_features(model: Model, name: str, results: RunResults, release: str) -> FeaturePlan:
@@ -53,9 +61,8 @@ def plan_features(model: Model, name: str, results: RunResults, release: str) ->
     found = next((result.features for result in results.values() if "registered" in result.features), {})
     present = found.get("finalized", {})
     if not present:
-        return FeaturePlan(
-            {}, [f"{name}: the cluster did not answer: {found.get('reason') or 'it was not asked'}."], []
-        )
+        why = f"{name}: the cluster did not answer: {found.get('reason') or 'it was not asked'}."
+        return FeaturePlan({}, [why], [], [DIAGNOSE])
     wanted = {KRAFT: 1} if release == KRAFT else release_features(cluster.version)
     levels = select_higher(wanted, present)
     texts = [_describe_step(feature, present.get(feature, 0), level) for feature, level in levels.items()]
@@ -64,10 +71,13 @@ def plan_features(model: Model, name: str, results: RunResults, release: str) ->
         texts = [f"{what} finalized."]
     lines = [f"{name}: {text}" for text in (*texts, *_describe_quorum(cluster, present, release))]
     if not levels:
-        return FeaturePlan({}, [], lines)
+        return FeaturePlan({}, [], lines, [])
     problems = [*_find_other_versions(cluster, results), *_check_release(cluster, release), *_check_elr(levels, found)]
     return FeaturePlan(
-        levels, [f"{name}: {text}" for text in problems], [*lines, *_list_strangers(model, cluster, found)]
+        levels,
+        [f"{name}: {problem.reason}" for problem in problems],
+        [*lines, *_list_strangers(model, cluster, found)],
+        [problem.step for problem in problems] or _advise_strangers(model, cluster, found),
     )
 
 
@@ -84,37 +94,69 @@ def _describe_quorum(cluster: Cluster, present: Mapping[str, int], release: str)
         yield "Once the quorum is dynamic, remove kafka_quorum_voters from the inventory, and run site.yml. No node restarts."
 
 
-def _find_other_versions(cluster: Cluster, results: RunResults) -> Iterator[str]:
+def _find_other_versions(cluster: Cluster, results: RunResults) -> Iterator[Refusal]:
     """Yield the nodes that do not run the declared version: one that is left behind could never join again."""
     silent = [host for host in cluster.nodes if host not in results or "report" not in results[host].report]
     if silent:
-        yield f"{shorten_names(silent)} did not answer. Finalizing needs every node: bring them back first."
+        yield Refusal(
+            f"{shorten_names(silent)} did not answer. Finalizing needs every node: bring them back first.",
+            NextStep("When all hosts can be reached, run again with all of them", AGAIN, limit=NO_LIMIT),
+        )
     others: dict[str, list[str]] = {}
     for host in cluster.nodes:
         if host not in silent and results[host].version != cluster.version:
             others.setdefault(results[host].version or "an unknown version", []).append(host)
+    left_alone = find_decision(results, "preflight").get("left_alone", {})
     for version, hosts in others.items():
-        yield f"still on {version}, not {cluster.version}: {shorten_names(hosts)}. Run upgrade.yml first."
+        skipped = [f"{host} ({left_alone[host]})" for host in hosts if host in left_alone]
+        first = (
+            f". It skips {shorten_names(skipped)}: end that, or delete the host from the inventory" if skipped else ""
+        )
+        yield Refusal(
+            f"still on {version}, not {cluster.version}: {shorten_names(hosts)}. Run upgrade.yml first.",
+            NextStep(f"Complete the upgrade first{first}", "upgrade"),
+        )
 
 
-def _check_release(cluster: Cluster, release: str) -> Iterator[str]:
+def _check_release(cluster: Cluster, release: str) -> Iterator[Refusal]:
     major, minor = minor_of(cluster.version)
     if release == KRAFT:
         if (major, minor) < DYNAMIC_SINCE:
-            yield f"Kafka {cluster.version} cannot make a static quorum dynamic. Upgrade to 4.1 or later first."
+            yield Refusal(
+                f"Kafka {cluster.version} cannot make a static quorum dynamic. Upgrade to 4.1 or later first.",
+                NextStep("Set kafka_version to 4.1 or later, and roll it out", "upgrade"),
+            )
     elif release and release not in (f"{major}.{minor}", cluster.version):
-        yield f"kafka_finalize = {release}, but the cluster runs {cluster.version}. Type kafka_finalize={major}.{minor}."
+        confirmation = {"kafka_finalize": f"{cluster.name}:{major}.{minor}"}
+        yield Refusal(
+            f"kafka_finalize = {release}, but the cluster runs {cluster.version}. Type kafka_finalize={major}.{minor}.",
+            NextStep(f"If you mean to finalize {major}.{minor}, which cannot be undone", "finalize", confirmation),
+        )
 
 
-def _check_elr(levels: Mapping[str, int], found: Mapping[str, Any]) -> Iterator[str]:
+def _check_elr(levels: Mapping[str, int], found: Mapping[str, Any]) -> Iterator[Refusal]:
     """Refuse eligible leader replicas if the active controller's file would set another min.insync.replicas for the whole cluster."""
     values = {str(value) for value in found["min_insync_replicas"].values()}
     if ELR in levels and (len(values) != 1 or "" in values):
         listed = ", ".join(f"{value or 'none'} on {node}" for node, value in found["min_insync_replicas"].items())
-        yield (
+        yield Refusal(
             f"{ELR} makes min.insync.replicas of the active controller the value of the whole cluster, and the controllers differ "
-            f"({listed or 'none answered'}). Run site.yml first."
+            f"({listed or 'none answered'}). Run site.yml first.",
+            NextStep("Declare the same min.insync.replicas for all controllers, and apply it", "site"),
         )
+
+
+def _advise_strangers(model: Model, cluster: Cluster, found: Mapping[str, Any]) -> list[NextStep]:
+    """Return what to do if Kafka refuses a level, which it does while any registered node lacks it."""
+    known = {node.node_id for node in model.nodes_of(cluster.name)}
+    brokers, controllers = (sorted(set(found["registered"][kind]) - known) for kind in ("brokers", "controllers"))
+    gone = "If Kafka names a broker that is gone for good"
+    steps = [NextStep(gone, "remove", {"kafka_remove": str(node_id)}) for node_id in brokers]
+    if controllers:
+        steps.append(
+            NextStep("If Kafka names a controller that is gone, register it once more, as docs/lifecycle.md describes")
+        )
+    return [*steps, NextStep("Remove the cause that Kafka names above, then run again", AGAIN)]
 
 
 def _list_strangers(model: Model, cluster: Cluster, found: Mapping[str, Any]) -> Iterator[str]:

@@ -168,6 +168,7 @@ class Cluster:
     upgrade: bool = False
     upgrade_begun: bool = False
     installs: bool = True
+    name: str = ""
 
 
 def decide_cluster(state: ClusterState, options: Options) -> Cluster:
@@ -189,6 +190,7 @@ def decide_cluster(state: ClusterState, options: Options) -> Cluster:
         upgrade=options.upgrade,
         upgrade_begun=any(node.running and node.loaded_version == node.version for node in state.nodes),
         installs=options.set_up,
+        name=state.name,
     )
 
 

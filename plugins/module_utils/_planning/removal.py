@@ -8,16 +8,19 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from .._base.next_step import AGAIN, DIAGNOSE, NO_LIMIT, NextStep, Refusal, advise_start, list_steps
 from .._base.text import count_things, shorten_names
 from .._base.versions import METADATA, release_features
 from .._guard.actions import Known, RemoveVoters
 from .._guard.verdict import judge_action
-from .._model.model import Model
+from .._model.model import Cluster, Model
 from .._model.results import RunResults, find_decision, find_health
 
 # A broker gets no new replicas in these directories (KIP-1066, from Kafka 4.3 on).
 CORDON = "cordoned.log.dirs"
 CORDON_LEVEL = release_features("4.3")[METADATA]
+RENAME = NextStep("Run again with the right names in kafka_remove")
+WIDEN = NextStep("Run again with the whole cluster", AGAIN, limit=NO_LIMIT)
 
 
 @dataclass(frozen=True)
@@ -43,11 +46,16 @@ class Removal:
 
     cluster: str = ""
     nodes: tuple[Leaving, ...] = ()
-    problems: list[str] = field(default_factory=list)
+    refusals: list[Refusal] = field(default_factory=list)
     through: str = ""
     """A host that stays, from which the others are removed."""
     can_cordon: bool = False
     """Whether Kafka can be told to place no new replicas on a broker."""
+
+    @property
+    def problems(self) -> list[str]:
+        """Why nothing is changed."""
+        return [refusal.reason for refusal in self.refusals]
 
     def as_dict(self) -> dict[str, Any]:
         """Return it as plain data for the tasks."""
@@ -62,6 +70,7 @@ class Removal:
             "cordon": self._cordon("set") if self.can_cordon else [],
             "uncordon": self._cordon("delete") if self.can_cordon else [],
             "problems": self.problems,
+            "next_steps": list_steps(refusal.step for refusal in self.refusals),
             "lines": [_describe(self.cluster, node) for node in self.nodes] if not self.problems else [],
             "after": self._describe_rest(),
             "undone": [
@@ -103,33 +112,38 @@ def _describe(cluster: str, node: Leaving) -> str:
 def plan_removal(model: Model, results: RunResults, names: Sequence[str]) -> Removal:
     """Plan the removal of nodes, given by inventory name or, for those in no inventory, by id."""
     if not names:
-        return Removal(problems=["kafka_remove: empty. Name the nodes to remove: -e kafka_remove=<host>, or their ids"])
+        why = "kafka_remove: empty. Name the nodes to remove: -e kafka_remove=<host>, or their ids"
+        return Removal(refusals=[Refusal(why, RENAME)])
     places = {name: _find_clusters(model, results, name) for name in names}
     unknown = [name for name, clusters in places.items() if not clusters]
     if unknown:
         why = "neither a host of group kafka nor the id of a node that a cluster knows"
-        return Removal(problems=[f"kafka_remove = {name}: {why}" for name in unknown])
+        return Removal(refusals=[Refusal(f"kafka_remove = {name}: {why}", RENAME) for name in unknown])
     clusters = sorted({cluster for found in places.values() for cluster in found})
     if len(clusters) > 1:
         why = f"matches nodes of {' and '.join(clusters)}. Remove nodes of one cluster at a time, by their inventory names"
-        return Removal(problems=[f"kafka_remove = {', '.join(names)}: {why}"])
-    health = find_health(results, model.clusters[clusters[0]].nodes)
+        return Removal(refusals=[Refusal(f"kafka_remove = {', '.join(names)}: {why}", RENAME)])
+    cluster, preflight = model.clusters[clusters[0]], find_decision(results, "preflight")
+    health = find_health(results, cluster.nodes)
     summary = health.get("summary", {})
     if not summary:
         why = "no broker answered, so it is unknown what the cluster can spare"
-        return Removal(clusters[0], problems=[f"{clusters[0]}: {why}"])
+        # The preflight reads no node of a cluster that the limit leaves out.
+        is_read = set(cluster.nodes) & {*results, *preflight.get("nodes", {})}
+        step = DIAGNOSE if is_read else NextStep(WIDEN.text, AGAIN, limit=",".join(cluster.nodes))
+        return Removal(cluster.name, refusals=[Refusal(f"{cluster.name}: {why}", step)])
     nodes = tuple(_find_node(model, clusters[0], summary, name, results) for name in names)
-    cluster, leaving = model.clusters[clusters[0]], {node.host for node in nodes}
+    leaving = {node.host for node in nodes}
     staying = [host for host in (*cluster.brokers, *cluster.controllers) if host in results and host not in leaving]
     through = min(staying, key=lambda host: model.nodes[host].node_id not in _list_running(summary), default="")
     problems = [
-        *_check_hosts(find_decision(results, "preflight"), nodes),
+        *_check_hosts(preflight, nodes),
         *_check_brokers(summary, nodes, {node.node_id: node.name for node in model.nodes_of(cluster.name)}),
-        *_check_voters(summary, nodes, bool(cluster.quorum_voters)),
+        *_check_voters(summary, nodes, cluster),
     ]
     if not through:
         why = "no node that stays takes part in this run, so nothing can be moved there. Run again without --limit"
-        problems.append(f"{cluster.name}: {why}")
+        problems.append(Refusal(f"{cluster.name}: {why}", WIDEN))
     can_cordon = health.get("features", {}).get(METADATA, 0) >= CORDON_LEVEL
     return Removal(cluster.name, nodes, problems, through, can_cordon)
 
@@ -181,45 +195,59 @@ def _find_node(model: Model, cluster: str, summary: Mapping[str, Any], name: str
     )
 
 
-def _check_hosts(preflight: Mapping[str, Any], nodes: Iterable[Leaving]) -> Iterator[str]:
+def _check_hosts(preflight: Mapping[str, Any], nodes: Iterable[Leaving]) -> Iterator[Refusal]:
     """Yield the nodes that would keep running. One whose host is down, or in no inventory, can still be taken out of the cluster."""
     for node in (node for node in nodes if not node.takes_part):
+        step = NextStep("Do what the lines above say, then run again", AGAIN)
         if node.host in preflight.get("left_alone", {}):
             why = f"it is skipped ({preflight['left_alone'][node.host]}), so Kafka cannot be disabled there. End that, and run again"
         elif node.host in preflight.get("nodes", {}):
             why = "it is outside the limit of this run, so Kafka cannot be stopped there. Add it to --limit"
+            step = WIDEN
         elif node.is_running and node.host:
             why = "Kafka runs there, but the host did not answer. Make it reachable, or switch it off, and run again"
         elif node.is_running and node.is_broker:
             why = "it runs, and is in no inventory. Add its host to the inventory, or stop Kafka there, and run again"
         else:
             continue
-        yield f"{node.name} cannot be removed: {why}"
+        yield Refusal(f"{node.name} cannot be removed: {why}", step)
 
 
-def _check_brokers(summary: Mapping[str, Any], nodes: Iterable[Leaving], names: Mapping[int, str]) -> Iterator[str]:
+def _check_brokers(summary: Mapping[str, Any], nodes: Iterable[Leaving], names: Mapping[int, str]) -> Iterator[Refusal]:
     leaving = {node.node_id: node for node in nodes if node.is_broker}
     staying = _list_brokers(summary) - leaving.keys()
     most, listed = summary["partitions"]["most_replicas"], ", ".join(node.name for node in leaving.values())
     stopped = staying - _list_serving(summary)
     needed = stopped if len(staying - stopped) < most else stopped & set(summary["partitions"]["holders"])
     if leaving and len(staying) < most:
-        yield (
+        yield Refusal(
             f"{listed} cannot be removed: {count_things(len(staying), 'broker')} would stay, and there are partitions with {most} "
-            "replicas. Add a broker first"
+            "replicas. Add a broker first",
+            NextStep("Add a broker to the inventory, and set it up", "site"),
         )
     elif needed and any(node.has_replicas for node in leaving.values()):
         down = shorten_names(names.get(node_id, f"node {node_id}") for node_id in sorted(needed))
-        yield f"{listed} cannot be removed: no replica moves while Kafka is down on {down}. Start it there, or remove that node too"
+        why = f"{listed} cannot be removed: no replica moves while Kafka is down on {down}. Start it there, or remove that node too"
+        strangers = ",".join(str(node_id) for node_id in sorted(needed - names.keys()))
+        step = NextStep("If the brokers that are in no inventory are gone for good", AGAIN, {"kafka_remove": strangers})
+        yield Refusal(why, step if strangers else advise_start(names[node_id] for node_id in sorted(needed)))
 
 
-def _check_voters(summary: Mapping[str, Any], nodes: Iterable[Leaving], is_static: bool) -> Iterator[str]:
+def _check_voters(summary: Mapping[str, Any], nodes: Iterable[Leaving], cluster: Cluster) -> Iterator[Refusal]:
     leaving = {node.node_id: node.name for node in nodes if node.is_voter}
     voters = {voter["node_id"]: voter["caught_up"] for voter in summary["quorum"]["voters"]}
     names, staying = ", ".join(leaving.values()), len(voters) - len(leaving)
-    if leaving and is_static:
-        yield f"{names} cannot be removed: the quorum is static (kafka_quorum_voters). Make it dynamic with finalize.yml first"
+    if leaving and cluster.quorum_voters:
+        why = f"{names} cannot be removed: the quorum is static (kafka_quorum_voters). Make it dynamic with finalize.yml first"
+        text = (
+            "Make the quorum dynamic, which cannot be undone. Afterwards, take kafka_quorum_voters out of the inventory"
+        )
+        yield Refusal(why, NextStep(text, "finalize", {"kafka_finalize": f"{cluster.name}:kraft.version"}))
     elif leaving and staying % 2 == 0:
-        yield f"{names} cannot be removed: {count_things(staying, 'controller')} would stay. Keep an odd number: 3 or 5"
+        why = f"{names} cannot be removed: {count_things(staying, 'controller')} would stay. Keep an odd number: 3 or 5"
+        yield Refusal(
+            why, NextStep("Name an even number of controllers in kafka_remove. If too few would stay, add two first")
+        )
     else:
-        yield from map(str, judge_action(RemoveVoters(frozenset(leaving)), Known(voters=voters, names=leaving)))
+        for refusal in judge_action(RemoveVoters(frozenset(leaving)), Known(voters=voters, names=leaving)):
+            yield Refusal(str(refusal), refusal.step)

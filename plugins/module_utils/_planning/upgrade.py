@@ -6,8 +6,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Optional
 
+from .._base.next_step import DIAGNOSE, NextStep, Refusal
 from .._base.text import shorten_names
 from .._base.values import BadValueError
 from .._base.versions import describe_hop, find_barrier, is_newer_patch, minor_of, to_stay_on
@@ -26,30 +27,41 @@ def compare_versions(node: NodeState, cluster: Cluster) -> list[Difference]:
     running, wanted = node.loaded_version, node.version
     if running is None or running == wanted:
         return []
-    why = find_barrier(running, wanted, cluster.metadata_level) or _find_other_playbook(node, cluster)
-    if why:
-        return [_refuse(node.host, KAFKA, running, wanted, why)]
+    if barrier := find_barrier(running, wanted, cluster.metadata_level):
+        return [_refuse(node.host, KAFKA, running, wanted, barrier)]
+    if other := _find_other_playbook(node, cluster):
+        return [_refuse(node.host, KAFKA, running, wanted, *other)]
     return [Difference(node.host, KAFKA, running, wanted, RESTART, describe_hop(running, wanted), RESTART)]
 
 
-def _find_other_playbook(node: NodeState, cluster: Cluster) -> str:
+def _find_other_playbook(node: NodeState, cluster: Cluster) -> Optional[Refusal]:
     """Return what must be run instead of this playbook, or before it."""
     running = str(node.loaded_version)
     newer_patch = is_newer_patch(running, node.version)
+    keep = f"kafka_version: {to_stay_on(running)}"
+    roll_out = f"Set {keep} to keep the running version. Only to roll out Kafka {node.version}"
+    if cluster.upgrade_begun:
+        roll_out = f"Go on with the change to Kafka {node.version}"
     if not cluster.installs:
-        return f"this playbook installs no other version. Run {'site.yml' if newer_patch else 'upgrade.yml'} first"
+        playbook = "site" if newer_patch else "upgrade"
+        return Refusal(
+            f"this playbook installs no other version. Run {playbook}.yml first", NextStep(roll_out, playbook)
+        )
     if newer_patch:
-        return ""
+        return None
     if not cluster.upgrade:
-        return f"only upgrade.yml rolls out this change. To keep the running version, set kafka_version: {to_stay_on(running)}"
+        why = f"only upgrade.yml rolls out this change. To keep the running version, set {keep}"
+        return Refusal(why, NextStep(roll_out, "upgrade", instead=True))
     # Later, a node that did not come back with one version must be able to start with the other.
     if not node.running and not cluster.upgrade_begun:
-        return "not running. Start it with its present version first (systemctl start kafka.service), and see that it serves"
-    return ""
+        # site.yml starts no node while the inventory has another version.
+        step = NextStep(f"Set {keep} until all nodes serve, and start those that are stopped", "site", instead=True)
+        return Refusal("not running. Start it with its present version first, and see that it serves", step)
+    return None
 
 
-def _refuse(host: str, what: str, old: str, new: str, why: str) -> Difference:
-    return Difference(host, what, old, new, FORBIDDEN, why, refused=True)
+def _refuse(host: str, what: str, old: str, new: str, why: str, step: Optional[NextStep] = None) -> Difference:
+    return Difference(host, what, old, new, FORBIDDEN, why, refused=True, step=step)
 
 
 @dataclass(frozen=True)
@@ -86,6 +98,7 @@ def check_clients(name: str, before: Iterable[str], version: str, answers: Mappi
             software = "" if item["software"].startswith("unknown") else f" of {item['software']}"
             seen.setdefault(f"{item['request']} version {item['version']}{software}", set()).add(host)
     fix = f"Upgrade these clients, then confirm: -e kafka_confirm_old_clients={name}"
+    step = NextStep("When the old clients are upgraded", "upgrade", {"kafka_confirm_old_clients": name}, instead=True)
     obstacles = [
         _refuse(
             name,
@@ -93,6 +106,7 @@ def check_clients(name: str, before: Iterable[str], version: str, answers: Mappi
             "served",
             "rejected",
             f"old clients have sent this to {shorten_names(sorted(hosts))} since the last restart. {fix}",
+            step,
         )
         for what, hosts in sorted(seen.items())
     ]
@@ -106,14 +120,17 @@ def _find_obstacles(model: Model, name: str, decision: Mapping[str, Any], found:
     version, obstacles = model.clusters[name].version, list(_find_silent(model, name, decision))
     if not found.get("finalized"):
         why = f"no broker answered, so nothing is known about the cluster: {found.get('reason') or 'it was not asked'}"
-        return [*obstacles, _refuse(name, KAFKA, "unknown", version, why)]
+        return [*obstacles, _refuse(name, KAFKA, "unknown", version, why, DIAGNOSE)]
     known = {node.node_id for node in model.nodes_of(name)}
     for broker in sorted(set(found["registered"]["brokers"]) - known):
         why = (
             "not in the inventory, and no new feature could ever be finalized while its old version is registered. "
             f"Add it to the inventory, or run remove.yml with kafka_remove={broker}"
         )
-        obstacles.append(_refuse(name, f"broker {broker}", "registered", "registered", why))
+        step = NextStep(
+            "If the brokers that are in no inventory are gone for good", "remove", {"kafka_remove": str(broker)}
+        )
+        obstacles.append(_refuse(name, f"broker {broker}", "registered", "registered", why, step))
     return [*obstacles, *_check_topics(name, version, found["topic_configs"])]
 
 
@@ -122,7 +139,8 @@ def _find_silent(model: Model, name: str, decision: Mapping[str, Any]) -> Iterat
     for host in cluster.nodes:
         if host not in answered:
             why = "did not answer. Bring the host back, or skip it on purpose (kafka_maintenance: true)"
-            yield _refuse(host, KAFKA, "unknown", cluster.version, why)
+            step = NextStep(f"Make {host} reachable, or give it kafka_maintenance: true", "upgrade", instead=True)
+            yield _refuse(host, KAFKA, "unknown", cluster.version, why, step)
 
 
 def _check_topics(name: str, version: str, topics: Mapping[str, Mapping[str, str]]) -> Iterator[Difference]:

@@ -11,7 +11,8 @@ from __future__ import annotations
 from collections.abc import Container, Iterator
 from typing import Any
 
-from .._base.problems import Problem, list_hosts
+from .._base.next_step import AGAIN, NO_LIMIT, NextStep, list_steps
+from .._base.problems import Obstacle, Problem, list_hosts
 from .._base.text import count_things
 from .._base.units import format_duration
 from .._config.certificate_owners import find_owners
@@ -65,7 +66,8 @@ def check_authorities(found: Found) -> Iterator[Problem]:
         if item["root"] and item["root"] != root and refusing:
             why = f"belongs to an authority that {list_hosts(refusing)} will trust only after a restart"
             fix = "Add that to ca.crt, run site.yml with the previous certificates, and then use this one"
-            yield Problem(name, f"{item['folder']}/{item['file']}", "", why, fix)
+            text = "Add the new authority to ca.crt, and put the previous certificates back until this run has ended"
+            yield Obstacle(name, f"{item['folder']}/{item['file']}", "", why, fix, NextStep(text, "site"))
 
 
 def _loses_trust(found: Found, kept: set[str]) -> bool:
@@ -82,26 +84,30 @@ def _refuses(item: Certificate, root: str) -> bool:
 def choose_step(cluster: str, found: Found, silent: list[str]) -> dict[str, Any]:
     """Return the next `step` of a change of the cluster's own authority, and a `text` that explains it.
 
-    There is no step while hosts have not reached the previous one, or if it is `refused`. `silent` are hosts that did not answer.
+    There is no step while hosts have not reached the previous one, or if it is `refused`; `next_steps` lead out of that.
+    `silent` are hosts that did not answer.
     """
     authorities = found[0][1]["authorities"]
     behind = [name for name, item in found if not _is_current(item)]
-    refused = ""
+    refused, way_out = "", NextStep("Replace the authority by hand, as docs/security.md describes")
     if found[0][1]["mode"] != "own":
         refused = "another authority signs its certificates. Follow docs/security.md to replace it"
     elif any(authority["issuer"] != authority["subject"] for authority in authorities):
         refused = "its authority is below another one. Follow docs/security.md to replace it"
     elif silent:
         refused = f"{list_hosts(silent)} did not answer, and may need the previous authority. Start it, or remove it from the inventory"
+        text = f"Make {list_hosts(silent)} reachable, or take what is gone out of the inventory. Then run again with all hosts"
+        way_out = NextStep(text, AGAIN, limit=NO_LIMIT)
     if refused or behind:
         text = (
             refused or f"first, {list_hosts(behind)} must load the present files. This run does that; then run it again"
         )
-        return {"step": "", "text": f"{cluster}: {text}.", "refused": bool(refused)}
+        next_steps = list_steps([way_out] if refused else [])
+        return {"step": "", "text": f"{cluster}: {text}.", "refused": bool(refused), "next_steps": next_steps}
     step = ADD
     if len(authorities) > 1:
         step = USE if any(authority["waits"] for authority in authorities[1:]) else DROP
-    return {"step": step, "text": f"{cluster}: {EXPLAINED[step]}.", "refused": False}
+    return {"step": step, "text": f"{cluster}: {EXPLAINED[step]}.", "refused": False, "next_steps": []}
 
 
 def _is_current(item: Certificate) -> bool:

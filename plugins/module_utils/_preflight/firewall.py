@@ -8,7 +8,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from .._base.problems import Problem
+from .._base.next_step import NextStep
+from .._base.problems import Obstacle, Problem
 from .._base.text import shorten_names
 from .._config.listeners import listener_ports, parse_ports
 from .._firewall.openings import ROLE, Opening, find_openings, is_managed
@@ -120,7 +121,13 @@ def check_firewall(
             why = f"closes {name_ports(closed)} to {shorten_names(sources)}"
             needed = kafka if set(sources) & set(joining) else moving
             stops = managed and not opens and any(item.port in needed for item in closed)
-            (problems if stops else warnings).append(Problem(host, plain["name"], "", why, _advise(managed, opens)))
+            finding = (host, plain["name"], "", why, _advise(managed, opens))
+            if stops:
+                problems.append(
+                    Obstacle(*finding, NextStep("Open the ports first", "site", tags="firewall,monitoring"))
+                )
+            else:
+                warnings.append(Problem(*finding))
         warnings += _warn_public(host, view, managed)
     return problems, warnings
 

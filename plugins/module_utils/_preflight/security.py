@@ -11,7 +11,9 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
-from .._base.problems import Problem, list_hosts
+from .._base.confirmations import split_items
+from .._base.next_step import AGAIN, NO_LIMIT, NextStep, advise_start
+from .._base.problems import Obstacle, Problem, list_hosts
 from .._config.listeners import (
     CLIENT,
     CLIENT_PROTOCOLS,
@@ -118,13 +120,25 @@ def check_course(
         return [Problem(cluster.name, VARIABLE, cluster.security, why, fix)], []
     after = next(iter(course.after.values()))
     missing = [host for host in cluster.nodes if host not in course.before or host in outside]
-    problems = []
+    problems: list[Problem] = []
     if missing:
         why = "not part of this run, but each node must take this step before the next one"
-        problems.append(Problem(list_hosts(missing), "", "", why, "Run security.yml without --limit when they are up"))
-    if confirmed != cluster.name:
+        fix, step = "Run security.yml without --limit when they are up", _include(missing, course, reports)
+        problems.append(Obstacle(list_hosts(missing), "", "", why, fix, step))
+    if cluster.name not in split_items(confirmed):
         problems += _ask(cluster, course, after, reports)
     return problems, []
+
+
+def _include(missing: list[str], course: Course, reports: Mapping[str, Report]) -> NextStep:
+    """Return how nodes come to take part in a step."""
+    if new := [host for host in missing if host in reports and host not in course.before]:
+        return advise_start(new)
+    if absent := [host for host in missing if host not in reports]:
+        return NextStep(
+            f"Make {list_hosts(absent)} reachable, end any maintenance, and run again", AGAIN, limit=NO_LIMIT
+        )
+    return NextStep("Run again with all nodes", AGAIN, limit=NO_LIMIT)
 
 
 def _advise(cluster: Cluster, course: Course) -> list[Problem]:
@@ -148,9 +162,9 @@ def _ask(cluster: Cluster, course: Course, after: int, reports: Mapping[str, Rep
     confirm = f"-e {CONFIRM}={cluster.name}"
     if course.target == PLAINTEXT and after == PREFERRED:
         why = "this opens a secured cluster to everyone on the network"
-        return [
-            Problem(cluster.name, VARIABLE, cluster.security, why, f"Set {course.security}, or confirm it: {confirm}")
-        ]
+        fix = f"Set {course.security}, or confirm it: {confirm}"
+        step = NextStep("Only if everyone on the network may use the cluster", AGAIN, {CONFIRM: cluster.name})
+        return [Obstacle(cluster.name, VARIABLE, cluster.security, why, fix, step)]
     if after != ENCRYPTED:
         return []
     clients = {host: report["clients"] for host, report in reports.items() if report.get("clients")}
@@ -159,7 +173,8 @@ def _ask(cluster: Cluster, course: Course, after: int, reports: Mapping[str, Rep
         return []
     why = f"clients still connect to {list_hosts(clients)} without TLS, from {list_hosts(addresses)}"
     fix = f"Move them to the listener with TLS, or cut them off: {confirm}"
-    return [Problem(cluster.name, VARIABLE, cluster.security, why, fix)]
+    step = NextStep("Move the clients to TLS, and run again. Only to cut them off", AGAIN, {CONFIRM: cluster.name})
+    return [Obstacle(cluster.name, VARIABLE, cluster.security, why, fix, step)]
 
 
 def describe_course(cluster: Cluster, course: Course) -> list[str]:

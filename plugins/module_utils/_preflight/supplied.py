@@ -7,7 +7,8 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Iterator
 from typing import Any
 
-from .._base.problems import Problem, list_hosts
+from .._base.next_step import NextStep
+from .._base.problems import Obstacle, Problem, list_hosts
 
 Report = dict[str, Any]
 Supplied = list[tuple[str, Report, dict[str, Any]]]
@@ -43,7 +44,12 @@ def _check_accepted(name: str, item: dict[str, Any], supplied: Supplied) -> Iter
     if refusing:
         why = f"has the subject {item['subject']}, which {list_hosts(refusing)} will accept only after a restart"
         fix = "Run site.yml with the previous certificate first or, for a new node, without this host (--limit)"
-        yield Problem(name, _name_file(item), "", why, fix)
+        step = NextStep(
+            "Restart the running nodes first, so that they accept new ones", "site", limit=",".join(refusing)
+        )
+        if item["installed"]:
+            step = NextStep("Put the previous certificates back until this run has restarted the nodes", "site")
+        yield Obstacle(name, _name_file(item), "", why, fix, step)
 
 
 def _name_file(item: dict[str, Any]) -> str:

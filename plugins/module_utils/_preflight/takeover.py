@@ -12,7 +12,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from .._base.addresses import normalize_host
-from .._base.problems import Problem
+from .._base.next_step import AGAIN, NO_LIMIT, NextStep
+from .._base.problems import Obstacle, Problem
 from .._config.foreign_listeners import find_advertised_hosts, find_losses, read_bound
 from .._config.listeners import CLIENT, CONTROLLER, name_listener
 from .._host.installation import find_predecessor
@@ -45,12 +46,18 @@ def check_takeover(cluster: Cluster, node: Node, report: Report, allowed: bool, 
     if process is None:
         return []
     name = process["unit"] or f"process {process['pid']}"
-    obstacles = list(_find_obstacles(cluster, node, process, allowed))
+    problems = [Problem(node.name, *loss) for loss in find_losses(process["network"])]
+    if not allowed:
+        why = "runs the node, and this collection has not taken it over yet"
+        step = NextStep("Take the nodes over first, which restarts one at a time", "site")
+        problems.append(Obstacle(node.name, name, "", why, "Run site.yml first", step))
+    problems += [Problem(node.name, name, "", why, fix) for why, fix in _find_obstacles(cluster, node, process)]
     if allowed and bare:
         why = f"cannot be replaced yet: the gate asks the other nodes, and this run does not set up {', '.join(bare)}"
-        obstacles.append((why, "Run without --limit. kafka_roll_max_nodes=1 takes over a single node"))
-    losses = [Problem(node.name, *loss) for loss in find_losses(process["network"])]
-    return losses + [Problem(node.name, name, "", why, fix) for why, fix in obstacles]
+        fix = "Run without --limit. kafka_roll_max_nodes=1 takes over a single node"
+        step = NextStep("Set up all nodes, and take over a single one", AGAIN, {"kafka_roll_max_nodes": "1"}, NO_LIMIT)
+        problems.append(Obstacle(node.name, name, "", why, fix, step))
+    return problems
 
 
 def check_unit(process: Mapping[str, Any]) -> Iterable[tuple[str, str]]:
@@ -62,10 +69,8 @@ def check_unit(process: Mapping[str, Any]) -> Iterable[tuple[str, str]]:
         yield "runs the node, and its unit belongs to a package", f"Copy the unit to /etc/systemd/system/{UNIT} first"
 
 
-def _find_obstacles(cluster: Cluster, node: Node, process: Process, allowed: bool) -> Iterable[tuple[str, str]]:
+def _find_obstacles(cluster: Cluster, node: Node, process: Process) -> Iterable[tuple[str, str]]:
     """Yield why, and what to do."""
-    if not allowed:
-        yield "runs the node, and this collection has not taken it over yet", "Run site.yml first"
     yield from check_unit(process)
     if node.is_broker and sorted(map(posixpath.normpath, process["log_dirs"])) != sorted(node.log_dirs):
         yield f"stores data in {', '.join(process['log_dirs'])}", "Set kafka_log_dirs to the same directories"
@@ -106,5 +111,11 @@ def check_quorum(cluster: Cluster, node: Node, report: Report) -> list[Problem]:
     if cluster.quorum_voters and node.is_controller and not metadata["meta"]:
         why = "is a blank controller, and a static quorum cannot get new ones"
         fix = "From Kafka 4.1 on, make it dynamic first (docs/lifecycle.md)"
-        return [Problem(node.name, "kafka_metadata_log_dir", node.metadata_log_dir, why, fix)]
+        # This check stops finalize.yml too, for as long as the host is in the inventory.
+        text = (
+            f"If {node.name} was a controller before, mount its disk. If it is new, take it out of the inventory and of "
+            "kafka_quorum_voters until the quorum is dynamic, which cannot be undone"
+        )
+        step = NextStep(text, "finalize", {"kafka_finalize": f"{cluster.name}:kraft.version"})
+        return [Obstacle(node.name, "kafka_metadata_log_dir", node.metadata_log_dir, why, fix, step)]
     return []

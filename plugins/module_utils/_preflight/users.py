@@ -7,7 +7,8 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Any
 
-from .._base.problems import Problem
+from .._base.next_step import AGAIN, NO_TAGS, NextStep
+from .._base.problems import Obstacle, Problem
 
 Report = dict[str, Any]
 
@@ -43,7 +44,8 @@ def check_tags(name: str, report: Report, run: Collection[str], skipped: Collect
     if chosen or report["users"].get(KAFKA) or "kafka" in skipped or not {"all", "kafka"} & {*run}:
         return []
     why = "does not exist yet, and the tags of this run leave out the role that creates it"
-    return [Problem(name, "user", KAFKA, why, "Run again without --tags, or add the tag host")]
+    step = NextStep("Run again without tags", AGAIN, tags=NO_TAGS)
+    return [Obstacle(name, "user", KAFKA, why, "Run again without --tags, or add the tag host", step)]
 
 
 def compare_ids(node: dict[str, Any], user: Any, group: Any) -> list[str]:

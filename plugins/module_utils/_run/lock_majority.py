@@ -10,6 +10,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from .._base.next_step import AGAIN, NextStep
+
 Result = Mapping[str, Any]
 
 
@@ -19,6 +21,7 @@ class Verdict:
 
     refusals: list[str]
     notes: list[str]
+    steps: tuple[NextStep, ...] = ()
 
 
 def judge_answers(
@@ -40,15 +43,18 @@ def judge_answers(
             f"{cluster}: locked on {len(held)} of {len(controllers)} controllers, not on {', '.join(others + mute)}."
         ]
         return Verdict([], notes if others or mute else [])
+    force = NextStep("Only if you are sure that no one is changing the cluster", AGAIN, {"kafka_break_lock": cluster})
     if others:
+        wait = NextStep("When the other run has ended, or its lock has expired", AGAIN)
         mute_too = f" No lock on {', '.join(mute)}." if mute else ""
-        return Verdict([f"Cluster {cluster} is being changed by {'; '.join(others)}.{mute_too}"], [])
+        return Verdict([f"Cluster {cluster} is being changed by {'; '.join(others)}.{mute_too}"], [], (wait, force))
     return Verdict(
         [
             f"Cluster {cluster} could be locked on only {len(held)} of {len(controllers)} controllers ({needed} required). "
             f"Without {', '.join(mute)}, another run could be changing it."
         ],
         [],
+        (NextStep(f"When the lock can be written on {', '.join(silent)}", AGAIN), force),
     )
 
 

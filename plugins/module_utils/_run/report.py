@@ -23,10 +23,14 @@ BESIDE = {
 }
 
 
+def find_silent(reports: Results) -> list[str]:
+    """Return the nodes that were asked, and did not answer."""
+    return sorted(name for name, result in reports.items() if result and "report" not in result)
+
+
 def silent_lines(reports: Results) -> list[str]:
     """Return a line for each node that did not answer."""
-    silent = sorted(name for name, result in reports.items() if result and "report" not in result)
-    return [f"{name}: did not answer; skipped" for name in silent]
+    return [f"{name}: did not answer; skipped" for name in find_silent(reports)]
 
 
 def unknown_lines(model: dict[str, Any], views: Results) -> list[str]:
@@ -46,15 +50,19 @@ def unknown_lines(model: dict[str, Any], views: Results) -> list[str]:
     return lines
 
 
-def stopped_lines(nodes: Results, reports: Results, planned: Iterable[str]) -> list[str]:
-    """Return a line for each stopped node that this playbook should have changed but does not start."""
-    stopped = [
+def find_unstarted(nodes: Results, reports: Results, planned: Iterable[str]) -> list[str]:
+    """Return the stopped nodes that this playbook should have changed but does not start."""
+    return [
         host
         for host in planned
         if "report" in reports.get(host, {})
         and not reports[host]["report"]["kafka_active"]
         and nodes[host]["result"] != STARTED
     ]
+
+
+def stopped_lines(stopped: Iterable[str]) -> list[str]:
+    """Return a line for each node that is left stopped."""
     return [f"{host}: not running and not started; run site.yml to start it" for host in stopped]
 
 

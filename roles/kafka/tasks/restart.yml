@@ -4,7 +4,8 @@
     digest_key: "{{ __kafka_digest_key }}"
     files: "{{ __kafka_turn_files }}"
     keep: /var/lib/kraftops/previous
-    keep_for: "{{ __kafka_loaded.state.invocation | default('') }}"
+    # After a first turn that has added directories, a rollback must keep them: they have the replicas by now.
+    keep_for: "{{ __kafka_restart.ended | default(__kafka_rebooted.elapsed) | default(__kafka_loaded.state.invocation) | default('') }}"
   register: __kafka_turn
 
 - name: Change the directories

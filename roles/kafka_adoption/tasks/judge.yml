@@ -11,7 +11,9 @@
   run_once: true
 
 - name: Adoption | Stop if something is in the way
-  ansible.builtin.fail:
+  kraftops.kafka.refuse:
     msg: "{{ __kafka_adoption.problems | length }} problem(s) found, listed above. Nothing was changed or written."
+    next_steps:
+      - {text: "Correct the problems that are listed above, then run again", playbook: again}
   run_once: true
   when: __kafka_adoption.problems | length > 0

@@ -42,19 +42,11 @@
     fail: "{{ 'msg' in __kafka_balance }}"
     msg: "{{ __kafka_balance.msg | default('') }}"
     next_steps: "{{ __kafka_balance.next_steps | default([__kafka_execution]) }}"
-    keep:
-      - kafka_balance_batch
-      - kafka_balance_drain
-      - kafka_balance_exclude_brokers
-      - kafka_balance_exclude_topics
-      - kafka_balance_network
-      - kafka_balance_throttle
-      - kafka_balance_tolerance
-      - kafka_replication_factor
   vars:
     __kafka_execution:
       text: To execute the plan for {{ __kafka_cluster.name }}
       playbook: balance
+      instead: true
       variables: {kafka_balance_execute: "{{ __kafka_cluster.name }}"}
   when:
     - __kafka_drain is not defined

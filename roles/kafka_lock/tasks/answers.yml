@@ -16,10 +16,11 @@
   when: __kafka_lock_verdict.refusals | length > 0
 
 - name: Lock | Fail if another run holds the lock
-  ansible.builtin.fail:
+  kraftops.kafka.refuse:
     msg: >-
       {{ __kafka_lock_verdict.refusals | join(' ') }}
       {{ 'This run has lost its lock and stops here.' if __kafka_lock_renewed | default(false) else 'Nothing was changed.' }}
       Run again when the other run has ended or its lock has expired. Only if you are sure that no one is changing the cluster, run again
       with -e kafka_break_lock=true
+    next_steps: "{{ __kafka_lock_verdict.next_steps }}"
   when: __kafka_lock_verdict.refusals | length > 0

@@ -12,13 +12,16 @@
   when: __kafka_levels_seen.objections | length > 0
 
 - name: Log levels | Stop before anything is changed
-  ansible.builtin.fail:
+  kraftops.kafka.refuse:
     msg: "{{ __kafka_levels_seen.objections | length }} problem(s) found, listed above. Nothing was changed."
+    next_steps:
+      - {text: "Correct the problems that are listed above, then run again", playbook: again}
   run_once: true
   when: __kafka_levels_seen.objections | length > 0
 
 - name: Log levels | Stop when no host answers
-  ansible.builtin.fail:
+  kraftops.kafka.refuse:
     msg: "{{ __kafka_levels_seen.skipped }}"
+    next_steps: "{{ __kafka_levels_seen.next_steps }}"
   run_once: true
   when: __kafka_levels_seen.reached | length == 0

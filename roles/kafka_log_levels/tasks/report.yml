@@ -5,23 +5,27 @@
   run_once: true
 
 - name: Log levels | Fail if a requested restart did not happen
-  ansible.builtin.fail:
+  kraftops.kafka.refuse:
     msg: >-
       kafka_log_levels_apply = restart is honoured only on the command line (-e kafka_log_levels_apply=restart). The levels were set live;
       no node was restarted.
+    next_steps:
+      - {text: To restart the nodes one at a time, playbook: again, variables: {kafka_log_levels_apply: restart}}
   run_once: true
   when:
     - __kafka_check.log_levels.apply == 'restart'
     - __kafka_turns is not defined
 
 - name: Log levels | Fail if a node refused its levels
-  ansible.builtin.fail:
+  kraftops.kafka.refuse:
     msg: "{{ __kafka_levels_undone }}"
+    next_steps: "{{ __kafka_levels_found.next_steps }}"
   run_once: true
   when: __kafka_levels_undone | default('') | length > 0
 
 - name: Log levels | Fail if nodes were skipped
-  ansible.builtin.fail:
+  kraftops.kafka.refuse:
     msg: "{{ __kafka_levels_found.skipped | length }} node(s) were skipped, listed above. All others have their levels."
+    next_steps: "{{ __kafka_levels_found.next_steps }}"
   run_once: true
   when: __kafka_levels_found.skipped | length > 0

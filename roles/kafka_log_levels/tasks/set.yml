@@ -15,7 +15,8 @@
   ignore_unreachable: true
 
 - name: Log levels | Fail if a node refuses
-  ansible.builtin.fail:
+  kraftops.kafka.refuse:
     msg: "{{ __kafka_levels_found.stopped }}"
+    next_steps: "{{ __kafka_levels_found.next_steps }}"
   run_once: true
   when: __kafka_levels_found.stopped | length > 0

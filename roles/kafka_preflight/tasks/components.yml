@@ -29,7 +29,9 @@
         lines: "{{ __kafka_verdict.warnings + __kafka_verdict.problems }}"
 
     - name: Preflight | Stop before this host is changed
-      ansible.builtin.fail:
+      kraftops.kafka.refuse:
         msg: "{{ __kafka_verdict.problems | length }} problem(s) found, listed above. {{ __kafka_roles | join(', ') }}: nothing was changed."
+        next_steps:
+          - {text: "Correct the problems that are listed above, then run again", playbook: again}
       when: __kafka_verdict.problems | length > 0
       any_errors_fatal: true

@@ -28,8 +28,9 @@
   when: __kafka_removal.problems | length > 0
 
 - name: Remove | Stop if something is in the way
-  ansible.builtin.fail:
+  kraftops.kafka.refuse:
     msg: "{{ __kafka_removal.problems | length }} problem(s) found, listed above. Nothing was changed."
+    next_steps: "{{ __kafka_removal.next_steps }}"
   run_once: true
   when: __kafka_removal.problems | length > 0
 

@@ -17,6 +17,8 @@
   when: ansible_check_mode
 
 - name: Remove | Fail if a node was not stopped
-  ansible.builtin.fail:
+  kraftops.kafka.refuse:
     msg: "{{ __kafka_removal.undone | join(' ') }}"
+    next_steps:
+      - {text: "Delete a host that is gone for good from the inventory. Otherwise, make it reachable, and run again", playbook: again}
   when: __kafka_removal.undone | length > 0

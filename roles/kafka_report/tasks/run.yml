@@ -35,7 +35,10 @@
   when: __kafka_run_report.undone | length > 0
 
 - name: Report | Fail if something was not completed
-  ansible.builtin.fail:
+  kraftops.kafka.refuse:
     msg: "{{ __kafka_run_report.undone | length }} action(s) were not completed (listed above)."
+    next_steps: "{{ __kafka_run_report.next_steps }}"
+    # A second run of these would take the next step, for which clients may not be ready.
+    again: "{{ 'site' if __kafka_secure is defined or __kafka_new_authority is defined else '' }}"
   run_once: true
   when: __kafka_run_report.undone | length > 0

@@ -8,7 +8,6 @@
     __kafka_start_moment: turn
 
 - name: Gate | Stop if the broker would come back with too little
-  kraftops.kafka.refuse:
+  ansible.builtin.fail:
     msg: "{{ __kafka_starts.lines | join(' ') }}"
-    next_steps: "{{ __kafka_starts.next_steps }}"
   when: __kafka_starts.refusals | length > 0

@@ -21,6 +21,7 @@ ANSWERS = {
     "installed_files": {"changed": True, "kept": []},
     "kafka_backup": {"changed": True, "folder": "/backup/now", "files": [], "bytes": 1, "deleted": []},
     "kafka_canary_gate": {"failing": [], "notes": []},
+    "kafka_client_info": {"answered": True, "deprecated": []},
     "kafka_configs": {"changed": True, "changes": [], "silent": {}, "notes": [], "waited_seconds": 0},
     "kafka_data_guard": {"refusals": []},
     "kafka_description_info": {"texts": {}, "reason": ""},

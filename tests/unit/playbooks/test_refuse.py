@@ -17,7 +17,11 @@ def refuse(validate, tmp_path):
     def run(steps, *arguments, **options):
         inventory = tmp_path / "my hosts"
         inventory.write_text("[kafka]\na\nb\n")
-        task = {"kraftops.kafka.refuse": {"msg": "No.", "next_steps": steps, **options}, "run_once": True}
+        task = {
+            "kraftops.kafka.refuse": {"msg": "No.", "next_steps": steps, **options},
+            "run_once": True,
+            "tags": "always",
+        }
         (tmp_path / "play.yml").write_text(json.dumps([{"hosts": "kafka", "gather_facts": False, "tasks": [task]}]))
         return validate(inventory, *arguments, playbook="play.yml")
 
@@ -56,3 +60,16 @@ def test_work_by_hand_has_no_command_and_advice_need_not_fail(refuse):
     done = refuse([{"text": "Mount the disk"}], fail=False)
     assert (done.code, read_commands(done.output)) == (0, [])
     assert "Next: Mount the disk." in done.output
+
+
+def test_tags_and_options_stay_with_the_run_and_with_a_playbook_in_its_place(refuse):
+    levels = '{"kafka_log_level_override": {"kafka.server": "DEBUG"}}'
+    given = ("-e", levels, "-e", "kafka_replace=a", "--tags", "kafka", "--skip-tags", "host")
+    upgrade, again = {"text": "Go on", "playbook": "upgrade", "instead": True}, {"text": "All", "playbook": "again"}
+    done = refuse([upgrade, {**again, "tags": "all"}, {"text": "Look", "playbook": "doctor"}], *given)
+    assert [command[3:] for command in read_commands(done.output)] == [
+        ["kraftops.kafka.upgrade", *given],
+        ["play.yml", *given[:4]],
+        ["kraftops.kafka.doctor"],
+    ]
+    assert "This run also had" not in done.output

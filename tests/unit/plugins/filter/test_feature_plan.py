@@ -73,6 +73,7 @@ def test_nothing_is_left_to_finalize(upgraded: Upgraded) -> None:
         "levels": {},
         "problems": [],
         "lines": ["orders: all features of Kafka 4.4.0 are finalized."],
+        "next_steps": [],
     }
 
 

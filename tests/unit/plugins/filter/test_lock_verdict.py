@@ -30,7 +30,7 @@ def verdict(*answers: dict[str, Any], majority: bool = True, asked: bool = True)
 
 
 def test_all_of_them() -> None:
-    assert verdict(MINE, MINE, MINE) == {"refusals": [], "notes": [], "replaced": []}
+    assert verdict(MINE, MINE, MINE) == {"refusals": [], "notes": [], "replaced": [], "next_steps": []}
 
 
 def test_a_majority_is_enough_and_what_is_missing_is_named() -> None:
@@ -95,6 +95,7 @@ def test_where_nothing_was_asked_nothing_is_said() -> None:
         "refusals": [],
         "notes": [],
         "replaced": [],
+        "next_steps": [],
     }
 
 

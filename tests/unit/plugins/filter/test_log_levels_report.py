@@ -62,6 +62,7 @@ def test_all_is_well(inventory: Any) -> None:
         "notes": [],
         "lines": ["6 of 6 nodes have the declared levels"],
         "reached": HOSTS,
+        "next_steps": [],
     }
 
 

@@ -179,3 +179,16 @@ def test_no_controller_leaves_a_static_quorum(five):
     five.model["clusters"]["orders"]["quorum_voters"] = "1@controller-1:9093"
     assert "the quorum is static" in remove(five, "controller-4", "controller-5")["problems"][0]
     assert remove(five, "broker-4")["problems"] == []
+
+
+@pytest.mark.parametrize(
+    ("state", "step"),
+    [
+        ({"late": (13,)}, ("site", {}, "broker-3")),
+        ({"replicas": 4}, ("site", {}, "")),
+        ({"absent": {"broker-4": "limit"}}, ("again", {}, "all")),
+    ],
+)
+def test_the_way_out(five: Any, state: dict[str, Any], step: tuple[Any, ...]) -> None:
+    found = remove(five, "broker-4", **state)["next_steps"]
+    assert [(item["playbook"], item["variables"], item["limit"]) for item in found] == [step]

@@ -93,6 +93,13 @@ def test_a_stopped_node_is_started_with_its_own_version_first() -> None:
     ]
 
 
+def test_the_way_out_for_a_stopped_node_is_not_refused_again() -> None:
+    stopped = {"loaded_version": "3.9.2", "running": False}
+    [refusal] = compare_versions(read_node_state(node(version="4.4.0", **stopped)), UPGRADE)
+    assert (refusal.step.playbook, "Set kafka_version: 3.9.2 " in refusal.step.text) == ("site", True)
+    assert compare_versions(read_node_state(node(version="3.9.2", **stopped)), SITE) == []
+
+
 def test_a_node_that_did_not_come_back_may_start_with_the_other_version() -> None:
     """In the middle of an upgrade, forward and back."""
     for declared, found in (("4.4.0", "3.9.2"), ("3.9.2", "4.4.0")):

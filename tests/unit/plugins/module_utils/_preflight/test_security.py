@@ -134,6 +134,14 @@ def test_a_secured_cluster_is_not_opened_unasked(running: Any) -> None:
     ]
 
 
+def test_the_next_steps_confirm_and_drop_the_limit(running: Any) -> None:
+    put(running, SECURED, "plaintext", secure=True).limit = {"broker-1"}
+    found = [(step["playbook"], step["variables"], step["limit"]) for step in running.preflight()["next_steps"]]
+    assert found == [("again", {}, "all"), ("again", {"kafka_confirm_security": "orders"}, "")]
+    running.limit, running.options["confirm_security"] = None, "staging,orders"
+    assert running.problems() == []
+
+
 def test_controllers_publish_the_listeners_that_nodes_will_use(running: Any) -> None:
     """The quorum's record needs the new listener of each controller before the first node looks for it."""
     assert put(running, PLAIN, secure=True).preflight()["security"]["voters"] == {"orders": []}

@@ -66,6 +66,11 @@ def test_other_playbooks_do_not_touch_them(old: Any) -> None:
         )
 
 
+def test_the_way_out_of_another_playbook_is_site(old: Any) -> None:
+    old.options = {}
+    assert [step["playbook"] for step in old.preflight()["next_steps"]] == ["site"]
+
+
 def test_a_limit_needs_the_others_to_be_set_up(old: Any) -> None:
     old.limit = {"broker-1"}
     [line] = old.problems()

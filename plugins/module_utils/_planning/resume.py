@@ -1,0 +1,40 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The next steps of a run that has not done all of its work."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+from .._base.next_step import AGAIN, DIAGNOSE, NextStep, advise_start
+from .._model.results import RunResults, find_decision
+from .._preflight.answers import find_reports, gather_answers
+from .._run.change_report import read_result
+
+REPAIR = NextStep("Remove the causes that are named above, then run again", AGAIN)
+
+
+def find_stopped(results: RunResults, hosts: Collection[str]) -> list[str]:
+    """Return those of the hosts, in the run or not, where Kafka is stopped and site.yml would start it."""
+    left_alone = find_decision(results, "preflight").get("left_alone", {})
+    reports = find_reports(gather_answers(results)[0])
+    stopped = [host for host in hosts if host in reports and not reports[host]["kafka_active"]]
+    return [host for host in stopped if host not in left_alone and not read_result(results[host].started)]
+
+
+def advise_turn(results: RunResults, cluster: Collection[str]) -> list[NextStep]:
+    """Return how a rolling restart goes on after a turn has failed. `cluster` are the hosts of that cluster."""
+    answers = (answer for host in cluster if host in results for answer in (results[host].drained, results[host].starts))
+    if own := [NextStep(**step) for answer in answers for step in answer.get("next_steps", ())]:
+        return own
+    stopped = find_stopped(results, cluster)
+    return [advise_start(stopped) if stopped else DIAGNOSE, NextStep("When the cause is gone, resume", AGAIN)]
+
+
+def advise_rest(silent: Sequence[str], stopped: Sequence[str], failed: bool, requested: bool = False) -> list[NextStep]:
+    """Return how to do what a run has left out. After a `requested` restart, the same command would restart all nodes once more."""
+    steps = [advise_start(stopped)] if stopped else []
+    if silent:
+        limit = ",".join(silent) if requested else ""
+        steps.append(NextStep(f"Make {', '.join(silent)} reachable, then run again", AGAIN, limit=limit))
+    return [*steps, REPAIR] if failed else steps
