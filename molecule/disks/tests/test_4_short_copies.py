@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+import tempfile
+
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._host.recorded_partitions import read_recorded
 from tests.lab.accidents import refuse, wait_until_whole
 from tests.lab.advice import follow_advice
-from tests.lab.disks import BROKERS, CONTROLLERS, find_directory
+from tests.lab.change import docker, name_container
+from tests.lab.disks import BROKERS, CONTROLLERS, METADATA, find_directory
 from tests.lab.doctor import ask_doctor
 from tests.lab.live import figure, wait_for
-from tests.lab.power_failure import POWER_OFF, POWER_ON, read_partition
+from tests.lab.power_failure import POWER_OFF, POWER_ON, read_cluster, read_partition
 
 # Each runs in the folder of the partition.
 DAMAGES = {
@@ -35,6 +39,19 @@ def switch_off(live, topic):
     live.run("node-3", POWER_OFF)
 
 
+def read_waiting(partitions):
+    return {
+        item.name: (item.leader, item.replicas, set(item.isr), item.leader < 0 and item.awaited) for item in partitions
+    }
+
+
+def read_on_disk(live):
+    """What a run learns from a controller's metadata log when no broker answers."""
+    with tempfile.TemporaryDirectory() as folder:
+        docker("cp", f"{name_container('controller-1')}:{METADATA}/.", folder)
+        return read_waiting(read_recorded(folder)[1])
+
+
 @pytest.mark.usefixtures("dedicated")
 def test_deleted_and_truncated_copies_do_not_lead(live, ledger):
     for topic in DAMAGES:
@@ -48,6 +65,11 @@ def test_deleted_and_truncated_copies_do_not_lead(live, ledger):
             "a partition without a leader",
             60,
             lambda: getattr(read_partition(live.brokers[:2], "tail"), "leader", 0) < 0,
+        )
+        wait_for(
+            "the same partitions on disk",
+            30,
+            lambda: read_on_disk(live) == read_waiting(read_cluster(live.brokers[:2]).partitions),
         )
         assert ask_doctor().first[1] == ["node-3"]
         way = follow_advice("replace", "-e", "kafka_replace=node-3")

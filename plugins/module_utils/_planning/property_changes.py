@@ -200,11 +200,15 @@ def find_unmanaged(node: NodeState, cluster: Cluster) -> Lines:
 
 
 def _find_stale_cordon(prop: Property, value: str) -> Optional[Difference]:
-    """Return the removal of directories that the broker does not have from its cordon."""
+    """Return the removal of directories from the cordon: now for those that the broker does not have, at its turn for those that leave."""
     known = {EVERY_DIRECTORY, *split_items(prop.node.before.get("log.dirs"))}
     kept = [path for path in split_items(value) if path in known]
     if kept == split_items(value) or "log.dirs" not in prop.node.before:
-        return None
+        staying = [path for path in kept if path not in prop.node.disks.leaving]
+        line = Difference(
+            prop.node.host, CORDON, value, ",".join(staying) or ABSENT, NONE, "ends when the directory is empty"
+        )
+        return line if staying != kept else None
     reason = "names a directory that the broker does not have, so Kafka applies none of its dynamic values"
     operation = Operation(BROKER, prop.node.roll_node.node_id, CORDON, ",".join(kept) or None)
     return Difference(

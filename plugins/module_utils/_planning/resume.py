@@ -24,7 +24,9 @@ def find_stopped(results: RunResults, hosts: Collection[str]) -> list[str]:
 
 def advise_turn(results: RunResults, cluster: Collection[str]) -> list[NextStep]:
     """Return how a rolling restart goes on after a turn has failed. `cluster` are the hosts of that cluster."""
-    answers = (answer for host in cluster if host in results for answer in (results[host].drained, results[host].starts))
+    answers = (
+        answer for host in cluster if host in results for answer in (results[host].drained, results[host].starts)
+    )
     if own := [NextStep(**step) for answer in answers for step in answer.get("next_steps", ())]:
         return own
     stopped = find_stopped(results, cluster)
