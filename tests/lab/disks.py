@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import os
 import subprocess
-from pathlib import Path
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode
 from tests.lab.change import docker, name_container
@@ -37,9 +35,6 @@ def find_directory(live, host, partition):
 
 def renew_hosts(live, *hosts):
     """Replace the containers of the scenario `disks` by new ones, which have nothing of Kafka."""
-    for connection in Path(os.environ["KRAFTOPS_RUN"], "disks/cp").iterdir():
-        if connection.name != "client-1":
-            subprocess.run(["ssh", "-S", str(connection), "-O", "exit", "any"], capture_output=True, check=False)
     docker("rm", "--force", "--volumes", *map(name_container, hosts))
     start = ["tools/containers", "up", "--inventory=molecule/disks/inventory", "--name=disks"]
     subprocess.run(start, cwd=ROOT, check=True, capture_output=True)
