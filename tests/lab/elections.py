@@ -33,12 +33,16 @@ class Elections:
         self.unfenced.discard(broker)
         self.change_isr([node for node in self.isr if node != broker])
 
-    def register(self, broker, is_clean):
-        """A broker starts; without the mark of a clean shutdown, it is no eligible leader replica any more."""
+    def register(self, broker, is_clean, is_online=True):
+        """A broker starts; without the mark of a clean shutdown, it is no eligible leader replica any more.
+
+        A replica in a directory that has failed is not online, and counts like one on a fenced broker.
+        """
         self.fence(broker)
         if not is_clean:
             self.elr = [node for node in self.elr if node != broker]
-        self.unfenced.add(broker)
+        if is_online:
+            self.unfenced.add(broker)
         self.elect()
 
     def change_isr(self, isr):
