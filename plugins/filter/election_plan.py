@@ -54,7 +54,7 @@ from ..module_utils._base.text import count_things
 from ..module_utils._base.untag import untag_value
 from ..module_utils._guard.actions import Known
 from ..module_utils._guard.known import parse_known
-from ..module_utils._guard.start_refusals import WITHOUT, advise_replacement
+from ..module_utils._guard.start_refusals import START, WITHOUT, advise_replacement, lead_to_replace
 from ..module_utils._host.replicas import parse_disks
 from ..module_utils._model.model import Model, from_plain
 from ..module_utils._model.results import RunResults, read_results
@@ -77,18 +77,16 @@ def plan_cluster(model: Model, cluster: str, results: RunResults, given_up: list
     return plan_election(read_view(model, cluster, results), disks, given_up, lost)
 
 
-def advise_rest(model: Model, cluster: str, results: RunResults) -> list[NextStep]:
-    """Return how to start the brokers that are still stopped when every partition has a leader."""
-    known = read_view(model, cluster, results)
-    stopped = [node.name for node in model.brokers_of(cluster) if node.node_id not in known.unfenced]
-    blank = [host for host in stopped if host in results and results[host].replicas.get("is_blank")]
-    if blank:
-        return [advise_replacement(",".join(blank))]
-    return (
-        [NextStep(f"Start {', '.join(stopped)}, or take it out of the cluster with remove.yml", "site")]
-        if stopped
-        else []
-    )
+def advise_rest(model: Model, cluster: str, results: RunResults, planned: list[NextStep]) -> list[NextStep]:
+    """Return the planned steps, or else how to start the brokers that are still stopped. site.yml refuses blank directories."""
+    known, brokers = read_view(model, cluster, results), model.brokers_of(cluster)
+    stopped = [node.name for node in brokers if node.node_id not in known.unfenced]
+    start = NextStep(f"Start {', '.join(stopped)}, or take it out of the cluster with remove.yml", START)
+    blank = [node.name for node in brokers if node.name in results and results[node.name].replicas.get("is_blank")]
+    # Without an answer, the cluster's id is unknown, and every directory looks blank.
+    blank = [] if known.partitions is None else blank
+    rest = [advise_replacement(",".join(blank))] if blank else [start] if stopped else []
+    return [lead_to_replace(step, blank) for step in planned] or rest
 
 
 def find_brokers(model: Model, clusters: list[str], names: list[str]) -> tuple[str, list[int], list[str]]:
@@ -119,7 +117,7 @@ def election_plan(model: Any, hostvars: Any, hosts: Any, without: Any = (), conf
     ids = list(dict.fromkeys([*ids, *(node.node_id for node in held)]))
     plans = {name: plan_cluster(parsed, name, results, ids, untag_value(confirmed)) for name in chosen}
     leaders = plans[cluster].leaders if cluster in plans else {}
-    steps = [step for name, plan in plans.items() for step in plan.steps or advise_rest(parsed, name, results)]
+    steps = [step for name, plan in plans.items() for step in advise_rest(parsed, name, results, plan.steps)]
     return {
         "lines": [f"{name}: {line}." for name, plan in plans.items() for line in plan.lines],
         "problems": problems + [f"{name}: {text}." for name, plan in plans.items() for text in plan.problems],

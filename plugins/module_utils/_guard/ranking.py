@@ -34,7 +34,10 @@ def rank_copies(partition: Copies, copies: Mapping[int, Copy]) -> dict[int, Rank
 
     A copy without its older segments comes last, unless it may be the only one with the newest acknowledged messages.
     """
-    cut, is_spare = find_cut(copies), has_spare_copy(partition, copies)
+    cut = find_cut(copies)
+    reach = max((copy.offset for node, copy in copies.items() if node not in cut), default=0)
+    # A power failure may have taken the end of the other copies too.
+    is_spare = has_spare_copy(partition, copies) and all(copy.committed <= reach for copy in copies.values())
     return {
         # A leader notes its epoch even if no message follows, and its followers do not.
         node: (

@@ -4,14 +4,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from .._base.next_step import AGAIN, NO_LIMIT, NextStep, Refusal
-from .actions import Known, Start, list_partitions
-from .ranking import find_copies
+from .actions import Copies, Copy, Known, Start, list_partitions
+from .ranking import find_copies, find_cut
 from .starts import Kind, Loss, group_losses
 
 CONFIRM, WITHOUT = "kafka_confirm_data_loss", "kafka_recover_without"
+# The playbook of a step that needs stopped brokers to start. The refused one may be a rolling restart, which starts none.
+START = "site"
 
 
 def advise_election(known: Known, without: Iterable[int]) -> NextStep:
@@ -38,13 +40,47 @@ def advise_replacement(hosts: str, disks: str = "") -> NextStep:
     return NextStep(text, "replace", {"kafka_replace": hosts, **({"kafka_accept_new_disk": disks} if disks else {})})
 
 
+def lead_to_replace(step: NextStep, blank: Collection[str]) -> NextStep:
+    """Return a step for a cluster in which these hosts have blank directories: site.yml would only refuse them."""
+    if step.playbook != START or not blank:
+        return step
+    mount = f"Mount the new disks of {', '.join(blank)}, or take dead ones out of kafka_log_dirs"
+    return NextStep(f"{mount}. {step.text}", "replace", {"kafka_replace": ",".join(blank), **step.variables})
+
+
 def advise_start(known: Known, brokers: Collection[int]) -> NextStep:
-    """Return the step that lets brokers serve their copies."""
-    if known.unfenced.issuperset(brokers):
-        text = f"Repair the failed directories of {known.list_nodes(brokers)}, then restart Kafka there"
-        return NextStep(text, "rolling_restart", limit=known.join_nodes(brokers))
+    """Return the step that lets brokers serve their copies.
+
+    Those that run have them in a failed directory. A rolling restart does not help: it cannot end while other brokers are stopped.
+    """
+    if running := known.unfenced.intersection(brokers):
+        return advise_stop(known, running, "Repair its failed directories, or take them out of kafka_log_dirs. ")
     text = f"Start Kafka on {known.list_nodes(brokers)} too. Its host must be reachable, in the run, and not in maintenance"
-    return NextStep(text, AGAIN, limit=NO_LIMIT)
+    return NextStep(text, START)
+
+
+def advise_stop(known: Known, brokers: Collection[int], work: str = "") -> NextStep:
+    """Return the step in which running brokers are stopped by hand, so that a run can choose the order of the starts."""
+    return NextStep(f"Stop Kafka on {known.list_nodes(brokers)} (sudo systemctl stop kafka). {work}Then let a run start it", START)
+
+
+def explain_cut(known: Known, node: int, copies: Mapping[Copies, Mapping[int, Copy]]) -> Refusal:
+    """Return the way out if the best copies are on a broker whose old segments were deleted; `copies` are all of each partition."""
+    folders, gaps = [], set()
+    for partition, found in copies.items():
+        older = (other for other, copy in found.items() if copy.start < min(found[node].start, copy.offset))
+        source = min(older, key=lambda other: (other in find_cut(found), -found[other].offset))
+        folders.append(f"{partition.name} from {known.name(source)}")
+        gaps |= {partition.topic} if found[source].offset < found[node].start else set()
+    reason = (
+        f"old segments of {list_partitions(copies)} were deleted on {known.name(node)}, and the other brokers may lack its newest messages. "
+        f"As the leader, it would delete the old ones on the others. To give those up, name the topics in {CONFIRM}"
+    )
+    work = f"Copy the deleted segments back there, with their owner: {'; '.join(folders)}. "
+    # No broker has what lies between the two parts, so the copy will still count as cut.
+    work += f"The messages of {', '.join(sorted(gaps))} that no copy has are given up. " if gaps else ""
+    step = advise_stop(known, [node], work)
+    return Refusal(reason, NextStep(step.text, START, {CONFIRM: ",".join(sorted(gaps))} if gaps else {}))
 
 
 def describe_losses(
@@ -70,7 +106,7 @@ def _explain(
     if kind == Kind.COUNTED:
         yield f"Kafka still counts on its copy of {partitions}", NextStep("Wait ten seconds, then run again", AGAIN)
     elif kind == Kind.BETTER_SERVES and action.runs and action.broker not in absent:
-        yield short, NextStep(f"Stop Kafka on {name} (sudo systemctl stop kafka), then run again", AGAIN)
+        yield short, advise_stop(known, [action.broker])
     elif kind == Kind.BETTER_SERVES:
         yield short, elect
     elif kind == Kind.BETTER_STOPPED:
@@ -85,18 +121,15 @@ def _explain(
     elif kind == Kind.GONE:
         yield f"no other broker has a copy of {partitions}, which would come back without messages", confirm
     elif kind == Kind.CUT:
-        text = f"Copy the deleted segments back from {others}. To keep only the newer messages, confirm with {CONFIRM}"
-        reason = f"old segments of {partitions} were deleted there, and {others} may lack its newest messages"
-        yield reason, NextStep(text, AGAIN, {CONFIRM: name})
+        for node in sorted(ids):
+            cut = (loss.partition for loss in losses if node in loss.others)
+            yield explain_cut(known, node, {partition: find_copies(partition, action.disks) for partition in cut})
     elif kind == Kind.WAITS:
         reason = f"there is no leader for {partitions}, and Kafka waits for {others or 'a replica in sync'}"
         serves = all(known.serving(loss.partition) - {action.broker} for loss in losses)
         yield reason, advise_start(known, ids) if ids and ids <= set(action.disks) else elect if serves else confirm
     else:
-        step = NextStep(
-            f"Stop Kafka on {others} (sudo systemctl stop kafka), then run again without --limit", AGAIN, limit=NO_LIMIT
-        )
-        yield f"Kafka would then let {others} lead {partitions}, with less than the best copy has", step
+        yield f"Kafka would then let {others} lead {partitions}, with less than the best copy has", advise_stop(known, ids)
 
 
 def _compare(action: Start, known: Known, loss: Loss) -> str:

@@ -14,7 +14,7 @@ from enum import Enum, auto
 from typing import NamedTuple, Optional
 
 from .._base.canary import TOPIC as CANARY
-from .actions import Copies, Known, Start
+from .actions import Copies, Copy, Known, Start
 from .ranking import find_copies, find_cut, is_short, rank_copies
 
 
@@ -34,7 +34,7 @@ class Kind(Enum):
     GONE = auto()
     """No broker has a copy."""
     CUT = auto()
-    """It has the newest messages, and only other copies have the older ones."""
+    """The copy with the newest messages has lost old segments, which other copies still have."""
     WAITS = auto()
     """It has no copy, and the partition waits for another broker. It would lead only if the topic allows unclean elections."""
     LETS_LEAD = auto()
@@ -84,32 +84,79 @@ def _is_damaged(action: Start, partition: Copies) -> bool:
 
 def find_losses(action: Start, known: Known) -> list[Loss]:
     """Return what speaks against the start; nothing if it is safe."""
-    is_unclean = not action.runs and not action.disks[action.broker].is_clean
-    is_unclean = is_unclean or must_start_unclean(action, known)
+    is_unclean = not (action.runs or action.disks[action.broker].is_clean) or must_start_unclean(action, known)
     found: list[Loss] = []
     for partition in select_exposed(known, action.broker, action.runs):
-        loss = _judge_copy(action, known, partition)
-        found += [loss] if loss else _find_follower_losses(action, known, partition) if is_unclean else []
+        if loss := _judge_copy(action, known, partition):
+            found.append(loss)
+        elif is_unclean:
+            found += _find_follower_losses(action, known, partition)
     return found
 
 
 def _judge_copy(action: Start, known: Known, partition: Copies) -> Optional[Loss]:
-    broker, own = action.broker, find_copies(partition, action.disks).get(action.broker)
-    is_behind = own is not None and own.offset < own.committed
+    broker = action.broker
     if not _is_damaged(action, partition):
-        unread = _find_unread(action, partition)
-        is_hurt = own is not None and (own.is_cut or is_behind) and _may_lead(partition, broker)
-        return (
-            Loss(Kind.UNREAD, partition, unread)
-            if is_hurt and unread and not _is_given_up(action, known, partition)
-            else None
-        )
+        return _judge_whole(action, known, partition)
+    if partition.leader < 0 or known.is_recorded or (action.runs and partition.leader == broker):
+        return _judge_short(action, known, partition)
     is_counted = broker in partition.isr or (broker in known.unfenced and broker in partition.elr)
-    if is_counted and partition.leader >= 0 and not action.runs and not known.is_recorded:
-        return Loss(Kind.COUNTED, partition)
-    if partition.leader not in (-1, broker) and not known.is_recorded:
-        return None
-    return _judge_short(action, known, partition)
+    return Loss(Kind.COUNTED, partition) if is_counted and not action.runs else None
+
+
+def _judge_whole(action: Start, known: Known, partition: Copies) -> Optional[Loss]:
+    """Judge a copy that is as good as all that were read. Its own files may still show that it has lost something."""
+    own, unread = action.disks[action.broker].copies[partition.name], _find_unread(action, partition)
+    is_hurt = own.is_cut or own.offset < own.committed
+    if is_hurt and unread and _may_lead(partition, action.broker) and not _is_given_up(action, known, partition):
+        return Loss(Kind.UNREAD, partition, unread)
+    return None
+
+
+def _judge_short(action: Start, known: Known, partition: Copies) -> Optional[Loss]:
+    """Judge a short copy of a partition that no other broker leads."""
+    is_given_up, unread = _is_given_up(action, known, partition), _find_unread(action, partition)
+    serving = known.serving(partition) - {action.broker}
+    copies = _select_counting(action, known, partition)
+    ranks = rank_copies(partition, copies)
+    best = max(ranks, key=lambda node: (ranks[node], node == action.broker, node in serving), default=None)
+    if best is None and not unread:
+        return None if is_given_up else Loss(Kind.GONE, partition)
+    if best is not None and copies[best].left_in:
+        return Loss(Kind.LEFT, partition, frozenset({best}))
+    if not _may_lead(partition, action.broker):
+        return _judge_waiting(action, known, partition)
+    if best in find_cut(copies) and partition.topic not in action.confirmed:
+        return Loss(Kind.CUT, partition, frozenset({best}))
+    if best not in (None, action.broker):
+        return Loss(Kind.BETTER_SERVES if best in serving else Kind.BETTER_STOPPED, partition, frozenset({best}))
+    if unread & serving:
+        return Loss(Kind.BETTER_SERVES, partition, unread & serving)
+    return Loss(Kind.UNREAD, partition, unread) if unread and not is_given_up else None
+
+
+def _select_counting(action: Start, known: Known, partition: Copies) -> dict[int, Copy]:
+    """Return the copies that are not given up.
+
+    One with messages always counts, unless it has left kafka_log_dirs and its topic is named. The name of the host is not enough for
+    that: it may have been given for another partition.
+    """
+    copies = find_copies(partition, action.disks)
+    if not _is_given_up(action, known, partition):
+        return copies
+    is_named = partition.topic in action.confirmed
+    return {node: copy for node, copy in copies.items() if copy.offset and not (copy.left_in and is_named)}
+
+
+def _judge_waiting(action: Start, known: Known, partition: Copies) -> Optional[Loss]:
+    """Judge a short copy that only an unclean election would choose. It is held only if it is empty, and the start changes nothing else."""
+    own, serving = action.disks[action.broker].copies.get(partition.name), known.serving(partition) - {action.broker}
+    # A last known leader that runs waits for the eligible replicas, and so perhaps for this very start.
+    awaited = partition.awaited - serving - {action.broker}
+    is_empty = own is None or bool(own.left_in)
+    if is_empty and (awaited or not partition.awaited & serving) and (serving or not _is_given_up(action, known, partition)):
+        return Loss(Kind.WAITS, partition, awaited)
+    return None
 
 
 def _may_lead(partition: Copies, broker: int) -> bool:
@@ -123,36 +170,6 @@ def _is_given_up(action: Start, known: Known, partition: Copies) -> bool:
 
 def _find_unread(action: Start, partition: Copies) -> frozenset[int]:
     return frozenset(partition.replicas).difference(action.disks)
-
-
-def _judge_short(action: Start, known: Known, partition: Copies) -> Optional[Loss]:
-    """Judge a short copy of a partition that no other broker leads."""
-    broker, is_given_up = action.broker, _is_given_up(action, known, partition)
-    found = find_copies(partition, action.disks)
-    # A confirmation gives up what no run can reach, and never a copy with messages on a broker that can be started.
-    copies = {node: copy for node, copy in found.items() if not is_given_up or (copy.offset and not copy.left_in)}
-    serving = known.serving(partition) - {broker}
-    ranks, unread = rank_copies(partition, copies), _find_unread(action, partition)
-    best = max(ranks, key=lambda node: (ranks[node], node == broker, node in serving), default=None)
-    if best is not None and copies[best].left_in:
-        return Loss(Kind.LEFT, partition, frozenset({best}))
-    if best is None and not unread:
-        return None if is_given_up else Loss(Kind.GONE, partition)
-    if not _may_lead(partition, broker):
-        is_empty = broker not in found or bool(found[broker].left_in)
-        awaited = partition.awaited - {broker}
-        return Loss(Kind.WAITS, partition, awaited) if is_empty and (serving or not is_given_up) else None
-    if best not in (None, broker):
-        return Loss(Kind.BETTER_SERVES if best in serving else Kind.BETTER_STOPPED, partition, frozenset({best}))
-    if unread & serving:
-        return Loss(Kind.BETTER_SERVES, partition, unread & serving)
-    if is_given_up:
-        return None
-    return (
-        Loss(Kind.CUT, partition, frozenset(copies) - find_cut(copies))
-        if copies
-        else Loss(Kind.UNREAD, partition, unread)
-    )
 
 
 def _find_follower_losses(action: Start, known: Known, partition: Copies) -> Iterator[Loss]:

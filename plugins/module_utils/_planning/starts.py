@@ -5,14 +5,14 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
-from .._base.next_step import Refusal, list_steps
+from .._base.next_step import AGAIN, NO_LIMIT, NextStep, Refusal, list_steps
 from .._guard.actions import Known
 from .._guard.known import parse_known
-from .._guard.start_refusals import advise_replacement
+from .._guard.start_refusals import START, advise_replacement, lead_to_replace
 from .._host.installation import find_predecessor
 from .._host.replicas import parse_disks
 from .._model.model import Model, Node
@@ -31,6 +31,11 @@ def is_held(node: Node, results: HostResults) -> bool:
     """Return whether a broker is held back now, and may be released: one in maintenance stays as it is."""
     is_skipped = node.maintenance or results.read_part("report", "report", "kafka_masked")
     return not is_skipped and bool(results.hold.get("held", results.read_part("report", "report", "kafka_held")))
+
+
+def _is_blank(report: dict[str, Any]) -> bool:
+    recorded = (report["manifest"] or {}).get("directories")
+    return recorded is None or any(item["path"] in recorded and not item["meta"] for item in report["directories"])
 
 
 @dataclass(frozen=True)
@@ -147,6 +152,7 @@ class Starts:
         starting, unclean = ([known.name(node) for node in ids] for ids in (planned.starting, planned.unclean))
         stopped = [host for host, runs in self.candidates.items() if not runs]
         refusals = self._find_unnamed(known) or ([] if self._can_go_on(known, planned) else planned.refusals)
+        refusals = [Refusal(reason, self._fit_step(step)) for reason, step in refusals]
         return {
             "starting": self._limit_voters(starting) if self.moment == RELEASE else starting,
             "unclean": unclean,
@@ -159,6 +165,18 @@ class Starts:
             "lines": [f"{self.nodes[0].cluster}: {refusal.reason}." for refusal in refusals],
             "next_steps": list_steps(refusal.step for refusal in refusals),
         }
+
+    @cached_property
+    def blank(self) -> list[str]:
+        """The hosts that had lost a directory, or their manifest, when the run began."""
+        return [node.name for node in self.nodes if node.name in self.reports and _is_blank(self.reports[node.name])]
+
+    def _fit_step(self, step: NextStep) -> NextStep:
+        """Return a step with a playbook that accepts the blank hosts, and starts brokers."""
+        if self.own.read_part("preflight", "nodes", self.host) is None:
+            # A recovery has done its part by now.
+            return lead_to_replace(replace(step, playbook=START) if step.playbook == AGAIN else step, self.blank)
+        return replace(step, playbook=AGAIN, limit=NO_LIMIT) if step.playbook == START and self.blank else step
 
     def _can_go_on(self, known: Known, planned: Round) -> bool:
         """Return whether the run starts a node, after which it asks again."""
@@ -176,4 +194,5 @@ class Starts:
         unknown = (host for host in self.candidates if self.own.read_part("preflight", "nodes", host, "is_unknown"))
         ids = [node for host in unknown if (node := self.model.nodes[host].node_id) in self.view.get("holders", ())]
         reason = f"{known.list_nodes(ids)} has replicas, but its host is blank: it was reinstalled, and its data disks may not be mounted"
-        return [Refusal(reason, advise_replacement(known.join_nodes(ids)))] if ids and self.moment == PLAN else []
+        step = advise_replacement(",".join(dict.fromkeys([*map(known.name, ids), *self.blank])))
+        return [Refusal(reason, step)] if ids and self.moment == PLAN else []

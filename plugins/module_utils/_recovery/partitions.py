@@ -8,14 +8,14 @@ The best copy is the one with the highest epoch, and of these the longest: it ha
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple, Optional
 
 from .._base.next_step import AGAIN, NO_LIMIT, NextStep, Refusal
 from .._base.text import count_things, shorten_names
 from .._guard.actions import Copies, Copy, Disks, ElectUnclean, Known, list_partitions
-from .._guard.ranking import find_copies, has_spare_copy, is_short, rank_copies
-from .._guard.start_refusals import CONFIRM, WITHOUT, advise_election, advise_return, advise_start
+from .._guard.ranking import find_copies, find_cut, has_spare_copy, is_short, rank_copies
+from .._guard.start_refusals import CONFIRM, START, WITHOUT, advise_confirmation, advise_election, advise_return, advise_start, explain_cut
 from .._guard.verdict import START_NODES, judge_action
 
 SHOWN = 20
@@ -28,6 +28,8 @@ class Choice(NamedTuple):
     copies: dict[int, Copy]
     leader: Optional[int] = None
     needed: Optional[int] = None
+    cut: Optional[int] = None
+    """The broker with the best copy, if that first has to get its old segments back."""
 
 
 @dataclass(frozen=True)
@@ -60,6 +62,8 @@ def choose_leader(
     awaited = (node for node in copies if node in partition.awaited - serving and node not in given_up)
     needed = next((node for node in awaited if not is_short(partition, node, disks)), None)
     best = next(iter(copies), None)
+    if needed is None and best in find_cut(copies) and partition.topic not in lost and not copies[best].left_in:
+        return Choice(partition, copies, cut=best)
     if needed is None and best in serving and not copies[best].left_in:
         return Choice(partition, copies, leader=best)
     return Choice(partition, copies, needed=best if needed is None else needed)
@@ -76,7 +80,7 @@ def plan_election(
         return Election(["every partition has a leader. There is nothing to recover"])
     elected = [choice for choice in choices if choice.leader is not None]
     leaders = {choice.partition.name: next(iter(choice.copies)) for choice in elected}
-    others = list(_find_others(choices, known, given_up))
+    others = list(_find_others(choices, known, given_up, disks))
     lines = [
         f"{count_things(len(choices), 'partition')} without a leader",
         *(_describe_choice(choice, known, disks) for choice in choices[:SHOWN]),
@@ -112,17 +116,19 @@ def _describe_copy(copy: Copy) -> str:
     return f"epoch {copy.epoch}, offset {copy.offset}{cut}{f', left in {copy.left_in}' if copy.left_in else ''}"
 
 
-def _find_others(choices: list[Choice], known: Known, given_up: Collection[int]) -> Iterator[Refusal]:
-    """Yield the way for the partitions that get no leader here."""
+def _find_others(choices: list[Choice], known: Known, given_up: Collection[int], read: Collection[int]) -> Iterator[Refusal]:
+    """Yield the way for the partitions that get no leader here; `read` are the brokers whose disks were read."""
+    for node in sorted({choice.cut for choice in choices if choice.cut is not None}):
+        yield explain_cut(known, node, {choice.partition: choice.copies for choice in choices if choice.cut == node})
     waiting: dict[tuple[int, str], list[Copies]] = {}
-    for partition, copies, _leader, needed in choices:
+    for partition, copies, _leader, needed, _cut in choices:
         if needed is not None:
             waiting.setdefault((needed, copies[needed].left_in), []).append(partition)
     for (node, path), partitions in sorted(waiting.items()):
         name = known.name(node)
-        step = advise_return(name, path) if path else advise_start(known, [node])
+        step = replace(advise_return(name, path), playbook=START, limit="") if path else advise_start(known, [node])
         yield Refusal(
-            f"{name} still has its copy of {list_partitions(partitions)}, so no other is elected", _through_site(step)
+            f"{name} still has its copy of {list_partitions(partitions)}, so no other is elected", step
         )
         if node in given_up:
             step = NextStep(
@@ -139,12 +145,9 @@ def _find_others(choices: list[Choice], known: Known, given_up: Collection[int])
     gone = [choice.partition for choice in choices if not choice.copies]
     if gone:
         text = "Bring a disk back, or make its host reachable. Otherwise, site.yml says how to give the partitions up"
-        yield Refusal(f"no copy of {list_partitions(gone)} was found", NextStep(text, "site"))
-
-
-def _through_site(step: NextStep) -> NextStep:
-    """Return a step of the guard for this playbook, which starts no stopped broker."""
-    return NextStep(step.text, "site") if step.playbook == AGAIN else step
+        holders = {node for partition in gone for node in partition.replicas}
+        step = advise_confirmation(known.join_nodes(holders), START) if holders <= set(read) else NextStep(text, START)
+        yield Refusal(f"no copy of {list_partitions(gone)} was found", step)
 
 
 def _describe_loss(elected: list[Choice]) -> Iterator[str]:
@@ -168,7 +171,7 @@ def _find_unread(elected: list[Choice], known: Known, disks: Mapping[int, Disks]
 
 def _find_moving(elected: list[Choice], known: Known) -> Iterator[Refusal]:
     """Yield the partitions for which Kafka cannot be made to elect the best copy: a move in progress fixes the order of the replicas."""
-    for partition, _copies, leader, _needed in elected:
+    for partition, _copies, leader, *_others in elected:
         before = [
             node for node in partition.replicas[: partition.replicas.index(leader)] if node in known.serving(partition)
         ]

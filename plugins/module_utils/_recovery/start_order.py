@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 
 from .._base.next_step import Refusal
 from .._guard.actions import Disks, Known, Start
-from .._guard.start_refusals import advise_replacement, describe_losses
+from .._guard.start_refusals import CONFIRM, WITHOUT, advise_replacement, describe_losses
 from .._guard.starts import Kind, Loss, find_losses, must_start_unclean
 from .._guard.verdict import judge_action
 
@@ -64,6 +64,8 @@ def plan_round(
     refusals = [
         refusal for node, found in named.items() for refusal in describe_losses(starts[node], known, found, blocked)
     ]
+    # People take the first step, so those that give up the least come first.
+    refusals.sort(key=lambda refusal: (CONFIRM in refusal.step.variables, WITHOUT in refusal.step.variables))
     if blank and not refusals:
         reason = f"{known.list_nodes(blank)} cannot start before its directories are set up"
         refusals.append(Refusal(reason, advise_replacement(known.join_nodes(blank))))

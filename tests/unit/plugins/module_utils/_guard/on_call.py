@@ -5,8 +5,10 @@ from __future__ import annotations
 import copy
 import re
 import shlex
+from dataclasses import replace
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import split_items
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.next_step import join_variables
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._command_line import COLLECTION, Invocation, format_steps
 from tests.unit.plugins.module_utils._guard.runs import Command, Run
 from tests.unit.plugins.module_utils._guard.world import DEAD, GOOD, NODE
@@ -33,6 +35,8 @@ def read_first(command, steps):
 
 class Operator:
     """Lost disks never come back. With spares, a new one takes the place of a broken one; without, it leaves the list."""
+
+    is_mindful = True
 
     def __init__(self, world, chance, has_spares=True, run=Run):
         """`story` has what happened, for the message of a failed test."""
@@ -67,7 +71,9 @@ class Operator:
     def prepare_next(self, last, outcome):
         command, texts = read_first(last, outcome.steps)
         if not command:
-            return self.ask_doctor()
+            return self.ask_doctor(outcome)
+        if self.is_mindful and command.playbook == last.playbook:
+            command = replace(command, variables=join_variables(last.variables, command.variables))
         if asked := set(split_items(command.variables.get(CONFIRM))) - set(split_items(last.variables.get(CONFIRM))):
             assert all(map(self.has_lost_messages, asked)), f"asks to give up what intact disks have: {texts}"
         for text in texts:
@@ -75,42 +81,50 @@ class Operator:
             self.work_by_hand(text, command, outcome.lines)
         return command
 
-    def ask_doctor(self):
+    def ask_doctor(self, outcome):
         """No command was printed, but the cluster is not healthy."""
         hosts = self.world.hosts.values()
         failed = [host.name for host in hosts if host.failed]
+        if failed and not outcome.is_green and self.is_mindful:
+            self.stop_hosts([self.named[name] for name in failed], "")
         is_set_up = all(host.process == NODE and host.configured == host.listed for host in hosts)
         return Command("rolling_restart", limit=",".join(failed)) if failed and is_set_up else Command("site")
 
     def has_lost_messages(self, name):
         world = self.world
-        topics = (topic for topic, item in world.partitions.items() if self.named[name].id in item.replicas)
+        node = self.named[name].id if name in self.named else None
+        topics = (topic for topic, item in world.partitions.items() if topic == name or node in item.replicas)
         return any(world.acknowledged[topic] - world.find_stored(topic) for topic in topics)
 
     def find_hosts(self, text):
         return [self.named[name] for name in re.findall(HOST, text)]
 
     def work_by_hand(self, text, command, lines):
-        if text.startswith("Mount the disks that are missing"):
+        if found := re.match(r"Mount the new disks of (.*?)\. (.*)", text):
+            self.mend_disks(self.find_hosts(found[1]))
+            self.work_by_hand(found[2], command, lines)
+        elif text.startswith("Mount the disks that are missing"):
             self.mend_disks(self.find_hosts(command.variables["kafka_replace"]))
         elif text.startswith("Correct the problems"):
             self.correct_problems(lines)
-        elif text.startswith("Repair the failed directories"):
-            self.mend_disks(self.find_hosts(text))
         elif found := re.match(r"Stop Kafka on (.*?) \(sudo", text):
-            for host in self.find_hosts(found[1]):
-                self.world.stop(host.id)
+            self.stop_hosts(self.find_hosts(found[1]), text)
         elif found := re.match(rf"Put (\S+) back into kafka_log_dirs of ({HOST})", text):
             self.return_directory(self.named[found[2]], found[1])
         elif found := re.match(rf"Copy these folders.* of ({HOST}), in place of its own: (.*)", text):
             for topic, source in re.findall(rf"(\w+)-0 from ({HOST})", found[2]):
                 self.copy_folder(topic, self.named[source], self.named[found[1]])
-        elif found := re.match(rf"Copy the deleted segments back to ({HOST}).*?: (.*)", text):
-            for topic, source in re.findall(rf"(\w+)-0 from ({HOST})", found[2]):
-                self.copy_segments(topic, self.named[source], self.named[found[1]])
         else:
             assert text.startswith(NO_WORK), f"the operator does not know what to do: {text}"
         assert not self.world.find_lost(), "messages are lost by the advice"
+
+    def stop_hosts(self, hosts, text):
+        for host in hosts:
+            self.world.stop(host.id)
+        if "Repair its failed directories" in text:
+            self.mend_disks(hosts)
+        for topic, source in re.findall(rf"(\w+)-0 from ({HOST})", text):
+            self.copy_segments(topic, self.named[source], hosts[0])
 
     def mend_disks(self, hosts):
         for host in hosts:

@@ -128,10 +128,12 @@ class Run:
         self.roll([host for host in self.hosts if host.process == NODE])
 
     def recover_partitions(self):
+        self.world.notice(self.shuffle(self.world.hosts))
+        self.world.write_off()
         self.hosts = [host for host in self.hosts if host.is_broker]
         self.reader = self.hosts[0]
         for host in self.hosts:
-            self.register(host, report={"report": readers.report_host(self.world, host)})
+            self.register(host, report={"report": {**readers.report_host(self.world, host), "directories": []}})
         for _round in range(ROUNDS):
             election = self.elect()
             if election["held"]:

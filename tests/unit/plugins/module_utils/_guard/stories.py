@@ -24,13 +24,20 @@ class Story:
         self.title = f"Story({layout!r}, {has_elr}, {seed}), {'with' if self.operator.has_spares else 'no'} spare disks"
 
     def tell(self, events=6):
-        """Return how many runs the way out took after the first refusal."""
+        """Let up to some events happen. Return how many runs the way out took after the first refusal."""
         kinds = [self.work, self.stop, self.hurt, self.hurt, self.fail_power, self.boot, self.edit, self.move, self.begin]
+        return self.play([self.chance.choice(kinds) for _event in range(self.chance.randint(1, events))], self.choose_command)
+
+    def tell_one(self):
+        """The same for one accident, after which the operator runs site.yml."""
+        return self.play([self.work, self.chance.choice([self.hurt, self.fail_power, self.fail_power, self.lose_two])], lambda: Command("site"))
+
+    def play(self, events, choose_command):
         try:
-            for _event in range(self.chance.randint(1, events)):
-                self.chance.choice(kinds)()
+            for event in events:
+                event()
             self.operator.story.append("--- the way out ---")
-            return self.operator.follow(self.choose_command())
+            return self.operator.follow(choose_command())
         except AssertionError as problem:
             raise AssertionError("\n".join([str(problem).splitlines()[0], self.title, *self.operator.story])) from None
 
@@ -78,6 +85,11 @@ class Story:
             self.hurt(host)
         for host in order[: self.chance.randrange(len(order))]:
             self.boot(host)
+
+    def lose_two(self):
+        """Of combined nodes, that is a majority."""
+        for host in self.chance.sample(self.world.brokers, 2):
+            self.happen(self.world.lose_host, host.id, self.chance.random() < 0.5)
 
     def boot(self, host=None):
         """Systemd starts a node. No guard can prevent what that loses, unless a run has prepared it and nothing has happened since."""

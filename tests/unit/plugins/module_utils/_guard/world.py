@@ -100,6 +100,8 @@ class Host:
     """The topics that were in them."""
     is_hurt: bool = False
     """Whether an accident has changed its disks since a run last judged them."""
+    is_unseen: bool = False
+    """Whether it has booted with such disks while there was no quorum. No run judges a process that waits for one."""
 
     @property
     def name(self):
@@ -253,6 +255,7 @@ class World:
         data = [] if host.hold else [host.look(path) for path in host.configured]
         topics = [topic for directory in data if directory.state == GOOD for topic in directory.logs]
         if all(item.id for item in data) and len(topics) == len(set(topics)) and (not data or _has_good(data)):
+            host.is_unseen = host.is_hurt and not self.has_quorum
             host.process, host.is_registered, host.offline = host.hold or NODE, False, set()
             host.failed = {path for path in host.configured if host.look(path).state != GOOD}
             self._register()
@@ -283,6 +286,9 @@ class World:
 
     def move(self, topic, target):
         item = self.partitions[topic]
+        if set(target) == set(item.replicas):
+            item.replicas = list(target)
+            return
         self.state.moves[topic] = [node for node in target if node not in item.replicas], list(target)
         item.replicas = [*target, *(node for node in item.replicas if node not in target)]
         for node in self.state.moves[topic][0]:
@@ -357,6 +363,7 @@ class World:
         for topic, item in self.partitions.items():
             leads = item.leader >= 0 and self.hosts[item.leader].serves(topic)
             kept = self.hosts[item.leader].find_log(topic).messages if leads else self.find_stored(topic)
+            self.owed[topic] &= kept if leads and self.hosts[item.leader].is_unseen else self.owed[topic]
             lost |= {topic: missing} if (missing := self.owed[topic] - kept) else {}
         return lost
 
