@@ -148,6 +148,7 @@ internal:
     - data_questions
     - differing_components
     - differing_hosts
+    - doctor_copies
     - doctor_questions
     - doctor_readers
     - election_plan

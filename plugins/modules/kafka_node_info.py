@@ -34,6 +34,10 @@ status:
   contains:
     state: {description: "State of the unit in systemd, such as C(active running) or C(failed failed).", type: str}
     masked: {description: Whether the unit is masked., type: bool}
+    held:
+      description: C(stopped), or C(controller) if the node may run as a controller meanwhile.
+      returned: if a run holds the broker back
+      type: str
     restarts: {description: How often systemd has restarted the process automatically., type: int}
     pid: {description: "The process, 0 if there is none.", type: int}
     version: {description: "The version of the running process, empty if unknown.", type: str}
@@ -56,6 +60,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils._host import process as _process
 from ..module_utils._host import process_state as _loaded_state
 from ..module_utils._host import recovery as _recovery
+from ..module_utils._host.hold import read_hold
 from ..module_utils._host.info import is_masked, parse_assignments
 from ..module_utils._run import lock as _cluster_lock
 
@@ -73,8 +78,9 @@ def status(module: AnsibleModule) -> dict[str, Any]:
     """Read everything."""
     _code, out, _err = module.run_command(["systemctl", "show", f"--property={PROPERTIES}", UNIT])
     unit = parse_assignments(out)
-    pid = int(unit.get("MainPID") or 0)
+    pid, held = int(unit.get("MainPID") or 0), read_hold()
     return {
+        **({"held": held} if held else {}),
         "state": f"{unit.get('ActiveState', 'unknown')} {unit.get('SubState', '')}".strip(),
         "masked": is_masked(UNIT, unit.get("LoadState", "")),
         "restarts": int(unit.get("NRestarts") or 0),

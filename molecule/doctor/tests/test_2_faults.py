@@ -14,6 +14,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, load_pem_priv
 from tests.lab.accidents import wait_until_whole
 from tests.lab.doctor import RESTART, ask_doctor, plant
 from tests.lab.live import look_again, wait_for
+from tests.lab.power_failure import read_cluster
 
 testinfra_hosts = ["ansible://broker-1"]
 AUTHORITY = Path(__file__).resolve().parents[3] / "inventories/example/.kafka_tls/orders"
@@ -116,7 +117,32 @@ def test_a_lost_quorum(live):
             live.run("controller-3", stop[1])
     assert visit.first == ("kafka_stopped", ["controller-1", "controller-3"])
     assert visit.report["problems"][0]["effects"] == ["the quorum is lost"]
+    assert visit.report["problems"][0]["command"].endswith(" kraftops.kafka.site")
     assert "no broker has current metadata" in visit.report["unchecked"][0]
+
+
+def test_a_partition_that_waits_for_a_broker_without_its_folder(live):
+    """Nothing starts broker-3 before its folder is back."""
+    folder, asked = "/var/lib/kafka/data/pinned-0", live.brokers[:1]
+    live.run(
+        "broker-1", "kafka-topics --create --topic=pinned --replica-assignment=13:12 --config=min.insync.replicas=1"
+    )
+    live.run("broker-1", f"seq 100 | {live.kcat} -P -t pinned -X acks=all")
+    try:
+        live.run("broker-2", "systemctl stop kafka")
+        with plant(
+            live, "broker-3", f"systemctl stop kafka; mv {folder} /root", f"mv /root/pinned-0 {folder}; {RESTART}"
+        ):
+            live.run("broker-2", RESTART)
+            wait_for("broker-2 to serve", 60, lambda: (known := read_cluster(asked)) and 12 in known.unfenced)
+            visit = ask_doctor()
+    finally:
+        live.run("broker-1", "kafka-topics --delete --topic=pinned")
+    first = visit.report["problems"][0]
+    assert visit.first == ("copy_short", ["broker-3"])
+    assert "pinned-0 is missing there, while broker-2 ends at offset 100" in first["evidence"][0]
+    assert first["command"].endswith(" kraftops.kafka.recover_partitions -e kafka_recover_without=broker-3")
+    assert visit.list_rules("problems")[1] == "kafka_stopped"
 
 
 def test_a_frozen_host_that_comes_first(live):

@@ -57,6 +57,10 @@ class Host:
     """Of kafka_symptom_info."""
     failed: Mapping[str, Any] = field(default_factory=dict)
     """Ansible's result of the first of them that did not run."""
+    waiting: Mapping[str, Any] = field(default_factory=dict)
+    """Of kafka_offline_info."""
+    copies: Mapping[str, Any] = field(default_factory=dict)
+    """Of kafka_replica_info."""
 
     @property
     def is_silent(self) -> bool:
@@ -84,6 +88,11 @@ class Host:
     def runs(self) -> bool:
         """Whether Kafka has a process."""
         return bool(self.unit.get("pid"))
+
+    @property
+    def held(self) -> str:
+        """How its broker is held back, if it is. A node that runs nevertheless is only a controller."""
+        return str(self.report.get("kafka_held", ""))
 
     @property
     def answers(self) -> bool:
@@ -205,7 +214,8 @@ def _describe_host(model: Model, name: str, results: Optional[HostResults]) -> H
     reads = {"report": results.report} if name in model.nodes else {}
     reads["symptoms"] = results.symptoms
     failed = next((answer for key, answer in reads.items() if key not in answer), {})
-    return Host(*known, True, results.report.get("report", {}), results.symptoms.get("symptoms", {}), failed)
+    report, symptoms = results.report.get("report", {}), results.symptoms.get("symptoms", {})
+    return Host(*known, True, report, symptoms, failed, results.waiting, results.waiting_copies)
 
 
 def choose_readers(cases: Iterable[Case]) -> dict[str, list[str]]:
@@ -213,7 +223,8 @@ def choose_readers(cases: Iterable[Case]) -> dict[str, list[str]]:
     readers = {}
     for case in cases:
         brokers = [host for host, node in case.nodes if node.is_broker]
-        good = [host for host in brokers if host.follows] or [host for host in brokers if host.answers]
+        answering = [host for host in brokers if host.answers and not host.held]
+        good = [host for host in answering if host.follows] or answering
         good = good or [host for host in brokers if host.report.get("kafka_active") and not host.symptoms]
         # A broker that Ansible has not read may still answer another node.
         able = good or [

@@ -8,11 +8,12 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from .._base.problems import list_hosts
-from . import rules_clients, rules_cluster, rules_hosts, rules_network, rules_processes
+from . import rules_clients, rules_cluster, rules_copies, rules_hosts, rules_network, rules_processes
 from .case import Case
+from .copies import list_unread
 from .rule import Finding, Rule, Stage
 
-FILES = (rules_hosts, rules_processes, rules_network, rules_cluster, rules_clients)
+FILES = (rules_hosts, rules_copies, rules_processes, rules_network, rules_cluster, rules_clients)
 RULES = sorted(
     (rule for file in FILES for rule in vars(file).values() if isinstance(rule, Rule)), key=lambda rule: rule.stage
 )
@@ -103,6 +104,7 @@ def list_unchecked(case: Case) -> list[str]:
     return [
         *(f"{what} on {list_hosts(names)}: {why}" for (what, why), names in hosts.items()),
         *_list_cluster_gaps(case),
+        *list_unread(case),
     ]
 
 

@@ -21,6 +21,7 @@ from .._base.identity import NODE_FILE
 from .._canary.result import read_round
 from .._host import journal, process_state
 from .._host.certificate import find_expiry, read_certificate
+from .._host.hold import CONTROLLER, read_hold
 from .._host.info import find_container, read_text
 from .._host.metadata_log import read_metadata_log
 from .._host.mounts import mountpoint_of
@@ -201,7 +202,8 @@ def _count_files(pid: int) -> int:
 def ask_node(asked: Questions) -> dict[str, Any]:
     """Return whether this host's node answers, its undeclared verbose loggers, and its view of the quorum."""
     node = asked["node"]
-    own = Endpoint.parse(node["broker"] or node["controller"])
+    is_controller_only = node["controller"] and read_hold() == CONTROLLER
+    own = Endpoint.parse(node["controller"] if is_controller_only else node["broker"] or node["controller"])
     found: dict[str, Any] = {"error": "", "verbose": {}, "quorum": None, "astray": ""}
     try:
         with AdminNode(own, LIBRARY, TIMEOUT_MS) as wire:

@@ -4,11 +4,13 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from enum import IntEnum
 from typing import NamedTuple
 
+from .._base.next_step import NextStep
 from .case import Case
 
 
@@ -53,6 +55,12 @@ class Rule:
     def name(self) -> str:
         """Its name in the JSON report: that of the function, without the verb."""
         return self.check.__name__.partition("_")[2]
+
+
+def format_step(step: NextStep) -> str:
+    """Return a step that names its playbook as the command of a finding."""
+    variables = (word for name, value in step.variables.items() for word in ("-e", f"{name}={value}"))
+    return PLAYBOOK + shlex.join([step.playbook, *variables, *(["--limit", step.limit] if step.limit else [])])
 
 
 def make_rule(stage: Stage, runbook: str) -> Callable[[Check], Rule]:

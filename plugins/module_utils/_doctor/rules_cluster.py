@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 
 from .._admin.topics import Partition
 from .._balance.cluster import Broker, Layout, Placed, Wishes, crowded_racks, rack_rule
+from .._base.internal_topics import INTERNAL_TOPICS
 from .._base.text import count_things, shorten_names
 from .._config.voter_addresses import plan_return
 from .._rolling.snapshot import format_ids
@@ -91,7 +92,7 @@ def find_broker_fenced(case: Case) -> Iterator[Finding]:
     """Find brokers that answer, although the controllers do not count on them."""
     state = case.state
     for host, node in case.nodes if state and not state.stale else ():
-        if state and node.is_broker and host.answers and node.node_id not in state.serving:
+        if state and node.is_broker and host.answers and not host.held and node.node_id not in state.serving:
             evidence = [host.read_part("answer", "astray") or "the active controller does not list it as serving"]
             advice = "Check its way to the controllers, and its pauses in gc.log"
             yield Finding([host.name], "the broker runs, but is fenced", evidence, advice, f"{PLAYBOOK}logs")
@@ -119,7 +120,7 @@ def describe_partitions(
 @make_rule(Stage.PARTITION, "KafkaOfflinePartitions")
 def find_partitions_offline(case: Case) -> Iterator[Finding]:
     """Find partitions without a leader."""
-    advice = "Bring their brokers back. This playbook only shows which copies are left"
+    advice = f"{FIRST}, and start brokers only with site.yml. This playbook shows which copies are left"
     return describe_partitions(
         case, lambda _state, partition: partition.leader < 0, "offline", advice, "recover_partitions"
     )
@@ -177,8 +178,14 @@ def find_partitions_moving(case: Case) -> Iterator[Finding]:
 def find_no_spare_replica(case: Case) -> Iterator[Finding]:
     """Find topics that any restart stops. With one broker, that is no news."""
     state = case.state
-    if state and sum(node.is_broker for _host, node in case.nodes) > 1:
-        weak = [item for item in state.partitions if len(item.replicas) <= state.find_minimum(item)]
+    if state is None or sum(node.is_broker for _host, node in case.nodes) < 2:
+        return
+    found = [item for item in state.partitions if len(item.replicas) <= state.find_minimum(item)]
+    for is_internal, noun, advice, playbook in (
+        (False, "topic", "Add replicas in kafka_topics", "what_if"),
+        (True, "internal topic", "Plan the moves that give them kafka_replication_factor replicas", "balance"),
+    ):
+        weak = [item for item in found if (item.topic in INTERNAL_TOPICS) == is_internal]
         topics = {item.topic: (len(item.replicas), state.min_isr.get(item.topic, 1)) for item in weak}
         evidence = [
             f"{topic}: {count_things(count, 'replica')}, min.insync.replicas {least}"
@@ -186,8 +193,8 @@ def find_no_spare_replica(case: Case) -> Iterator[Finding]:
         ]
         if weak:
             hosts = case.name_nodes(replica for item in weak for replica in item.replicas)
-            what = f"{count_things(len(topics), 'topic')} cannot spare a replica: the loss of one broker stops acks=all"
-            yield Finding(hosts, what, evidence, "Add replicas in kafka_topics", f"{PLAYBOOK}what_if")
+            what = f"{count_things(len(topics), noun)} cannot spare a replica: the loss of one broker stops acks=all"
+            yield Finding(hosts, what, evidence, advice, PLAYBOOK + playbook)
 
 
 @make_rule(Stage.RISK, "KafkaPlacementViolated")

@@ -25,6 +25,9 @@ NO_SPACE = re.compile(r"No space left on device|No usable temporary directory")
 # From this difference on, certificates and retention go wrong.
 FAR_SECONDS = 60
 DAY = 86400
+LOST_DISK = (
+    "With a new disk, use replace.yml. To go on without a data disk, take it out of kafka_log_dirs and run site.yml"
+)
 
 
 def count_reached(case: Case, host: Host) -> tuple[int, int]:
@@ -136,7 +139,10 @@ def find_directory_unusable(case: Case) -> Iterator[Finding]:
         for disk in (disk for disk in member.disks if disk.record):
             if own := [problem for problem in problems if problem.value == disk.path]:
                 fix = own[0].fix.partition(". If this is intended")[0]
-                advice = f"{fix}, then restart Kafka. If the disk is lost, use replace.yml"
+                start = f"restart Kafka with rolling_restart.yml --limit {host.name}"
+                advice = (
+                    f"{fix}. Then {start if host.runs and not host.held else 'start Kafka with site.yml'}. {LOST_DISK}"
+                )
                 evidence, command = (
                     [f"{disk.path} {problem.why}" for problem in own],
                     f"findmnt --target {shlex.quote(disk.path)}; lsblk -f",
@@ -151,7 +157,7 @@ def find_disk_errors(case: Case) -> Iterator[Finding]:
         quotes = [text for _time, text in host.read_part("kernel", "messages") or [] if "Killed process" not in text]
         quotes += re.findall(r".*(?:Input/output error|Structure needs cleaning).*", host.errors)
         if quotes:
-            advice = "Check the disk. If it is lost, use replace.yml"
+            advice = f"Check the disk. {LOST_DISK}"
             yield Finding(
                 [host.name],
                 "a disk reports errors",

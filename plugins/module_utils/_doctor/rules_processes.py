@@ -7,17 +7,22 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Optional
 
+from .._base.next_step import NextStep
 from .._base.text import count_things
 from .._base.units import format_duration, format_size
+from .._guard.start_refusals import advise_replacement
+from .._host.hold import STOPPED
 from .._host.recovery import describe_recovery
 from .._preflight.services import check_ports
 from .._run.lock import describe_lock
 from .case import Case, Host
 from .questions import KAFKA
-from .rule import PLAYBOOK, Finding, Stage, make_rule
+from .rule import PLAYBOOK, Finding, Stage, format_step, make_rule
+from .rules_hosts import LOST_DISK
 
 JOURNAL = "sudo journalctl -u kafka -n 50"
-START = "sudo systemctl reset-failed kafka; sudo systemctl start kafka"
+# Unlike systemctl, it compares a broker's copies with the others first.
+START = f"{PLAYBOOK}site"
 # A node that does not answer for so long after its start is no longer just starting.
 START_SECONDS = 180
 
@@ -110,15 +115,9 @@ def find_kafka_stopped(case: Case) -> Iterator[Finding]:
             )
         elif unit["masked"] or node.maintenance:
             why = "its unit is masked" if unit["masked"] else "kafka_maintenance is set"
-            command = f"sudo systemctl unmask --runtime kafka; {START}"
-            yield Finding(
-                [host.name],
-                "Kafka is stopped for maintenance",
-                [why, *evidence],
-                "Start it when the work is done",
-                command,
-            )
-        else:
+            advice = "When the work is done, remove kafka_maintenance or the mask (sudo systemctl unmask --runtime kafka), and start it"
+            yield Finding([host.name], "Kafka is stopped for maintenance", [why, *evidence], advice, START)
+        elif host.held != STOPPED:
             yield Finding(
                 [host.name], "Kafka is stopped", evidence, "Start it, unless someone has stopped it on purpose", START
             )
@@ -147,6 +146,16 @@ def find_kafka_recovering(case: Case) -> Iterator[Finding]:
             )
 
 
+def advise_directories(host: Optional[Host], paths: list[str]) -> NextStep:
+    """Return the step for a broker with failed directories. Kafka would not start again with a blank one."""
+    if host is None:
+        return NextStep("Add the broker to the inventory, and ask again", "doctor")
+    if any(found["path"] in paths and not found["meta"] for found in host.report.get("directories", [])):
+        return advise_replacement(host.name)
+    text = f"Repair the disk or its permissions, then restart the broker with this command. {LOST_DISK}"
+    return NextStep(text, "rolling_restart", limit=host.name)
+
+
 @make_rule(Stage.PROCESS, "KafkaOfflineLogDir")
 def find_directory_offline(case: Case) -> Iterator[Finding]:
     """Find data directories that a running broker has given up."""
@@ -154,10 +163,8 @@ def find_directory_offline(case: Case) -> Iterator[Finding]:
         hosts = case.name_nodes([node_id])
         errors = case.hosts[hosts[0]].read_part("logs", "errors") if hosts[0] in case.hosts else None
         evidence = ["the broker reports a storage error for it", *(error["text"] for error in (errors or [])[:1])]
-        advice = "Repair the disk or its permissions, and restart the broker"
-        yield Finding(
-            hosts, f"Kafka has taken {', '.join(paths)} offline", evidence, advice, "sudo systemctl restart kafka"
-        )
+        step = advise_directories(case.hosts.get(hosts[0]), paths)
+        yield Finding(hosts, f"Kafka has taken {', '.join(paths)} offline", evidence, step.text, format_step(step))
 
 
 @make_rule(Stage.NODE, "KafkaNodeDown")
@@ -187,7 +194,7 @@ def find_kafka_not_answering(case: Case) -> Iterator[Finding]:
                 [host.name], "Kafka is starting, or waits for the quorum", evidence, advice, f"{PLAYBOOK}doctor"
             )
         else:
-            advice = "Look for long pauses in gc.log and for a lack of CPU. Restart it if it stays so"
+            advice = "Look for long pauses in gc.log and for a lack of CPU. If it stays so, restart it with rolling_restart.yml --limit"
             yield Finding(
                 [host.name],
                 "Kafka runs but does not answer",

@@ -107,6 +107,8 @@ class HostResults:
     # The doctor, and what-if.
     symptoms = Registered()
     state = Registered()
+    waiting = Registered()
+    waiting_copies = Registered()
     bundle = Registered()
 
     def __init__(self, variables: Mapping[str, Any]) -> None:

@@ -71,6 +71,7 @@ def render_status(seen: Seen) -> list[str]:
     return [
         render_headline(seen),
         *render_table([list(COLUMNS), *(render_row(seen, node) for node in seen.nodes)]),
+        *held_lines(seen),
         *lock_lines(seen),
         *pending_lines(seen),
         *version_lines(seen),
@@ -136,7 +137,9 @@ def describe_state(seen: Seen, node: Node) -> str:
         words.append("masked")
     elif status["state"] != "active running":
         words.append(status["state"].replace(" ", "/").upper())
-    if node.is_broker and seen.summary.get("brokers"):
+    if status and status.get("held"):
+        words.insert(0, "HELD")
+    elif node.is_broker and seen.summary.get("brokers"):
         broker = seen.broker(node.node_id)
         words += ["FENCED"] if not broker or broker["fenced"] else []
     if node.is_controller and seen.quorum:
@@ -154,6 +157,20 @@ def voter_state(seen: Seen, node_id: int) -> list[str]:
     if voter is None:
         return ["NOT-A-VOTER"]
     return [] if voter["caught_up"] else ["BEHIND"]
+
+
+def held_lines(seen: Seen) -> list[str]:
+    """Return the brokers that a run has held back, if any."""
+    held = [
+        f"  {name} ({'runs as a controller only' if status['pid'] else 'stopped'})"
+        for name, status in seen.statuses.items()
+        if status.get("held")
+    ]
+    return (
+        ["held back, because their start could lose messages (site.yml starts them, or says why not):", *held]
+        if held
+        else []
+    )
 
 
 def lock_lines(seen: Seen) -> list[str]:

@@ -59,6 +59,15 @@
       timeout: "{{ 3 * kafka_doctor_timeout | int }}"
       when: inventory_hostname in __kafka_readers
 
+    - name: Doctor | Choose whom to ask about partitions without a leader
+      ansible.builtin.set_fact:
+        __kafka_copy_questions: "{{ __kafka_model | kraftops.kafka.doctor_copies(hostvars, ansible_play_hosts_all) }}"
+      run_once: true
+
+    - name: Read the copies of those partitions
+      ansible.builtin.include_tasks: copies.yml
+      when: __kafka_copy_questions.partitions | length > 0
+
 - name: Doctor | Show the findings
   kraftops.kafka.doctor_report:
     model: "{{ __kafka_model }}"

@@ -214,6 +214,7 @@ def replay(tmp_path: Path, validate: Callable[..., Outcome]) -> Callable[..., Re
         hosts: dict[str, dict[str, Any]] | None = None,
         recording: str = NEWEST,
         twins: dict[str, str] | None = None,
+        added: Iterable[Record] = (),
     ) -> Replayed:
         journal = tmp_path / "journal"
         journal.unlink(missing_ok=True)
@@ -222,7 +223,7 @@ def replay(tmp_path: Path, validate: Callable[..., Outcome]) -> Callable[..., Re
             "journal": str(journal),
             "changes": [asdict(change) for change in changes],
             "dies": dies or {},
-            "added": [asdict(record) for record in OPERATIONS],
+            "added": [asdict(record) for record in (*added, *OPERATIONS)],
             "twins": twins,
         }
         more, origin = tmp_path / "more.json", read_recording(recording)[0]

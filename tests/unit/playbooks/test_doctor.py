@@ -1,10 +1,16 @@
-"""doctor.yml and what_if.yml with bad options, and with hosts that do not answer."""
+"""doctor.yml and what_if.yml with bad options, with hosts that do not answer, and with a copy that is missing."""
 
 from __future__ import annotations
 
 import json
 import tarfile
 from pathlib import Path
+
+import pytest
+
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import write_state
+from tests.lab.answers import Record
+from tests.unit.plugins.patient import BROKERS, CONTROLLERS, Patient
 
 ROOT = Path(__file__).resolve().parents[3]
 EXAMPLE = ROOT / "inventories/example"
@@ -34,6 +40,45 @@ def test_with_all_hosts_down_there_is_a_report_and_a_bundle(validate, tmp_path):
     assert "the quorum of orders: no node could be asked" in done.output
     with tarfile.open(bundle) as archive:
         assert [Path(name).name for name in archive.getnames()] == ["findings.txt", "findings.json", "incomplete.txt"]
+
+
+def visit(replay, tmp_path, patient):
+    """Run the doctor with the patient's answers; return the problems, and the hosts that were asked about copies, by module."""
+    added = [
+        *(Record("kafka_symptom_info", [name], {"symptoms": found}) for name, found in patient.hosts.items()),
+        *(Record("kafka_replica_info", [name], found) for name, found in patient.copies.items()),
+        Record("kafka_state_info", ["*"], {"state": write_state(patient.state), "reason": ""}),
+        Record("kafka_offline_info", BROKERS, patient.waiting),
+        Record("kafka_offline_info", CONTROLLERS, {**patient.waiting, "unfenced": [], "end": [1, 9]}),
+    ]
+    file = tmp_path / "doctor.json"
+    run = replay("playbooks/doctor.yml", "-e", f"kafka_doctor_file={file}", added=added)
+    modules = ("kafka_offline_info", "kafka_replica_info")
+    asked = [sorted(call.host for call in run.calls if call.module == module) for module in modules]
+    return json.loads(file.read_text(encoding="utf-8"))["problems"], asked
+
+
+def test_no_disk_is_read_while_every_partition_has_a_leader(replay, tmp_path):
+    patient = Patient()
+    patient.stop("broker-3")
+    problems, asked = visit(replay, tmp_path, patient)
+    assert (problems[0]["rule"], asked) == ("kafka_stopped", [[], []])
+
+
+@pytest.mark.parametrize(
+    ("stopped", "askers", "command"),
+    [
+        (BROKERS[2:], BROKERS[:1], "recover_partitions -e kafka_recover_without=broker-3"),
+        (BROKERS, CONTROLLERS, "site"),
+    ],
+)
+def test_a_missing_copy_comes_first(replay, tmp_path, stopped, askers, command):
+    patient = Patient()
+    patient.stop(*stopped)
+    patient.wait_for("broker-3", broker_1=120, broker_2=120, broker_3=None)
+    problems, asked = visit(replay, tmp_path, patient)
+    assert ([item["rule"] for item in problems[:2]], asked) == (["copy_short", "kafka_stopped"], [askers, BROKERS])
+    assert problems[0]["command"].endswith(f" kraftops.kafka.{command}")
 
 
 def test_what_if_guesses_nothing_without_a_broker(validate):

@@ -11,6 +11,8 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case import
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.questions import list_questions
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.report import build_report
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Reading, State, write_state
+from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import Copies, Copy, Known
+from ansible_collections.kraftops.kafka.plugins.module_utils._guard.known import describe_known
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._command_line import format_program
 from tools.access import read_model
@@ -112,6 +114,7 @@ class Patient:
 
     def __init__(self):
         self.model, self.state, self.lost, self.limits = make_model(), make_state(), {}, Limits()
+        self.waiting, self.copies = {}, {}
         self.reports = {
             name: copy.deepcopy(make_report(node, self.model.services[name])) for name, node in self.model.nodes.items()
         }
@@ -150,6 +153,20 @@ class Patient:
             self.reports[name]["listeners"] = []
             self.block(name, *self.hosts)
 
+    def wait_for(self, last, **offsets):
+        """Let `pinned-0` wait for a stopped broker. `offsets` are the ends of the copies, None for one that is missing."""
+        self.add_topic("pinned", (11, 12, 13))
+        *others, pinned = self.state.partitions
+        self.change(partitions=(*others, pinned._replace(leader=-1, isr=(IDS[last],))))
+        partition = Copies(*self.state.partitions[-1], min_isr=2)
+        self.waiting = describe_known(Known("c", (partition,), self.state.serving), [partition])
+        for name, offset in offsets.items():
+            ends = {} if offset is None else {partition.name: Copy(0, offset)._asdict()}
+            self.copies[name.replace("_", "-")] = {"ends": ends, "is_clean": False}
+
+    def hold(self, name, how="stopped"):
+        self.reports[name].update(kafka_held=how, kafka_active=False)
+
     def block(self, target, *sources):
         for source in sources:
             connections = self.hosts[source]["connections"]
@@ -162,6 +179,7 @@ class Patient:
         variables = {name: {"__kafka_symptoms": {"symptoms": found}} for name, found in self.hosts.items()}
         for name, report in self.reports.items():
             variables[name]["__kafka_report"] = {"report": report}
+            variables[name].update({"__kafka_waiting": self.waiting, "__kafka_waiting_copies": self.copies.get(name)})
         variables.update({name: {"__kafka_report": said, "__kafka_symptoms": said} for name, said in self.lost.items()})
         if self.state:
             variables["broker-3"]["__kafka_state"] = {"state": write_state(self.state)}

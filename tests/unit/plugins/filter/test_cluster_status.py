@@ -140,7 +140,18 @@ def test_nobody_answered(inventory: Any) -> None:
 def states(inventory: Any, hostvars: Any, hosts: Any = HOSTS) -> dict[str, str]:
     """Return the last column of the table."""
     lines = screen(inventory, hostvars, hosts)["lines"]
-    return {line.split()[0]: line.split()[-1] for line in lines if line.split()[0] in HOSTS}
+    return {line.split()[0]: line.split()[-1] for line in lines if line.split(" ")[0] in HOSTS}
+
+
+def test_a_broker_that_is_held_back(inventory: Any, hostvars: Any, health: dict[str, Any]) -> None:
+    for fenced in health["summary"]["brokers"][1:]:
+        fenced["fenced"] = True
+    hostvars["broker-2"]["__kafka_status_node"]["status"].update(held="stopped", pid=0, state="inactive dead")
+    hostvars["broker-3"]["__kafka_status_node"]["status"].update(held="controller")
+    assert list(states(inventory, hostvars).values())[3:] == ["ok", "HELD,INACTIVE/DEAD", "HELD"]
+    assert "says why not):\n  broker-2 (stopped)\n  broker-3 (runs as a controller only)\n" in "\n".join(
+        screen(inventory, hostvars)["lines"]
+    )
 
 
 def test_a_lock_is_seen_once(inventory: Any, hostvars: Any) -> None:

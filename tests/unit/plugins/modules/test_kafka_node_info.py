@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._host import hold
 from ansible_collections.kraftops.kafka.plugins.module_utils._run import lock as _cluster_lock
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_node_info
 
@@ -68,6 +69,13 @@ def test_a_lock(status: Callable[[str], dict[str, Any]], tmp_path: Path, monkeyp
     (tmp_path / "lock.json").write_text('{"run": "a", "who": "anna"}')
     monkeypatch.setattr(_cluster_lock, "PATH", str(tmp_path / "lock.json"))
     assert status("")["lock"]["who"] == "anna"
+
+
+def test_a_hold(status: Callable[[str], dict[str, Any]], tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(kafka_node_info, "read_hold", lambda: hold.read_hold(str(tmp_path / "hold.conf")))
+    assert "held" not in status("")
+    (tmp_path / "hold.conf").write_text(hold.BLOCK)
+    assert status("")["held"] == "stopped"
 
 
 STOPPED = [

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import fields, replace
 from pathlib import Path
 
@@ -153,6 +154,13 @@ CASES = [
         [call("stop", B3, end={**END, "seconds": 99999}), put(B3, last_words="Invalid value x")],
     ),
     ("kafka_failed", [B3], "again 2 times", [call("fence", B3), put(B3, "units", "kafka", end=END, restarts=2)]),
+    (
+        "copy_short",
+        [B3],
+        "pinned-0 ends at offset 90 there, while broker-2 ends at offset 120",
+        [call("stop", B3, end=KILLED), call("wait_for", B3, broker_1=100, broker_2=120, broker_3=90)],
+    ),
+    ("broker_held", [B3], "hold.conf", [call("stop", B3), call("hold", B3)]),
     ("kafka_restarted", [B3], "runs again", [put(B3, "units", "kafka", end=KILLED, restarts=1)]),
     ("kafka_stopped", [C1, C2], "the quorum is lost", [call("stop", C1, C2)]),
     ("kafka_stopped", [B1], "masked", [call("stop", B1, masked=True)]),
@@ -222,6 +230,7 @@ CASES = [
     ),
     ("throttle_left", [B1], "balance", [call("change", throttled_brokers=frozenset([11]))]),
     ("no_spare_replica", [B1, B2], "pair: 2 replicas", [call("add_topic", "pair", (11, 12))]),
+    ("no_spare_replica", [B1, B2], "kafka.balance", [call("add_topic", "__transaction_state", (11, 12))]),
     (
         "racks_crowded",
         [B1, "node 14"],
@@ -276,6 +285,7 @@ def test_the_first_finding_names_the_cause_and_the_host(rule, hosts, words, faul
     assert words in str(first)
     assert first["evidence"]
     assert first["command"]
+    assert not re.search(r"systemctl (re)?start kafka\b", str(report)), "that passes no gate"
 
 
 def test_every_rule_has_a_case_and_a_runbook():
@@ -303,6 +313,27 @@ def test_no_advice_works_against_the_return_to_the_recorded_addresses():
 
 def test_recorded_addresses_are_no_finding_while_there_is_a_quorum():
     assert examine([record("old-1", "old-2", "old-3")])["problems"] == []
+
+
+@pytest.mark.parametrize(
+    ("faults", "command"),
+    [
+        ([call("stop", B1)], "site"),
+        ([call("stop", B1, masked=True)], "site"),
+        ([call("stop", B1, end=END)], "site"),
+        ([call("change", failed_directories={12: [DATA]})], "rolling_restart --limit broker-2"),
+        (
+            [
+                call("change", failed_directories={12: [DATA]}),
+                put(B2, "report", "directories", 1, meta=None, entries=0),
+            ],
+            "replace -e kafka_replace=broker-2",
+        ),
+    ],
+)
+def test_a_playbook_starts_kafka(faults, command):
+    found = [item for item in examine(faults)["problems"] if item["rule"].startswith(("kafka_", "directory_offline"))]
+    assert [item["command"] for item in found] == [f"ansible-playbook -i 'my inventory' kraftops.kafka.{command}"]
 
 
 def test_a_failure_that_is_over_comes_after_a_present_one():

@@ -1,0 +1,68 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Rules about brokers that must not simply be started."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from .._base.next_step import AGAIN, NextStep, merge_steps
+from .._guard.actions import Known, Start
+from .._guard.known import parse_known
+from .._guard.start_refusals import CONFIRM
+from .._guard.starts import Kind, find_losses
+from .._host.hold import CONTROLLER, HOLD_FILE
+from .._recovery.start_order import Candidate, Round, plan_round
+from .case import Case
+from .copies import find_disks, find_view, list_stopped
+from .rule import PLAYBOOK, Finding, Stage, format_step, make_rule
+
+# These end by themselves, or with the start of another broker.
+PASSING = (Kind.COUNTED, Kind.WAITS)
+START_OTHERS = NextStep("This run starts only the nodes that lose nothing, and then says what to do", "site")
+
+
+def choose_step(known: Known, planned: Round) -> NextStep:
+    """Return what site.yml would do first, or else the step with which it would end."""
+    if planned.starting or known.is_recorded:
+        return START_OTHERS
+    step = merge_steps(refusal.step for refusal in planned.refusals)[0]
+    if CONFIRM in step.variables:
+        # The doctor may have read only some hosts, and none of its commands deletes anything.
+        return NextStep(f"{step.text}. This run gives up nothing, and ends with the command that does", "site")
+    return NextStep(step.text, "site") if step.playbook in (AGAIN, "") else step
+
+
+@make_rule(Stage.PROCESS, "KafkaOfflinePartitions")
+def find_copy_short(case: Case) -> Iterator[Finding]:
+    """Find stopped brokers whose start the guard would refuse because of their copies."""
+    disks = find_disks(case)
+    if not disks:
+        return
+    known = parse_known(find_view(case), {node.node_id: node.name for _host, node in case.nodes})
+    stopped = [node for node in list_stopped(case) if node in disks]
+    short = [
+        node for node in stopped if any(loss.kind not in PASSING for loss in find_losses(Start(node, disks), known))
+    ]
+    if short:
+        planned = plan_round(known, disks, dict.fromkeys(stopped, Candidate()), frozenset())
+        step = choose_step(known, planned)
+        yield Finding(
+            case.name_nodes(short),
+            "partitions wait for a broker whose copy is missing or short",
+            [refusal.reason for refusal in planned.refusals],
+            f"Do not start Kafka there with systemctl, and do not reboot. {step.text}",
+            format_step(step),
+        )
+
+
+@make_rule(Stage.PROCESS, "KafkaNodeDown")
+def find_broker_held(case: Case) -> Iterator[Finding]:
+    """Find brokers that a run has held back."""
+    for host, _node in case.nodes:
+        if host.held:
+            evidence = [f"a run has written {HOLD_FILE}, because its start could lose messages"]
+            if host.held == CONTROLLER and host.runs:
+                evidence.append("the node runs as a controller only")
+            advice = "Do not delete that file. This run starts the broker, or says what it waits for"
+            yield Finding([host.name], "the broker is held back", evidence, advice, f"{PLAYBOOK}site")
