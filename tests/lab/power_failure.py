@@ -1,10 +1,14 @@
-"""A power failure in which the broker with the last in-sync copy loses its disk, and the way out of it."""
+"""A power failure in which the broker with the last in-sync copy loses its disk or its last writes."""
 
 from __future__ import annotations
+
+from pathlib import Path
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError, first_current
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.known import read_known
+from tests.lab import unflushed
+from tests.lab.change import docker, name_container
 from tests.lab.live import wait_for
 from tests.lab.wire import library
 
@@ -13,6 +17,12 @@ POWER_OFF = (
     "systemctl stop --no-block kafka.service; systemctl kill --signal=KILL kafka.service; systemctl stop kafka.service"
 )
 POWER_ON = "systemctl reset-failed kafka.service; systemctl start kafka.service"
+
+
+def cut_unflushed(host, directories, share):
+    """Let a broker that was killed lose a share of what it had not flushed; return the bytes."""
+    script = Path(unflushed.__file__).read_text(encoding="utf-8")
+    return int(docker("exec", name_container(host), "python3", "-c", script, str(share), *directories))
 
 
 def read_cluster(brokers):

@@ -15,8 +15,8 @@ kafka:
         broker-4: { kafka_node_id: 14, kafka_rack: a }
   vars:
     kafka_cluster_name: unlucky
-    # Beside Kafka's programs, where an uninstall must leave it.
-    kafka_log_dirs: [/opt/kafka/data]
+    # The first is beside Kafka's programs, where an uninstall must leave it.
+    kafka_log_dirs: [/opt/kafka/data, /var/lib/kafka/d2]
     node_exporter_install: false
     mtail_enabled: false
     # After a lost disk, a run often waits for what cannot come.

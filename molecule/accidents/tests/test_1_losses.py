@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from tests.lab.accidents import WIPE, refuse, run, wait_until_whole
+from tests.lab.accidents import DISKS, WIPE, refuse, run, wait_until_whole
+from tests.lab.advice import follow_advice
 from tests.lab.change import Background, Processes, words
 from tests.lab.elections import Elections
 from tests.lab.live import figure, wait_for
+from tests.lab.next_steps import read_commands
 from tests.lab.power_failure import POWER_OFF, POWER_ON, read_cluster, read_partition, wait_for_model
 
 ALL = ("broker-1", "broker-2", "broker-3", "broker-4")
 PINNED = "pinned"
+EMPTY = "broker-4 must not start empty: it has the last in-sync copy of"
 
 
 def test_a_power_failure_with_a_dead_disk_loses_nothing(live, ledger):
@@ -30,22 +33,23 @@ def test_a_power_failure_with_a_dead_disk_loses_nothing(live, ledger):
         wait_for_model(asked, PINNED, model)
         assert (model.isr, model.elr, model.last_known) == ([], [14], [14])
 
-        disks = "kafka_accept_new_disk=broker-4:/opt/kafka/data,broker-4:/var/lib/kafka/metadata"
-        for said in (refuse("replace", "-e", "kafka_replace=broker-4"), refuse("site", "-e", disks)):
-            assert "broker-4 must not start empty: it has the last in-sync copy of" in said, said
-            assert "run recover_partitions.yml" in said
-        assert live.run("broker-4", "ls /opt/kafka/data") == ""
+        said = refuse("site", "-e", f"kafka_accept_new_disk={','.join(f'broker-4:{path}' for path in DISKS)}")
+        assert EMPTY in said, said
+        assert "kraftops.kafka.recover_partitions -e kafka_recover_without=broker-4" in said
+        assert live.run("broker-4", f"find {' '.join(DISKS)} -name meta.properties") == ""
 
-        said = words(run("recover_partitions").output)
-        assert "broker-2 epoch 0, offset 20000; broker-4 has no copy. The best is on broker-3" in said, said
-        assert "recover with -e kafka_recover_without=broker-4" in said
+        shown = run("recover_partitions").output
+        assert "broker-2 epoch 0, offset 20000; broker-4 has no copy. The best is on broker-3" in words(shown), shown
+        assert read_commands(shown)[0][-1] == "kafka_recover_without=broker-4"
         assert "broker-4 does not serve its copy" in refuse(
             "recover_partitions", "-e", "kafka_recover_without=broker-1"
         )
         assert read_partition(asked, PINNED).leader == -1
-        run("recover_partitions", "-e", "kafka_recover_without=broker-4")
+
+        way = follow_advice("replace", "-e", "kafka_replace=broker-4")
+        assert (way.playbooks, way.confirms_loss) == (["replace", "recover_partitions", "replace"], False)
+        assert EMPTY in way.said
         assert read_partition(asked, PINNED).replicas == (12, 13, 14)
-        run("replace", "-e", "kafka_replace=broker-4")
         wait_until_whole(live, ALL)
     assert ledger.find_lost() == {}
     figure(
@@ -80,9 +84,9 @@ def test_the_only_copy_is_given_up_only_on_request(live, ledger):
         "broker-1",
         f"{POWER_OFF}; {WIPE}; for start in 1 2 3 4 5 6; do systemctl restart kafka.service; done; {POWER_OFF}",
     )
-    said = refuse("replace", "-e", "kafka_replace=broker-1")
-    assert "no other broker has a copy of doomed-0, which would come back without messages" in said, said
-    run("replace", "-e", "kafka_replace=broker-1", "-e", "kafka_confirm_data_loss=broker-1")
+    way = follow_advice("replace", "-e", "kafka_replace=broker-1")
+    assert "no other broker has a copy of doomed-0, which would come back without messages" in way.said
+    assert (way.playbooks, way.commands[1][-1]) == (["replace", "replace"], "kafka_confirm_data_loss=broker-1")
     live.run("broker-2", "kafka-topics --delete --topic=doomed")
     wait_until_whole(live, ALL)
     assert ledger.find_lost() == {}

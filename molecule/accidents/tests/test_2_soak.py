@@ -25,5 +25,6 @@ def test_no_acknowledged_message_is_lost(live, ledger):
         run("replace", "-e", f"kafka_replace={name}")
     figure(
         f"soak with seed {SEED}: {STEPS} steps, {ledger.count} messages acknowledged, 0 lost; "
-        f"{len(operator.failures)} runs stopped and were repeated, {operator.recoveries} recoveries of partitions"
+        f"{len(operator.failures)} runs stopped and were repeated, {operator.recoveries} recoveries of partitions; "
+        f"power failures cut off {operator.cut_bytes} bytes"
     )

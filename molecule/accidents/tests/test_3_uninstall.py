@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.lab.accidents import refuse, run, wait_until_whole
+from tests.lab.accidents import DISKS, refuse, run, wait_until_whole
 from tests.lab.change import words
 
 UNINSTALL = ("uninstall", "-e", "kafka_uninstall=unlucky")
@@ -13,7 +13,8 @@ def test_the_data_outlasts_an_uninstall(live, ledger):
     live.run("broker-1", "echo mine > /opt/kafka/notes.txt")
     assert "kafka_uninstall_data = true: must be unlucky" in refuse(*UNINSTALL, "-e", "kafka_uninstall_data=true")
     said = words(run(*UNINSTALL).output)
-    assert "broker-1: uninstalled Kafka, and kept its data in /var/lib/kafka/metadata, /opt/kafka/data." in said, said
+    kept = "/var/lib/kafka/metadata, /opt/kafka/data, /var/lib/kafka/d2"
+    assert f"broker-1: uninstalled Kafka, and kept its data in {kept}." in said, said
     assert live.run("broker-1", "ls /opt /opt/kafka").split() == ["/opt:", "kafka", "/opt/kafka:", "data", "notes.txt"]
     run("site")
     wait_until_whole(live, [node.name for node in live.brokers])
@@ -29,7 +30,7 @@ def test_an_interrupted_erase_is_finished_and_keeps_other_files(live):
     )
     said = words(run(*UNINSTALL, "-e", "kafka_uninstall_data=unlucky").output)
     assert "kept: /var/lib/kafka/metadata/backup-2024, /var/lib/kafka/metadata/dump.sql." in said, said
-    left = live.everywhere("find /opt/kafka/data /var/lib/kafka/metadata -type f", [node.name for node in live.brokers])
+    left = live.everywhere(f"find {' '.join(DISKS)} -type f", [node.name for node in live.brokers])
     assert sorted("".join(left.values()).split()) == [
         f"/var/lib/kafka/metadata/{name}dump.sql" for name in ("backup-2024/", "")
     ]
