@@ -148,12 +148,14 @@ report:
     clients: {description: The number of connections to O(plaintext_port) by the address of the client., type: dict}
     trust: {description: The certificates that the node trusts; empty without TLS., type: str}
     kafka_held:
-      description: C(stopped) or C(controller) if M(kraftops.kafka.kafka_hold) holds the broker back, which then is not active; else absent.
+      description: C(stopped) or C(controller) if M(kraftops.kafka.kafka_hold) holds the broker back, which then is not active.
+      returned: while the broker is held
       type: str
     metadata_logs:
       description:
         - The directories other than the first of O(directories) that have a metadata log, also those that only the manifest lists.
-        - Each has C(path), C(meta) and C(has_partitions). Absent if there is none.
+        - Each has C(path), C(meta) and C(has_partitions).
+      returned: if there is one
       type: list
     monitoring_tls: {description: Whether the host's node_exporter has TLS., type: bool}
     super_users: {description: "The super users of the running process, each with its type (C(User:shop)).", type: list}

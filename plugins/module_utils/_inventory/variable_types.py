@@ -85,6 +85,7 @@ FINER: Mapping[str, Parse] = {
     "kafka_balance_throttle": _parsers.parse_throttle,
     "kafka_balance_tolerance": _parsers.number_between(0, 100),
     "kafka_break_lock": _parsers.parse_switch,
+    "kafka_change_roles": _parsers.parse_names,
     "kafka_confirm_data_loss": _parsers.parse_names,
     "kafka_exporter_arguments": _monitoring.parse_arguments(
         {

@@ -11,6 +11,7 @@ GATE = {
     "notes": [],
     "behind": {},
     "waited_seconds": 0.1,
+    "offline": 0,
     "leader_id": 3,
 }
 VOTERS = [{"node_id": number, "directory_id": f"directory-{number}", "endpoints": []} for number in (1, 2, 3)]
@@ -25,6 +26,7 @@ ANSWERS = {
     "kafka_configs": {"changed": True, "changes": [], "silent": {}, "notes": [], "waited_seconds": 0},
     "kafka_data_guard": {"refusals": []},
     "kafka_description_info": {"texts": {}, "reason": ""},
+    "kafka_directories": {"changed": True, "moved_from": "", "forgotten": []},
     "kafka_feature_info": {
         "finalized": {"kraft.version": 1, "metadata.version": 27},
         "registered": {"brokers": [], "controllers": []},
@@ -33,13 +35,21 @@ ANSWERS = {
         "reason": "",
     },
     "kafka_features": {"changed": True, "raised": {}},
+    "kafka_hold": {"changed": True, "held": True},
     "kafka_leader_election": {"partitions": 1, "failed_partitions": {}},
     "kafka_metadata_info": {"log": {"epoch": 1, "offset": 9, "state_epoch": 1, "voters": VOTERS}, "leader_id": -1},
     "kafka_metadata_restore": {"changed": True},
-    "kafka_offline_info": {"partitions": [], "names": [], "unfenced": [11, 12, 13], "cluster_id": "c", "reason": ""},
+    "kafka_offline_info": {
+        "partitions": [],
+        "names": [],
+        "unfenced": [11, 12, 13],
+        "holders": [11, 12, 13],
+        "cluster_id": "c",
+        "reason": "",
+    },
     "kafka_quorum_voter": {"changed": True},
     "kafka_registration": {"changed": True, "remaining": []},
-    "kafka_replica_info": {"ends": {}},
+    "kafka_replica_info": {"ends": {}, "is_clean": False, "is_blank": False, "is_ready": True},
     "kafka_replication_info": {"topics": {}, "brokers": [11, 12, 13]},
     "kafka_restart": {"changed": True, "seconds": 1, "ended": 1.0, "new_process": True},
     "kafka_restart_gate": GATE,
@@ -49,6 +59,7 @@ ANSWERS = {
 }
 OPERATIONS = [
     *(Record(module, ["*"], answer) for module, answer in ANSWERS.items()),
+    Record("kafka_hold", ["*"], {"changed": True, "held": False}, {"state": "released"}),
     Record("kafka_node_ready", ["*"], {"recovering": False, "waited_seconds": 0}, {"only_recovery": True}),
     Record(
         "kafka_storage",

@@ -138,7 +138,7 @@ def test_a_front_door_started_alone_ends_in_words_when_no_host_answers(validate:
 def test_a_replacement_without_the_name_of_a_node_contacts_no_host(validate: Any) -> None:
     done = validate(EXAMPLE, playbook=str(PLAYBOOKS / "replace.yml"))
     assert (done.code, done.connected) == (2, False)
-    assert "kafka_replace = : must be one host of group kafka. Nothing was changed." in done.output
+    assert "kafka_replace = : must be hosts of group kafka. Nothing was changed." in done.output
 
 
 def test_a_replacement_is_not_limited_to_the_node_itself(validate: Any) -> None:
@@ -460,6 +460,8 @@ def test_a_group_that_a_run_makes_has_one_meaning() -> None:
         "kafka_roll_last": ["change.yml"],
         "kafka_roll_deferred": ["gate.yml"],
         "kafka_recovering": ["recover_quorum.yml"],
+        "kafka_held": ["configure.yml"],
+        "kafka_replaced": ["replace.yml"],
         "kafka_leaving": ["main.yml"],
         "kafka_retired_first": ["uninstall.yml"],
         "kafka_retired_last": ["uninstall.yml"],

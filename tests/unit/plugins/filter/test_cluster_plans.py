@@ -251,14 +251,16 @@ def test_what_lies_on_the_disks(site: Site) -> None:
     site.inventory.set("brokers", kafka_log_dirs=["/d1", "/d2"])
     site.settle()
     site.inventory.set("brokers", kafka_log_dirs=["/d1"])
-    assert site.plan()["refused"]
-    for host in BROKERS:
-        site.hostvars[host]["__kafka_data"] = {"replicas": {"/d2": 0}, "beyond": {}}
-    assert site.plan()["restart"] == BROKERS
-    site.hostvars["broker-3"]["__kafka_data"]["replicas"] = {"/d2": 7}
+    for host, replicas in zip(BROKERS, [{}, {"/d2": 0}, {"/d2": 7}]):
+        site.hostvars[host]["__kafka_data"] = {"replicas": replicas, "beyond": {}}
     plan = site.plan()
-    assert (plan["refused"], plan["restart"]) == (True, [])
-    assert "/d2 still holds 7 replicas: move them away first" in " ".join(plan["lines"])
+    assert (plan["refused"], plan["restart"]) == (False, BROKERS)
+    assert {host: (change["leaving"], change["healthy"]) for host, change in plan["disks"].items()} == {
+        "broker-1": (["/d2"], []),
+        "broker-2": (["/d2"], ["/d2"]),
+        "broker-3": (["/d2"], ["/d2"]),
+    }
+    assert "/d2 leaves after its 7 replicas moved to the other directories" in " ".join(plan["lines"])
 
 
 def test_a_shorter_retention_says_what_it_would_delete(site: Site) -> None:

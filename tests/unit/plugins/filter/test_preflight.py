@@ -53,6 +53,7 @@ def test_shape_of_the_result(fleet: Any) -> None:
         "added",
         "cluster_id",
         "directories",
+        "first_start",
         "format",
         "guard",
         "manifest",

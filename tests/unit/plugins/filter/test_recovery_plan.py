@@ -12,7 +12,7 @@ from tests.unit.plugins.module_utils.views import as_fact
 METADATA = "/var/lib/kafka/metadata"
 CONTROLLERS = {"controller-1": 1, "controller-2": 2, "controller-3": 3}
 VOTERS = [{"node_id": node_id, "directory_id": f"dir-{node_id}", "endpoints": []} for node_id in CONTROLLERS.values()]
-TEXT = "a majority can still come back: controller-1, controller-2 have their metadata logs. Start Kafka there."
+TEXT = "a majority can still come back: controller-1, controller-2 have their metadata logs."
 
 
 class Disaster:
@@ -54,6 +54,16 @@ class Disaster:
     def lead(self, host: str) -> None:
         """Let a controller lead."""
         self.hostvars[host]["__kafka_metadata"]["leader_id"] = CONTROLLERS[host]
+
+    def report(self, host):
+        return self.hostvars[host]["__kafka_report"]["report"]
+
+    def stop(self, *hosts):
+        for host in hosts:
+            self.report(host)["kafka_active"] = False
+
+    def steps(self, chosen="controller-1"):
+        return [(step["playbook"], step["variables"]) for step in self.plan(chosen)["next_steps"]]
 
     def plan(self, chosen: str = "") -> dict[str, Any]:
         """Return the plan."""
@@ -133,15 +143,21 @@ def test_a_host_that_does_not_exist_is_refused(lost: Disaster) -> None:
 
 def test_a_majority_that_can_come_back_is_started_instead(disaster: Disaster) -> None:
     disaster.wipe("controller-3")
-    assert disaster.problems() == [TEXT]
+    disaster.stop(*CONTROLLERS)
+    assert disaster.steps("") == [("recover_quorum", {"kafka_recover_from": "controller-1"})]
+    plan = disaster.plan("controller-1")
+    assert f"orders: {TEXT}" in plan["lines"]
+    assert (plan["problems"], plan["source"], plan["lost"]) == ([], "", {})
+    assert plan["voters"] == plan["starting"] == ["controller-1", "controller-2"]
+    assert disaster.steps() == [("replace", {"kafka_replace": "controller-3"})]
 
 
 def test_a_cluster_with_a_leader_is_not_recovered(disaster: Disaster) -> None:
     disaster.wipe("controller-3")
     disaster.lead("controller-2")
-    assert disaster.problems() == [
-        "controller-2 leads the quorum. There is nothing to recover. Run replace.yml for controller-3."
-    ]
+    [found] = disaster.problems()
+    assert found.startswith("controller-2 leads the quorum. There is nothing to recover for controller-3. Mount ")
+    assert disaster.steps() == [("replace", {"kafka_replace": "controller-3"})]
 
 
 def test_a_quorum_that_began_with_empty_logs_is_no_healthy_one(disaster: Disaster) -> None:
@@ -178,19 +194,18 @@ def test_new_hosts_get_a_manifest_and_no_start(lost: Disaster) -> None:
     assert (plan["problems"], plan["bare"], plan["manifest"]) == ([], ["controller-3"], keys)
 
 
-def test_a_broker_without_its_data_must_not_come_back(lost: Disaster) -> None:
-    disks = lost.hostvars["controller-2"]["__kafka_report"]["report"]["directories"]
+def test_a_node_without_its_data_comes_back_as_a_controller_and_is_replaced(lost: Disaster) -> None:
+    disks = lost.report("controller-2")["directories"]
     disks.append({"path": "/data", "mountpoint": "/", "meta": {"directory_id": "data"}})
-    assert lost.problems() == []
+    assert (lost.problems(), lost.steps()) == ([], [])
     disks[1]["meta"] = None
-    [found] = lost.problems()
-    assert found.startswith("controller-2 is also a broker, and /data is empty. It must not start like this")
+    assert (lost.problems(), lost.steps()) == ([], [("replace", {"kafka_replace": "controller-2"})])
+    assert "will run as controllers only until they are replaced: controller-2." in lost.plan()["lines"][-2]
 
 
-def test_a_broker_with_everything_in_one_directory_must_not_come_back_either(lost: Disaster) -> None:
+def test_so_does_one_with_everything_in_one_directory(lost: Disaster) -> None:
     lost.model["nodes"]["controller-2"]["log_dirs"] = [METADATA]
-    [found] = lost.problems()
-    assert found.startswith(f"controller-2 is also a broker, and {METADATA} is empty.")
+    assert (lost.problems(), lost.steps()) == ([], [("replace", {"kafka_replace": "controller-2"})])
 
 
 def test_what_another_installation_runs_is_not_recovered(lost: Disaster) -> None:
@@ -205,7 +220,10 @@ def test_voters_outside_the_inventory_and_static_quorums_are_refused(lost: Disas
     lost.hostvars["controller-1"]["__kafka_metadata"]["log"] |= {"offset": 101, "voters": [*VOTERS, stranger]}
     assert lost.problems() == ["controller 7 votes, but is not in the inventory. Add it to kafka_controllers."]
     lost.log("controller-1", voters=[])  # type: ignore[arg-type]
-    assert lost.problems() == ["the quorum is static (kraft.version 0), and this playbook recovers only dynamic ones."]
+    assert lost.problems() == [
+        "the quorum is static (kraft.version 0), and this playbook recovers only dynamic ones. "
+        "Bring back the disks of a majority of the controllers, and start them."
+    ]
 
 
 def test_a_controller_that_was_formatted_anew_is_lost_too(disaster: Disaster) -> None:
@@ -246,7 +264,9 @@ def test_nothing_is_said_to_be_lost_when_no_host_answers(disaster: Disaster) -> 
     disaster.hostvars = {}
     found = disaster.problems("")
     assert found[0].startswith("controller-1, controller-2, controller-3, broker-1, broker-2, broker-3 did not answer")
-    assert found[1:] == ["no host that answered has a copy of the metadata log."]
+    assert found[1:] == [
+        "no host that answered has a copy of the metadata log. Mount the disk of any controller or broker."
+    ]
 
 
 @pytest.mark.parametrize("name", ["orders", "staging"])

@@ -8,16 +8,14 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.next_step import NextStep
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import Model, from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import RunResults, read_results
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.membership import (
-    NOT_ASKED,
     describe_joining,
     find_joining,
     find_unsafe_starts,
 )
-
-METADATA, DATA = "/var/lib/kafka/metadata", "/var/lib/kafka/data"
 
 
 def voter(fleet: Any, name: str) -> dict[str, Any]:
@@ -62,24 +60,35 @@ def test_nobody_joins_a_static_quorum(running: Any) -> None:
     assert find_joining(*read(running, {"brokers": [], "quorum": {"voters": voters}})) == []
 
 
+UNASKED = ("controller-3 must not start empty: no running node could be asked about the quorum", "recover_quorum")
+STEPS = [{"text": "Do it", "playbook": "site"}, {"text": "Do that", "playbook": "doctor"}]
+
+
 @pytest.mark.parametrize(
     ("answer", "reasons"),
     [
         ({"refusals": []}, []),
-        ({"refusals": ["first", "second"]}, ["first", "second"]),
-        ({"msg": "MODULE FAILURE"}, [f"broker-3 {NOT_ASKED}"]),
-        ({}, [f"broker-3 {NOT_ASKED}"]),
+        ({"refusals": ["first", "second"], "next_steps": STEPS}, [("first", "site"), ("second", "doctor")]),
+        ({"msg": "MODULE FAILURE"}, [UNASKED]),
+        ({}, [UNASKED]),
     ],
 )
-def test_a_node_starts_empty_only_if_the_guard_has_permitted_it(running, answer, reasons):
+def test_a_controller_starts_empty_only_if_the_guard_has_permitted_it(running, answer, reasons):
     assert list(find_unsafe_starts(*read(running, {})[:1], "orders", read(running, {})[1])) == []
-    running.stop("broker-3")
-    running.wipe("broker-3", DATA)
-    running.options = {"replace": "broker-3"}
+    running.stop("controller-3")
+    running.wipe("controller-3")
+    running.options = {"replace": "controller-3"}
     model, results = read(running, {}, answer)
-    assert [(line.reason, line.refused) for line in find_unsafe_starts(model, "orders", results)] == [
-        (why, True) for why in reasons
-    ]
+    assert [
+        (line.reason, line.step.playbook, line.refused) for line in find_unsafe_starts(model, "orders", results)
+    ] == [(*reason, True) for reason in reasons]
+
+
+def test_what_the_guard_has_against_a_broker_is_refused_with_its_step(running):
+    verdict = {"refusals": [{"reason": "broker-3 must not start", "step": STEPS[0]}]}
+    results = read_results({"broker-1": {"__kafka_starts": verdict}}, ["broker-1"])
+    [line] = find_unsafe_starts(from_plain(running.whole_model()), "orders", results)
+    assert (line.reason, line.step, line.refused) == ("broker-3 must not start", NextStep("Do it", "site"), True)
 
 
 def test_a_first_start_may_be_finished_without_asking(fleet: Any) -> None:

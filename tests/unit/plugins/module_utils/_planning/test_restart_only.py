@@ -37,7 +37,7 @@ FIXED: list[tuple[str, dict[str, Any], list[Row]]] = [
                 "/m",
                 "/n",
                 "forbidden none refused",
-                "Kafka would start with an empty metadata log: replace the node instead",
+                "the metadata log can only be moved between two directories of its own, and the new one must be empty",
             )
         ],
     ),
@@ -83,7 +83,7 @@ FIXED: list[tuple[str, dict[str, Any], list[Row]]] = [
     (
         "a directory with replicas",
         node(desired={"log.dirs": "/d1"}, replicas={"/d2": 4}),
-        [("log.dirs", "/d1,/d2", "/d1", "forbidden none refused", "/d2 still holds 4 replicas: move them away first")],
+        [("log.dirs", "/d1,/d2", "/d1", "restart", "/d2 leaves after its 4 replicas moved to the other directories")],
     ),
     (
         "a directory of which nothing is known",
@@ -93,15 +93,15 @@ FIXED: list[tuple[str, dict[str, Any], list[Row]]] = [
                 "log.dirs",
                 "/d1,/d2",
                 "/d1",
-                "forbidden none refused",
-                "cannot tell whether /d2 still holds replicas: start Kafka with it once more",
+                "restart",
+                "/d2 is not in use, and the broker copies what it lacks from the other brokers",
             )
         ],
     ),
     (
         "an empty directory",
         node(desired={"log.dirs": "/d1"}, replicas={"/d2": 0}),
-        [("log.dirs", "/d1,/d2", "/d1", "restart", "the removed directories hold no replicas")],
+        [("log.dirs", "/d1,/d2", "/d1", "restart", "/d2 holds no replicas")],
     ),
     (
         "directories in another order",

@@ -53,7 +53,8 @@ UNUSABLE = [
     ({"is_other": True, "exists": False}, "exists but is not a directory. Use another path, or move it away."),
     (
         {"options": ["ro", "noatime"]},
-        f"is on {DATA}, which is mounted read-only. Mount it read-write.",
+        f"is on {DATA}, which is mounted read-only. Mount it read-write. If a data disk has failed, take it out of "
+        "kafka_log_dirs.",
     ),
     (
         {"closed_parent": "/srv/x"},

@@ -71,7 +71,7 @@ def test_a_voter_is_recorded_with_its_present_address() -> None:
 
 
 def explain_loss(members, leaving):
-    return "".join(judge_action(RemoveVoters(frozenset(leaving)), count_voters(members)))
+    return "".join(map(str, judge_action(RemoveVoters(frozenset(leaving)), count_voters(members))))
 
 
 def test_the_quorum_keeps_a_healthy_majority() -> None:
