@@ -41,7 +41,7 @@ from typing import Any
 from ..module_utils._admin.access import AccessNode
 from ..module_utils._admin.configs import CLUSTER, Configs, ConfigsNode, live_configs_of
 from ..module_utils._admin.module import NODES, KafkaModule
-from ..module_utils._admin.node import AdminError, first_current
+from ..module_utils._admin.node import AdminError, LibraryError, first_current
 from ..module_utils._admin.resources import ResourcesNode
 from ..module_utils._admin.voters import VoterNode, format_directory
 from ..module_utils._base.endpoint import Endpoint
@@ -119,7 +119,7 @@ def describe_cluster(module: KafkaModule) -> dict[str, Any]:
     """Return the files, or why there are none."""
     try:
         texts = read_texts(module.params["name"], module.read_listeners("broker"))
-    except AdminError as problem:
+    except (AdminError, LibraryError) as problem:  # if no node runs, this may be a new host
         return {"changed": False, "texts": {}, "reason": str(problem)}
     return {"changed": False, "texts": texts, "reason": ""}
 
