@@ -79,7 +79,9 @@ def plan_cluster(model: Model, cluster: str, results: RunResults, given_up: list
 
 def advise_rest(model: Model, cluster: str, results: RunResults, planned: list[NextStep]) -> list[NextStep]:
     """Return the planned steps, or else how to start the brokers that are still stopped. site.yml refuses blank directories."""
-    known, brokers = read_view(model, cluster, results), model.brokers_of(cluster)
+    known = read_view(model, cluster, results)
+    removed = {host for host, found in results.items() if found.read_part("report", "report", "manifest", "removed")}
+    brokers = [node for node in model.brokers_of(cluster) if node.name not in removed]
     stopped = [node.name for node in brokers if node.node_id not in known.unfenced]
     start = NextStep(f"Start {', '.join(stopped)}, or take it out of the cluster with remove.yml", START)
     blank = [node.name for node in brokers if node.name in results and results[node.name].replicas.get("is_blank")]

@@ -8,9 +8,7 @@
 - name: Remove | Stop if a replica cannot be moved
   kraftops.kafka.refuse:
     msg: "{{ __kafka_balance.impossible | join('. ') }}. No replica was moved, and no node was stopped."
-    next_steps:
-      - {text: To find out what is wrong with the cluster, playbook: doctor}
-      - {text: "When the cause is gone, resume", playbook: again}
+    next_steps: "{{ __kafka_balance.next_steps }}"
   when: __kafka_balance.impossible | length > 0
 
 - name: Move the replicas
