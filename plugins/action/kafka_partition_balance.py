@@ -14,11 +14,10 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils._admin.failures import ASK_DOCTOR
 from ..module_utils._balance.next_steps import CATCH_UP, CLEAN_UP, LOWER_THROTTLE
 from ..module_utils._balance.progress import Done, Progress
 from ..module_utils._balance.report import plan_batches
-from ..module_utils._base.next_step import NextStep, list_steps
+from ..module_utils._base.next_step import DIAGNOSE, NextStep, list_steps
 from ..module_utils._base.text import count_things
 from ..module_utils._base.units import format_duration
 from ..module_utils._run.owner import is_over
@@ -37,7 +36,7 @@ class StoppedError(Exception):
     def __init__(self, reason: str, *steps: NextStep) -> None:
         """Keep the ways out; without one, the doctor has to find it."""
         super().__init__(reason)
-        self.steps = steps or (ASK_DOCTOR,)
+        self.steps = steps or (DIAGNOSE,)
 
 
 def read_steps(answer: Mapping[str, Any]) -> list[NextStep]:

@@ -69,7 +69,7 @@ from ..module_utils._balance.execute import POLL_SECONDS
 from ..module_utils._base.errors import InputError
 from ..module_utils._base.next_step import AGAIN, NextStep, Refusal, list_steps
 from ..module_utils._base.text import shorten_names
-from ..module_utils._base.units import format_duration, read_rate
+from ..module_utils._base.units import format_duration, read_throttle
 from ..module_utils._planning.directory_drain import (
     CORDON,
     LOG_DIRS,
@@ -184,10 +184,7 @@ def stop_moves(broker: Broker) -> dict[str, Any]:
 def take_step(module: KafkaModule) -> dict[str, Any]:
     """Do one step; the action plugin makes the result of the task from all of them."""
     params, endpoint = module.params, module.read_address()
-    try:
-        throttle = read_rate(params["throttle"])
-    except ValueError as problem:
-        raise InputError(f"throttle {params['throttle']}: must be bytes per second, such as 50MB") from problem
+    throttle = read_throttle(params["throttle"])
     if params["stall_timeout"] <= 0:
         raise InputError(f"stall_timeout {params['stall_timeout']:g}: must be above 0")
     relative = [path for path in params["directories"] if not os.path.isabs(path)]

@@ -90,7 +90,7 @@ next_steps:
 
 from typing import Any
 
-from ..module_utils._admin.failures import ASK_DOCTOR, add_next_steps
+from ..module_utils._admin.failures import add_next_steps
 from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ..module_utils._balance import execute as steps
 from ..module_utils._balance.cluster import Layout, Wishes
@@ -104,21 +104,9 @@ from ..module_utils._balance.plan import apply_plan, plan_moves
 from ..module_utils._balance.report import batch_of, describe_leftovers, describe_limits, plain_plan, under_way
 from ..module_utils._balance.text import describe_imbalance, describe_plan, describe_refusals, describe_remainder
 from ..module_utils._base.errors import InputError
-from ..module_utils._base.next_step import NextStep, list_steps
-from ..module_utils._base.units import read_size
+from ..module_utils._base.next_step import DIAGNOSE, NextStep, list_steps
+from ..module_utils._base.units import read_throttle
 from ..module_utils._guard.verdict import judge_action
-
-
-def rate(text: str) -> int:
-    """Parse bytes per second: a number, or a size such as 50MB, 50MB/s or 50M."""
-    size = text.strip().removesuffix("/s")
-    try:
-        found = read_size(size if size[-1:] in ("b", "B") else f"{size}B")
-    except ValueError:
-        found = 0
-    if not found:
-        raise InputError(f"throttle {text}: must be bytes per second, such as 50MB or 50000000")
-    return found
 
 
 def node_ids(option: str, given: list[str], layout: Layout) -> frozenset[int]:
@@ -230,10 +218,10 @@ def put_back(crew: Crew, batch: Batch, found: Found) -> tuple[int, list[str]]:
 
 def begin(params: dict[str, Any], crew: Crew, batch: Batch, found: Found) -> dict[str, Any]:
     """Start a batch, unless there is an objection."""
-    throttle = rate(params["throttle"])
+    throttle = read_throttle(params["throttle"])
     behind = elsewhere(found, params, batch)
     if behind:
-        return refuse_batch(f"{len(behind)} partitions are not in sync: {', '.join(behind[: steps.NAMED])}", ASK_DOCTOR)
+        return refuse_batch(f"{len(behind)} partitions are not in sync: {', '.join(behind[: steps.NAMED])}", DIAGNOSE)
     changed = {(partition.topic, partition.number): partition.replicas for partition in found.layout.partitions}
     stale = [move.name for move in batch.moves if changed.get((move.topic, move.number)) != move.before]
     if stale and not params["work"].get("adopted"):
@@ -254,7 +242,7 @@ def refuse_batch(why: str, step: NextStep) -> dict[str, Any]:
 def balance(module: KafkaModule) -> dict[str, Any]:
     """Report and plan, or do the requested step."""
     params = module.params
-    throttle = rate(params["throttle"])
+    throttle = read_throttle(params["throttle"])
     if params["step"] != "look" and not module.check_mode:
         return {"changed": True, **take_step(module)}
     names = {int(node): str(name) for node, name in params["names"].items()}

@@ -101,11 +101,11 @@ next_steps:
 
 from typing import Any, Optional
 
-from ..module_utils._admin.failures import ASK_DOCTOR, add_next_steps
+from ..module_utils._admin.failures import add_next_steps
 from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ..module_utils._admin.node import first_current
 from ..module_utils._admin.resources import ResourcesNode
-from ..module_utils._base.next_step import list_steps
+from ..module_utils._base.next_step import DIAGNOSE, list_steps
 from ..module_utils._topics.apply import add_sizes, apply_plan, find_objections, read_topics
 from ..module_utils._topics.declared import parse_topics
 from ..module_utils._topics.plan import Permissions, TopicPlan, find_next_step, plan_topics, show_value
@@ -206,7 +206,7 @@ def keep_topics(module: KafkaModule) -> dict[str, Any]:
             module.fail_json(msg=message, problems=plan.problems, next_steps=steps)
         failures = apply_plan(node, plan, params["timeout"]) if plan.changed and not module.check_mode else []
     if failures:
-        module.fail_json(msg="; ".join(failures), next_steps=list_steps([ASK_DOCTOR]), **result_of(plan))
+        module.fail_json(msg="; ".join(failures), next_steps=list_steps([DIAGNOSE]), **result_of(plan))
     return result_of(plan)
 
 

@@ -8,11 +8,10 @@ from collections.abc import Callable
 from typing import Any
 
 from .._base.errors import InputError
-from .._base.next_step import NextStep, list_steps
+from .._base.next_step import DIAGNOSE, NextStep, list_steps
 from .module import KafkaModule
 from .node import AdminError
 
-ASK_DOCTOR = NextStep("Find out what is wrong with the cluster, mend it, and repeat this run", "doctor")
 CORRECT = NextStep("Correct what is named above, and repeat this run")
 
 Action = Callable[[KafkaModule], dict[str, Any]]
@@ -25,7 +24,7 @@ def add_next_steps(action: Action) -> Action:
         try:
             return action(module)
         except (AdminError, InputError) as problem:
-            step = ASK_DOCTOR if isinstance(problem, AdminError) else CORRECT
+            step = DIAGNOSE if isinstance(problem, AdminError) else CORRECT
             module.fail_json(msg=str(problem), next_steps=list_steps([step]))
             raise
 

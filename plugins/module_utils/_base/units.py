@@ -9,7 +9,10 @@ Other programs have their own syntax, in which a letter is a power of 1024: the 
 
 from __future__ import annotations
 
+import contextlib
 import re
+
+from .errors import InputError
 
 BINARY = {"": 1, "K": 1 << 10, "M": 1 << 20, "G": 1 << 30, "T": 1 << 40}
 _SIZE_UNITS: dict[str, int] = {
@@ -38,13 +41,13 @@ def read_size(text: str) -> int:
     return int(whole) * unit + int(part or 0) * unit // scale
 
 
-def read_rate(text: str) -> int:
-    """Return the bytes per second of a number, or of a size such as 50MB, 50MB/s or 50M; raise ValueError for 0 and anything else."""
+def read_throttle(text: str) -> int:
+    """Return the bytes per second of a number, or of a size such as 50MB, 50MB/s or 50M; raise InputError for 0 and anything else."""
     size = text.strip().removesuffix("/s")
-    rate = read_size(size if size[-1:] in ("b", "B") else f"{size}B")
-    if not rate:
-        raise ValueError(text)
-    return rate
+    with contextlib.suppress(ValueError):
+        if rate := read_size(size if size[-1:] in ("b", "B") else f"{size}B"):
+            return rate
+    raise InputError(f"throttle {text}: must be bytes per second, such as 50MB or 50000000")
 
 
 def read_prometheus_size(text: str) -> int:

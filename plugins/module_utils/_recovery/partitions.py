@@ -15,7 +15,16 @@ from .._base.next_step import AGAIN, NO_LIMIT, NextStep, Refusal
 from .._base.text import count_things, shorten_names
 from .._guard.actions import Copies, Copy, Disks, ElectUnclean, Known, list_partitions
 from .._guard.ranking import find_copies, find_cut, has_spare_copy, is_short, rank_copies
-from .._guard.start_refusals import CONFIRM, START, WITHOUT, advise_confirmation, advise_election, advise_return, advise_start, explain_cut
+from .._guard.start_refusals import (
+    CONFIRM,
+    START,
+    WITHOUT,
+    advise_confirmation,
+    advise_election,
+    advise_return,
+    advise_start,
+    explain_cut,
+)
 from .._guard.verdict import START_NODES, judge_action
 
 SHOWN = 20

@@ -251,7 +251,7 @@ def test_a_broker_without_an_answer(balance: Run, cluster: Cluster) -> None:
     [("50MB", 50_000_000), ("1.5 MiB", 1_572_864), ("1000", 1000), ("2g", 2_000_000_000), ("10kB/s", 10_000)],
 )
 def test_rates(text: str, expected: int) -> None:
-    assert kafka_partition_balance.rate(text) == expected
+    assert kafka_partition_balance.read_throttle(text) == expected
 
 
 @pytest.mark.parametrize(
