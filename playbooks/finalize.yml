@@ -6,8 +6,6 @@
 
 - name: Check the hosts
   ansible.builtin.import_playbook: stages/preflight.yml
-  vars:
-    __kafka_needs_nodes: true
 
 - name: Lock the clusters
   ansible.builtin.import_playbook: stages/lock.yml

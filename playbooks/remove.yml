@@ -8,7 +8,6 @@
   ansible.builtin.import_playbook: stages/preflight.yml
   vars:
     __kafka_leaving: "{{ lookup('kraftops.kafka.confirmed', 'kafka_remove') }}"
-    __kafka_needs_nodes: true
 
 - name: Lock the clusters
   ansible.builtin.import_playbook: stages/lock.yml

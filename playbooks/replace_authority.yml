@@ -9,8 +9,6 @@
 
 - name: Check the hosts
   ansible.builtin.import_playbook: stages/preflight.yml
-  vars:
-    __kafka_needs_nodes: true
 
 - name: Decide about the next step
   hosts: kafka_checked

@@ -21,7 +21,7 @@
         __kafka_skipped: >-
           {{ __kafka_model | kraftops.kafka.skipped_nodes(
                hostvars, ansible_play_hosts_all, limit=ansible_limit | default(''), leaving=__kafka_leaving | default([]),
-               needs_nodes=__kafka_needs_nodes is defined, renews=__kafka_renews is defined) }}
+               renews=__kafka_renews is defined) }}
       run_once: true
       when:
         - __kafka_preflight.left_alone | length > 0 or __kafka_renews is defined

@@ -19,7 +19,6 @@ options:
   hosts: {description: The hosts of the run., type: list, elements: str, required: true}
   limit: {description: The limit of the run., type: str, default: ""}
   leaving: {description: The nodes that the run removes or uninstalls., type: list, elements: str, default: []}
-  needs_nodes: {description: Whether it is an error to skip all nodes of the run., type: bool, default: false}
   renews: {description: "Whether the run renews certificates, and so skips stopped nodes with TLS.", type: bool, default: false}
 """
 
@@ -47,13 +46,7 @@ from ..module_utils._preflight.named_nodes import STOPPED, find_named, refuse_sk
 
 
 def skipped_nodes(
-    model: Any,
-    hostvars: Any,
-    hosts: Any,
-    limit: Any = "",
-    leaving: Any = (),
-    needs_nodes: Any = False,
-    renews: Any = False,
+    model: Any, hostvars: Any, hosts: Any, limit: Any = "", leaving: Any = (), renews: Any = False
 ) -> dict[str, Any]:
     """Return the refusals; see DOCUMENTATION."""
     typed, results = from_plain(model), read_results(hostvars, hosts)
@@ -63,7 +56,7 @@ def skipped_nodes(
         secured = [host for host in nodes if typed.clusters[typed.nodes[host].cluster].secured]
         skipped.update(dict.fromkeys(find_stopped(results, secured), STOPPED))
     named = [*find_named(typed, nodes, str(untag_value(limit)), skipped), *split_items(untag_value(leaving))]
-    refusals = refuse_skipped(nodes if needs_nodes and set(nodes) <= set(skipped) else named, skipped)
+    refusals = refuse_skipped(named, skipped)
     return {
         "lines": [f"{refusal.reason}." for refusal in refusals],
         "next_steps": list_steps(refusal.step for refusal in refusals),

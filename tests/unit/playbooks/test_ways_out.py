@@ -48,7 +48,11 @@ def read_steps(run):
 CASES = [
     ("rolling_restart --limit broker-2", MAINTENANCE, ["rolling_restart --limit broker-2"]),
     ("site --limit broker-1,broker-2 --tags kafka", MAINTENANCE, ["site --limit broker-1,broker-2 --tags kafka"]),
-    ("reboot --limit kafka_brokers", MASKED, ["reboot --limit kafka_brokers"]),
+    (
+        "reboot --limit kafka_brokers",
+        {"changes": [report("broker-*", kafka_masked=True)]},
+        ["reboot --limit kafka_brokers"],
+    ),
     (
         "rolling_restart --limit broker-2",
         {"changes": [report("broker-2", manifest={"removed": True})]},
@@ -69,7 +73,6 @@ CASES = [
         [f"{UNINSTALL} --limit {','.join(NODES)}", "remove -e kafka_remove=broker-3"],
     ),
     (f"{UNINSTALL} --limit monitor-1", {}, []),
-    ("finalize -e kafka_finalize=4.3", MASKED, ["finalize -e kafka_finalize=4.3"]),
     ("finalize -e kafka_finalize=4.4", {}, ["finalize -e kafka_finalize=orders:4.3"]),
     ("finalize -e kafka_finalize=4.3 --limit broker-1", {}, ["finalize -e kafka_finalize=4.3"]),
     (
@@ -82,7 +85,6 @@ CASES = [
         },
         ["remove -e kafka_remove=14", "finalize -e kafka_finalize=4.3"],
     ),
-    ("remove -e kafka_remove=12", MASKED, ["remove -e kafka_remove=12"]),
     (
         "remove -e kafka_remove=broker-3 --limit broker-1",
         {"changes": [partitions(most_replicas=2)]},
