@@ -61,7 +61,10 @@ def test_a_plan_has_one_file_on_a_line_and_says_what_a_cluster_survives(replay):
 def test_a_host_that_does_not_answer_is_named_once_and_at_the_end(replay):
     run = replay("site.yml", "--tags", "host", dies={NODES[2]: "Preflight | Read this host"})
     assert run.output.count("UNREACHABLE: controller-3: ") == 1
-    assert run.output.endswith("FAILED (see above): changed nothing; could not reach controller-3.\n")
+    outcome, step, command = run.output.splitlines()[-3:]
+    assert outcome.endswith("FAILED (see above): changed nothing; could not reach controller-3.")
+    assert step == "Next: Make controller-3 reachable, then run again:"
+    assert command.endswith("site.yml --tags host")
 
 
 def test_verbose_output_is_that_of_ansible(validate, environment):
