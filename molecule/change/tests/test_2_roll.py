@@ -14,6 +14,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode
 from tests.lab.change import (
     READ_ONLY,
+    RESTART,
     SECRET,
     STARTED,
     Background,
@@ -328,19 +329,25 @@ def test_a_run_beside_another_one_is_refused(live: Live) -> None:
 
 
 @pytest.mark.long
-def test_a_directory_that_holds_replicas_is_not_taken_away(live: Live) -> None:
-    """The broker has its second directory from the test before. Kafka puts new replicas where there are least. Without them the
-    directory may go, at the broker's next turn."""
-    topic = f"kept-{int(time.time())}"
-    with Wire(live.brokers[0].endpoint) as wire, BrokerNode(live.brokers[1].endpoint, library()) as broker:
+def test_a_directory_that_holds_replicas_is_emptied_before_it_leaves(live: Live) -> None:
+    """The broker has its second directory from the test before. Kafka puts new replicas where there are least."""
+    topic, broker = f"kept-{int(time.time())}", live.brokers[1]
+    with Wire(live.brokers[0].endpoint) as wire, BrokerNode(broker.endpoint, library()) as node:
         wire.create_topic(topic, 3)
-        wait_for("replicas in it", 60, lambda: broker.replicas()[ADDED] == 3)
-        refused = told(*PLAN, *FURTHER)
+        wait_for("replicas in it", 60, lambda: node.replicas()[ADDED] == 3)
+        plan = told(*PLAN, *FURTHER)
+        assert node.replicas()[ADDED] == 3
+    assert not plan.plan["refused"], plan.play.output
+    assert f"[restart] {ADDED} leaves after its 3 replicas moved to the other directories." in words(plan.play.output)
+    before, run = Processes(live), told(*SITE, *FURTHER, "--limit", broker.name)
+    assert run.play.code == 0, run.play.output
+    assert 0 <= run.play.output.find(f"{broker.name}, emptying data directories") < run.play.output.find(RESTART)
+    assert before.restarted(Processes(live)) == {broker.name: 1}
+    wait_until_whole(live)
+    with Wire(live.brokers[0].endpoint) as wire, BrokerNode(broker.endpoint, library()) as node:
+        assert list(node.replicas()) == [DATA]
+        assert len(live.run(broker.name, f"ls -d {DATA}/{topic}-?").split()) == 3
         wire.delete_topic(topic)
-        wait_for("their end", 120, lambda: broker.replicas()[ADDED] == 0)
-    assert refused.plan["refused"], refused.plan
-    assert f"[forbidden, refused] {ADDED} still holds 3 replicas: move them away first" in words(refused.play.output)
-    assert refused.plan["turns"] == []
 
 
 @pytest.mark.long
