@@ -46,6 +46,7 @@ _value:
   type: dict
 """
 
+from dataclasses import replace
 from typing import Any
 
 from ..module_utils._base.confirmations import select_confirmed, split_items
@@ -87,7 +88,7 @@ def advise_rest(model: Model, cluster: str, results: RunResults, planned: list[N
     blank = [node.name for node in brokers if node.name in results and results[node.name].replicas.get("is_blank")]
     # Without an answer, the cluster's id is unknown, and every directory looks blank.
     blank = [] if known.partitions is None else blank
-    rest = [advise_replacement(",".join(blank))] if blank else [start] if stopped else []
+    rest = [replace(advise_replacement(",".join(blank)), instead=False)] if blank else [start] if stopped else []
     return [lead_to_replace(step, blank) for step in planned] or rest
 
 

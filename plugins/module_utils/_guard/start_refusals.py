@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
 
-from .._base.next_step import AGAIN, NO_LIMIT, NextStep, Refusal
+from .._base.next_step import AGAIN, NO_LIMIT, NO_TAGS, NextStep, Refusal
 from .actions import Copies, Copy, Known, Start, list_partitions
 from .ranking import find_copies, find_cut
 from .starts import Kind, Loss, group_losses
@@ -16,10 +16,11 @@ CONFIRM, WITHOUT = "kafka_confirm_data_loss", "kafka_recover_without"
 START = "site"
 
 
-def advise_election(known: Known, without: Iterable[int]) -> NextStep:
-    """Return the step that gives up the copies of some brokers."""
+def advise_election(known: Known, without: Iterable[int], topics: Collection[str] = ()) -> NextStep:
+    """Return the step that gives up the copies of some brokers. It repeats the `topics` whose loss is confirmed already."""
     text = "Bring back what is missing on these brokers. If it is lost, run recover_partitions.yml, which lets the best copies lead"
-    return NextStep(text, "recover_partitions", {WITHOUT: known.join_nodes(without)})
+    confirmed = {CONFIRM: ",".join(sorted(topics))} if topics else {}
+    return NextStep(text, "recover_partitions", {WITHOUT: known.join_nodes(without), **confirmed})
 
 
 def advise_confirmation(host: str, playbook: str = AGAIN) -> NextStep:
@@ -32,12 +33,16 @@ def advise_confirmation(host: str, playbook: str = AGAIN) -> NextStep:
 
 
 def advise_replacement(hosts: str, disks: str = "") -> NextStep:
-    """Return the step that starts nodes with new disks; `disks` are those that are not where the old ones were."""
+    """Return the step that starts nodes with new disks; `disks` are those that are not where the old ones were.
+
+    It keeps what the refused run has named. Otherwise, two hosts would take turns in being refused.
+    """
     text = (
         "Mount the disks that are missing. If they were replaced, run replace.yml. To go on without a dead data disk, take it out of "
         "kafka_log_dirs instead"
     )
-    return NextStep(text, "replace", {"kafka_replace": hosts, **({"kafka_accept_new_disk": disks} if disks else {})})
+    variables = {"kafka_replace": hosts, **({"kafka_accept_new_disk": disks} if disks else {})}
+    return NextStep(text, "replace", variables, NO_LIMIT, NO_TAGS, instead=True)
 
 
 def lead_to_replace(step: NextStep, blank: Collection[str]) -> NextStep:
@@ -61,7 +66,9 @@ def advise_start(known: Known, brokers: Collection[int]) -> NextStep:
 
 def advise_stop(known: Known, brokers: Collection[int], work: str = "") -> NextStep:
     """Return the step in which running brokers are stopped by hand, so that a run can choose the order of the starts."""
-    return NextStep(f"Stop Kafka on {known.list_nodes(brokers)} (sudo systemctl stop kafka). {work}Then let a run start it", START)
+    return NextStep(
+        f"Stop Kafka on {known.list_nodes(brokers)} (sudo systemctl stop kafka). {work}Then let a run start it", START
+    )
 
 
 def explain_cut(known: Known, node: int, copies: Mapping[Copies, Mapping[int, Copy]]) -> Refusal:
@@ -73,7 +80,7 @@ def explain_cut(known: Known, node: int, copies: Mapping[Copies, Mapping[int, Co
         folders.append(f"{partition.name} from {known.name(source)}")
         gaps |= {partition.topic} if found[source].offset < found[node].start else set()
     reason = (
-        f"old segments of {list_partitions(copies)} were deleted on {known.name(node)}, and the other brokers may lack its newest messages. "
+        f"old segments of {list_partitions(copies)} were deleted on {known.name(node)}, and the others may lack its newest messages. "
         f"As the leader, it would delete the old ones on the others. To give those up, name the topics in {CONFIRM}"
     )
     work = f"Copy the deleted segments back there, with their owner: {'; '.join(folders)}. "
@@ -101,7 +108,7 @@ def _explain(
     ids = {node for loss in losses for node in loss.others}
     others, confirm = known.list_nodes(ids), advise_confirmation(name)
     absent = {node for loss in losses for node in set(loss.partition.replicas) - known.serving(loss.partition)}
-    elect = advise_election(known, absent)
+    elect = advise_election(known, absent, action.confirmed & {loss.partition.topic for loss in losses})
     short = f"it has the last in-sync copy of {partitions}, but {_compare(action, known, losses[0])}"
     if kind == Kind.COUNTED:
         yield f"Kafka still counts on its copy of {partitions}", NextStep("Wait ten seconds, then run again", AGAIN)
@@ -121,15 +128,16 @@ def _explain(
     elif kind == Kind.GONE:
         yield f"no other broker has a copy of {partitions}, which would come back without messages", confirm
     elif kind == Kind.CUT:
-        for node in sorted(ids):
-            cut = (loss.partition for loss in losses if node in loss.others)
-            yield explain_cut(known, node, {partition: find_copies(partition, action.disks) for partition in cut})
+        yield from _explain_cuts(action, known, losses)
     elif kind == Kind.WAITS:
         reason = f"there is no leader for {partitions}, and Kafka waits for {others or 'a replica in sync'}"
         serves = all(known.serving(loss.partition) - {action.broker} for loss in losses)
         yield reason, advise_start(known, ids) if ids and ids <= set(action.disks) else elect if serves else confirm
     else:
-        yield f"Kafka would then let {others} lead {partitions}, with less than the best copy has", advise_stop(known, ids)
+        yield (
+            f"Kafka would then let {others} lead {partitions}, with less than the best copy has",
+            advise_stop(known, ids),
+        )
 
 
 def _compare(action: Start, known: Known, loss: Loss) -> str:
@@ -146,6 +154,12 @@ def _compare(action: Start, known: Known, loss: Loss) -> str:
             else f"ends at offset {own.offset} there"
         )
     return f"{loss.partition.name} {state}, while {known.name(other)}{has}. As the leader, it would delete the messages on the others"
+
+
+def _explain_cuts(action: Start, known: Known, losses: list[Loss]) -> Iterator[Refusal]:
+    for node in sorted({node for loss in losses for node in loss.others}):
+        cut = (loss.partition for loss in losses if node in loss.others)
+        yield explain_cut(known, node, {partition: find_copies(partition, action.disks) for partition in cut})
 
 
 def _explain_left(action: Start, known: Known, losses: list[Loss]) -> Iterator[tuple[str, NextStep]]:

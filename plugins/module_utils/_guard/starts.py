@@ -52,14 +52,22 @@ class Loss(NamedTuple):
 def select_exposed(known: Known, broker: int, runs: bool) -> list[Copies]:
     """Return the partitions whose copies have to be compared before a broker starts or restarts.
 
-    A stopped broker that is still in an in-sync replica set could be the last one in it. The canary's messages matter to no one.
+    A stopped broker that is still in an in-sync replica set could be the last one in it. The metadata log does not say whether a leader
+    still has its copy, so there every replica may be the best. The canary's messages matter to no one.
     """
+    is_unsure = known.is_recorded and not runs
     return [
         item
         for item in known.partitions or ()
         if item.topic != CANARY
         and broker in item.replicas
-        and (item.leader < 0 or item.isr == (broker,) or broker in item.elr or (broker in item.isr and not runs))
+        and (
+            is_unsure
+            or item.leader < 0
+            or item.isr == (broker,)
+            or broker in item.elr
+            or (broker in item.isr and not runs)
+        )
     ]
 
 
@@ -154,7 +162,11 @@ def _judge_waiting(action: Start, known: Known, partition: Copies) -> Optional[L
     # A last known leader that runs waits for the eligible replicas, and so perhaps for this very start.
     awaited = partition.awaited - serving - {action.broker}
     is_empty = own is None or bool(own.left_in)
-    if is_empty and (awaited or not partition.awaited & serving) and (serving or not _is_given_up(action, known, partition)):
+    if (
+        is_empty
+        and (awaited or not partition.awaited & serving)
+        and (serving or not _is_given_up(action, known, partition))
+    ):
         return Loss(Kind.WAITS, partition, awaited)
     return None
 

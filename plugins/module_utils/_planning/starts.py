@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
-from .._base.next_step import AGAIN, NO_LIMIT, NextStep, Refusal, list_steps
+from .._base.next_step import AGAIN, NO_LIMIT, NextStep, Refusal, join_variables, list_steps
 from .._guard.actions import Known
 from .._guard.known import parse_known
 from .._guard.start_refusals import START, advise_replacement, lead_to_replace
@@ -173,6 +173,8 @@ class Starts:
 
     def _fit_step(self, step: NextStep) -> NextStep:
         """Return a step with a playbook that accepts the blank hosts, and starts brokers."""
+        if step.playbook == "replace":
+            return replace(step, variables=join_variables(step.variables, {"kafka_replace": ",".join(self.blank)}))
         if self.own.read_part("preflight", "nodes", self.host) is None:
             # A recovery has done its part by now.
             return lead_to_replace(replace(step, playbook=START) if step.playbook == AGAIN else step, self.blank)
@@ -194,5 +196,4 @@ class Starts:
         unknown = (host for host in self.candidates if self.own.read_part("preflight", "nodes", host, "is_unknown"))
         ids = [node for host in unknown if (node := self.model.nodes[host].node_id) in self.view.get("holders", ())]
         reason = f"{known.list_nodes(ids)} has replicas, but its host is blank: it was reinstalled, and its data disks may not be mounted"
-        step = advise_replacement(",".join(dict.fromkeys([*map(known.name, ids), *self.blank])))
-        return [Refusal(reason, step)] if ids and self.moment == PLAN else []
+        return [Refusal(reason, advise_replacement(known.join_nodes(ids)))] if ids and self.moment == PLAN else []

@@ -125,7 +125,9 @@ def _describe_copy(copy: Copy) -> str:
     return f"epoch {copy.epoch}, offset {copy.offset}{cut}{f', left in {copy.left_in}' if copy.left_in else ''}"
 
 
-def _find_others(choices: list[Choice], known: Known, given_up: Collection[int], read: Collection[int]) -> Iterator[Refusal]:
+def _find_others(
+    choices: list[Choice], known: Known, given_up: Collection[int], read: Collection[int]
+) -> Iterator[Refusal]:
     """Yield the way for the partitions that get no leader here; `read` are the brokers whose disks were read."""
     for node in sorted({choice.cut for choice in choices if choice.cut is not None}):
         yield explain_cut(known, node, {choice.partition: choice.copies for choice in choices if choice.cut == node})
@@ -136,9 +138,7 @@ def _find_others(choices: list[Choice], known: Known, given_up: Collection[int],
     for (node, path), partitions in sorted(waiting.items()):
         name = known.name(node)
         step = replace(advise_return(name, path), playbook=START, limit="") if path else advise_start(known, [node])
-        yield Refusal(
-            f"{name} still has its copy of {list_partitions(partitions)}, so no other is elected", step
-        )
+        yield Refusal(f"{name} still has its copy of {list_partitions(partitions)}, so no other is elected", step)
         if node in given_up:
             step = NextStep(
                 "If Kafka cannot start with that disk, give up the messages that only it has", AGAIN, {CONFIRM: name}

@@ -5,10 +5,8 @@ from __future__ import annotations
 import copy
 import re
 import shlex
-from dataclasses import replace
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import split_items
-from ansible_collections.kraftops.kafka.plugins.module_utils._base.next_step import join_variables
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._command_line import COLLECTION, Invocation, format_steps
 from tests.unit.plugins.module_utils._guard.runs import Command, Run
 from tests.unit.plugins.module_utils._guard.world import DEAD, GOOD, NODE
@@ -35,8 +33,6 @@ def read_first(command, steps):
 
 class Operator:
     """Lost disks never come back. With spares, a new one takes the place of a broken one; without, it leaves the list."""
-
-    is_mindful = True
 
     def __init__(self, world, chance, has_spares=True, run=Run):
         """`story` has what happened, for the message of a failed test."""
@@ -72,10 +68,8 @@ class Operator:
         command, texts = read_first(last, outcome.steps)
         if not command:
             return self.ask_doctor(outcome)
-        if self.is_mindful and command.playbook == last.playbook:
-            command = replace(command, variables=join_variables(last.variables, command.variables))
-        if asked := set(split_items(command.variables.get(CONFIRM))) - set(split_items(last.variables.get(CONFIRM))):
-            assert all(map(self.has_lost_messages, asked)), f"asks to give up what intact disks have: {texts}"
+        asked = set(split_items(command.variables.get(CONFIRM))) - set(split_items(last.variables.get(CONFIRM)))
+        assert all(map(self.has_lost_messages, asked)), f"asks to give up what intact disks have: {texts}"
         for text in texts:
             self.story.append(f"  Next: {text}")
             self.work_by_hand(text, command, outcome.lines)
@@ -85,7 +79,8 @@ class Operator:
         """No command was printed, but the cluster is not healthy."""
         hosts = self.world.hosts.values()
         failed = [host.name for host in hosts if host.failed]
-        if failed and not outcome.is_green and self.is_mindful:
+        if failed and not outcome.is_green:
+            # No run prints this yet: brokers with failed directories can keep each other's gates closed.
             self.stop_hosts([self.named[name] for name in failed], "")
         is_set_up = all(host.process == NODE and host.configured == host.listed for host in hosts)
         return Command("rolling_restart", limit=",".join(failed)) if failed and is_set_up else Command("site")

@@ -60,8 +60,14 @@ def report_host(world, host):
 def _describe_directory(host, path):
     found = host.look(path)
     return {
-        **{"path": path, "real_path": path, "uuid": "", "fstype": "xfs"},
-        **{"is_other": False, "closed_parent": "", "strangers": [], "entries": 0},
+        "path": path,
+        "real_path": path,
+        "uuid": "",
+        "fstype": "xfs",
+        "is_other": False,
+        "closed_parent": "",
+        "strangers": [],
+        "entries": 0,
         "mountpoint": "/" if found.state == DEAD else path,
         "options": ["rw" if found.state in (GOOD, DEAD) else "ro"],
         "meta": {"cluster_id": CLUSTER_ID, "node_id": host.id, "directory_id": found.id} if found.id else None,
@@ -75,7 +81,7 @@ def read_metadata(world, host):
     leader = {"leader_id": voting[0] if world.has_quorum and host.process and host.is_controller else -1}
     if not log:
         return leader
-    voters = [{"node_id": node, "directory_id": found} for node, found in log.voters.items()]
+    voters = [{"node_id": node, "directory_id": found, "endpoints": []} for node, found in log.voters.items()]
     return {**leader, "log": {"epoch": 1, "offset": log.offset, "state_epoch": 1, "voters": voters}}
 
 
@@ -102,7 +108,10 @@ def read_recorded(host, question):
         item.describe(topic)._replace(min_isr=1, offline=(), elr=tuple(item.elr), last_known=tuple(item.last_known))
         for topic, item in (log.partitions if log else {}).items()
     )
-    return {**select_partitions(Known(partitions=partitions), question), "end": [1, log.offset] if log else [-1, 0]}
+    return {
+        **select_partitions(Known(partitions=partitions, is_recorded=True), question),
+        "end": [1, log.offset] if log else [-1, 0],
+    }
 
 
 def select_partitions(known, question=None):
@@ -120,7 +129,9 @@ def read_replicas(host, paths, names):
     for path in [*paths, *(path for path in host.manifest or () if path not in paths)]:
         for topic, log in host.look(path).logs.items():
             name, epoch = f"{topic}-0", log.entries[-1][0] if log.messages else -1
-            found = Copy(epoch, len(log.entries), log.start, log.start > 0, log.committed, "" if path in paths else path)
+            found = Copy(
+                epoch, len(log.entries), log.start, log.start > 0, log.committed, "" if path in paths else path
+            )
             if name in names and (name not in copies or found[:2] > copies[name][:2]):
                 copies[name] = found
     is_blank = not all(host.look(path).id for path in paths)

@@ -112,7 +112,9 @@ class Run:
         self.check_hosts()
         self.set_up(self.plan())
         self.join_quorum()
-        self.roll([host for host in self.hosts if self.disks[host.id] != DiskChange() or host.configured != host.listed])
+        self.roll(
+            [host for host in self.hosts if self.disks[host.id] != DiskChange() or host.configured != host.listed]
+        )
 
     def replace(self):
         if len(self.hosts) < len(self.named):
@@ -167,7 +169,10 @@ class Run:
             members.append(join_member(vars(self.model.nodes[name]), report, accepted, host in self.hosts, is_named))
         decision = judge_cluster(readers.CLUSTER, members)
         if decision.problems:
-            refuse([f"{item.host}: {item.value} {item.why}. {item.fix}" for item in decision.problems], find_steps(decision.problems))
+            refuse(
+                [f"{item.host}: {item.value} {item.why}. {item.fix}" for item in decision.problems],
+                find_steps(decision.problems),
+            )
         self.decisions, self.question = decision.nodes, plan_questions(members, readers.CLUSTER_ID, ())[0]
 
     def plan(self):
@@ -198,11 +203,16 @@ class Run:
             self.world.write_off() if moment == PLAN else self.changed()
         asked = [host for host in self.world.brokers if self.model.nodes[host.name].broker in question["bootstrap"]]
         live = readers.select_partitions(readers.read_known(self.world, asked), question)
-        logs = [readers.read_recorded(self.named[item["host"]], question) for item in question["logs"] if live["reason"]]
+        logs = [
+            readers.read_recorded(self.named[item["host"]], question) for item in question["logs"] if live["reason"]
+        ]
         self.register(reader, exposed=live, recorded={"results": logs})
         question = ask().ask_copies()
         copies = [
-            {"item": item, **readers.read_replicas(self.named[item["host"]], item["directories"], question["partitions"])}
+            {
+                "item": item,
+                **readers.read_replicas(self.named[item["host"]], item["directories"], question["partitions"]),
+            }
             for item in question["brokers"]
         ]
         self.register(reader, copies={"results": copies})
@@ -312,7 +322,9 @@ class Run:
         self.world.stop(host.id)
         host.configured = paths
         self.prepare(host, is_short or leaving != emptied)
-        self.format(host, [path for path in self.decisions[host.name]["added"]["directories"] if not host.look(path).id])
+        self.format(
+            host, [path for path in self.decisions[host.name]["added"]["directories"] if not host.look(path).id]
+        )
         self.start(host)
         if not self.is_back(host):
             if previous != paths:
@@ -332,7 +344,9 @@ class Run:
         return healthy
 
     def is_in_sync(self, host):
-        return self.world.has_quorum and not (host.is_broker and any(broker_back(readers.take_snapshot(self.world), host.id)))
+        return self.world.has_quorum and not (
+            host.is_broker and any(broker_back(readers.take_snapshot(self.world), host.id))
+        )
 
     def is_back(self, host):
         self.wait()

@@ -24,13 +24,28 @@ class Story:
         self.title = f"Story({layout!r}, {has_elr}, {seed}), {'with' if self.operator.has_spares else 'no'} spare disks"
 
     def tell(self, events=6):
-        """Let up to some events happen. Return how many runs the way out took after the first refusal."""
-        kinds = [self.work, self.stop, self.hurt, self.hurt, self.fail_power, self.boot, self.edit, self.move, self.begin]
-        return self.play([self.chance.choice(kinds) for _event in range(self.chance.randint(1, events))], self.choose_command)
+        """Let up to that many events happen. Return how many runs the way out took after the first refusal."""
+        kinds = [
+            self.work,
+            self.stop,
+            self.hurt,
+            self.hurt,
+            self.fail_power,
+            self.boot,
+            self.edit,
+            self.move,
+            self.begin,
+        ]
+        return self.play(
+            [self.chance.choice(kinds) for _event in range(self.chance.randint(1, events))], self.choose_command
+        )
 
     def tell_one(self):
         """The same for one accident, after which the operator runs site.yml."""
-        return self.play([self.work, self.chance.choice([self.hurt, self.fail_power, self.fail_power, self.lose_two])], lambda: Command("site"))
+        return self.play(
+            [self.work, self.chance.choice([self.hurt, self.fail_power, self.fail_power, self.lose_two])],
+            lambda: Command("site"),
+        )
 
     def play(self, events, choose_command):
         try:
@@ -77,7 +92,13 @@ class Story:
         order = self.chance.sample(self.world.brokers, len(self.world.brokers))
         is_clean = self.chance.random() < 0.3
         for host in order:
-            self.happen(*((self.world.stop, host.id) if is_clean else (self.world.cut_power, host.id, self.chance.choice((0, 0, 1, 2)))))
+            self.happen(
+                *(
+                    (self.world.stop, host.id)
+                    if is_clean
+                    else (self.world.cut_power, host.id, self.chance.choice((0, 0, 1, 2)))
+                )
+            )
             if self.chance.random() < 0.8:
                 self.happen(self.world.notice, [host.id])
                 self.happen(self.world.work)

@@ -24,6 +24,7 @@ HARMLESS = {
     "installed_files.py:remove_installed": "programs and certificates; it enters no data directory",
     "kafka_backup.py:save_node": "old backups",
     "config_files.py:keep_all": "copies of configuration files",
+    "kafka_directories.py:_erase_own": "Kafka's own files in a directory without replicas, or a metadata log whose copy is complete",
     "topic.py:_place": "the canary's own topic, whose messages nobody needs after their round",
 }
 # These delete only their own temporary folders and programs.

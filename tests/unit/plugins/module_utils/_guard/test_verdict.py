@@ -6,12 +6,14 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import (
     Copies,
+    Disks,
     ElectUnclean,
     Erase,
     Format,
     Known,
     Reassign,
     Restore,
+    Start,
     Stop,
     Unregister,
 )
@@ -50,6 +52,10 @@ CASES = [
     (Format({13: frozenset({"orders-0"})}), know(LAST_IN_ELR), ""),
     (Format({11: frozenset()}), know(LAST_IN_ELR, unfenced=(12,)), "Kafka waits for broker-3"),
     (EMPTY, know(LAST_IN_ELR, unfenced=(14,)), "could delete the copies on broker-1, broker-2, which were not read"),
+    (Format({11: frozenset()}), know(LAST_KNOWN._replace(elr=(11,)), unfenced=(12, 13)), ""),
+    (Start(13, {13: Disks()}), UNREAD, "neither a broker nor a controller's disk could be asked (refused)"),
+    (Start(13, {13: Disks()}), know(WITHOUT_13), ""),
+    (Start(13, {13: Disks()}), know(SINGLE), "kafka_confirm_data_loss=broker-3"),
     (EMPTY, know(SINGLE), "no other broker has a copy of logs-0"),
     (Format({13: frozenset()}, confirmed=frozenset({"logs"})), know(SINGLE), ""),
     (Format({13: frozenset()}, confirmed=frozenset({"broker-2"})), know(SINGLE), "kafka_confirm_data_loss=broker-3"),

@@ -374,7 +374,10 @@ class World:
 
     def is_healthy(self):
         return (
-            all(host.process == NODE and not host.failed and host.configured == host.listed for host in self.hosts.values())
+            all(
+                host.process == NODE and not host.failed and host.configured == host.listed
+                for host in self.hosts.values()
+            )
             and all(self.is_voting(host) for host in self.hosts.values() if host.is_controller)
             and all(item.leader >= 0 and set(item.isr) == set(item.replicas) for item in self.partitions.values())
         )
