@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+import re
 import shutil
 from typing import Any
 
@@ -15,7 +16,7 @@ from .._base.errors import InputError
 from .._base.text import shorten_names
 from .._files.atomic import open_replacement
 from .._files.remove import remove_entry
-from .._host.kafka_files import CLEAN_SHUTDOWN, META, find_own, is_own_file, list_names, list_partitions
+from .._host.kafka_files import CLEAN_SHUTDOWN, META, OF_PARTITION, find_own, is_own_file, list_names, list_partitions
 from .._host.metadata_log import FOLDER, read_metadata_log
 from .._host.storage import (
     describe_directory,
@@ -29,13 +30,15 @@ from .._host.storage import (
 from .kafka_storage import USER, is_locked, make_directories, write_manifest
 
 MODE = 0o640
+# The temporary file of open_replacement, which a killed process leaves behind.
+UNFINISHED = re.compile(r"\.(.+)\.\w{8}")
 
 
 def prepare_start(module: AnsibleModule) -> dict[str, Any]:
     """Do what needs a stopped Kafka."""
     metadata, data = read_layout(module.params["config"])
     for path in module.params["emptied"]:
-        if names := list_partitions(path):
+        if names := _list_replicas(path):
             raise InputError(
                 f"{path} has got new replicas since it was emptied: {shorten_names(names)}. Run again to move them"
             )
@@ -48,6 +51,15 @@ def prepare_start(module: AnsibleModule) -> dict[str, Any]:
         if source:
             move_metadata(module, source, metadata)
     return {"changed": bool(marks or source), "moved_from": source}
+
+
+def _list_replicas(directory: str) -> list[str]:
+    return [name for name in list_partitions(directory) if name != FOLDER]
+
+
+def _is_same(path: str, other: str) -> bool:
+    """Return whether a link or a second mount makes one directory of two paths."""
+    return os.path.exists(path) and os.path.exists(other) and os.path.samefile(path, other)
 
 
 def find_source(metadata: str, data: list[str]) -> str:
@@ -71,6 +83,11 @@ def move_metadata(module: AnsibleModule, source: str, target: str) -> None:
     """
     if is_locked(source) or is_locked(target):
         raise InputError(f"Kafka still runs with {source}, so its metadata log was not moved. Run again")
+    if names := _list_replicas(target):
+        raise InputError(
+            f"{target} has replicas of {shorten_names(names)}, so the metadata log was not moved there. Set kafka_metadata_log_dir to an "
+            "empty directory"
+        )
     if not meta_properties(target) or _read_end(target) < _read_end(source):
         _erase_own(target)
         make_directories(module, [target, os.path.join(target, FOLDER)], USER)
@@ -88,7 +105,8 @@ def move_metadata(module: AnsibleModule, source: str, target: str) -> None:
         target: {**place, "formatted": True, "directory_id": found["meta"]["directory_id"]},
     }
     write_manifest(module, {**manifest, "directories": records})
-    _erase_own(source)
+    if not _is_same(source, target):
+        _erase_own(source)
     write_manifest(
         module, {**manifest, "directories": {path: record for path, record in records.items() if path != source}}
     )
@@ -101,8 +119,19 @@ def _read_end(directory: str) -> tuple[int, ...]:
 
 def _erase_own(directory: str) -> None:
     """Delete Kafka's files in a directory that has no replica, beginning with its identity."""
+    for folder in (directory, os.path.join(directory, FOLDER)):
+        for found in filter(None, map(UNFINISHED.fullmatch, list_names(folder))):
+            if is_own_file(found[1]) or OF_PARTITION.fullmatch(found[1]):
+                os.unlink(os.path.join(folder, found[0]))
     for entry in sorted(find_own(directory), key=lambda entry: entry != os.path.join(directory, META)):
         remove_entry(entry)
+
+
+def _is_spent(path: str, recorded_id: str, metadata: str) -> bool:
+    """Return whether a directory that has left is the recorded one and has no log, or has the rest of a metadata log that has moved."""
+    if meta := meta_properties(path):
+        return meta["directory_id"] == recorded_id and not list_partitions(path)
+    return (meta_properties(metadata) or {}).get("directory_id") == recorded_id and not _list_replicas(path)
 
 
 def forget_former(module: AnsibleModule) -> dict[str, Any]:
@@ -111,11 +140,8 @@ def forget_former(module: AnsibleModule) -> dict[str, Any]:
     former, manifest = list_former([metadata, *data]), read_manifest() or {}
     for path in [] if module.check_mode else former:
         with contextlib.suppress(OSError):  # a failed disk
-            is_recorded = (meta_properties(path) or {}).get("directory_id") == manifest["directories"][path][
-                "directory_id"
-            ]
-            is_used = any(os.path.realpath(path) == os.path.realpath(used) for used in (metadata, *data))
-            if is_recorded and not is_used and not list_partitions(path):
+            is_used = any(_is_same(path, used) for used in (metadata, *data))
+            if not is_used and _is_spent(path, manifest["directories"][path]["directory_id"], metadata):
                 _erase_own(path)
     if former:
         records = {path: record for path, record in manifest["directories"].items() if path not in former}
