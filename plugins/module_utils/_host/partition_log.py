@@ -14,23 +14,26 @@ from .._guard.actions import Copy
 from .info import read_text
 from .kafka_files import list_names
 from .metadata_log import SEGMENT, Position, read_batches
-from .partition_names import PASSED_OVER
 
 # An entry of a segment's index: an offset from the segment's first one, and the position of its batch.
 INDEX_ENTRY = struct.Struct(">ii")
+# A running broker may delete a segment between the listing and its reading.
+ATTEMPTS = 3
 
 
-def read_copies(directory: str, names: Collection[str]) -> dict[str, Copy]:
+def read_copies(directory: str, names: Collection[str], is_tiered: bool = False) -> dict[str, Copy]:
     """Return the copies of these partitions in a data directory, without those that a failed disk does not let read."""
     committed, compacted = (_read_checkpoint(directory, kind) for kind in ("replication-offset", "cleaner-offset"))
-    # With tiered storage, Kafka itself deletes local segments that are still part of the log.
-    is_tiered, copies = os.path.isdir(os.path.join(directory, PASSED_OVER)), {}
+    copies = {}
     for name in names:
         folder = os.path.join(directory, name)
-        with contextlib.suppress(OSError):
-            if end := read_log_end(folder):
-                start, is_cut = _find_start(folder, name in compacted)
-                copies[name] = Copy(*end, start, is_cut and not is_tiered, committed.get(name, 0))
+        for _attempt in range(ATTEMPTS):
+            with contextlib.suppress(OSError):
+                if end := read_log_end(folder):
+                    copies[name] = Copy(
+                        *end, *_find_start(folder, name in compacted, is_tiered), committed.get(name, 0)
+                    )
+                break
     return copies
 
 
@@ -40,10 +43,11 @@ def _read_checkpoint(directory: str, kind: str) -> dict[str, int]:
     return {f"{row[0]}-{row[1]}": int(row[2]) for row in rows if len(row) == 3 and row[2].isdecimal()}
 
 
-def _find_start(folder: str, is_compacted: bool) -> tuple[int, bool]:
+def _find_start(folder: str, is_compacted: bool, is_tiered: bool) -> tuple[int, bool]:
     """Return the offset from which no segment is missing, and whether one is missing before it.
 
     When Kafka deletes the oldest segments, it also moves the first entry of `leader-epoch-checkpoint`. Only compaction leaves gaps.
+    With tiered storage, it deletes the oldest local segments although they are still part of the log.
     """
     segments = [name for name in list_names(folder) if SEGMENT.fullmatch(name)]
     for name, following in reversed([] if is_compacted else list(zip(segments, segments[1:]))):
@@ -52,7 +56,7 @@ def _find_start(folder: str, is_compacted: bool) -> tuple[int, bool]:
             return int(following[:20]), True
     first = int(segments[0][:20])
     declared = min((entry.offset for entry in _read_epochs(folder)), default=first)
-    return max(first, declared), declared < first
+    return max(first, declared), declared < first and not is_tiered
 
 
 def read_log_end(folder: str) -> Optional[Position]:

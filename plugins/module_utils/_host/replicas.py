@@ -12,6 +12,7 @@ from typing import Any
 from .._guard.actions import Copy, Disks
 from .kafka_files import CLEAN_SHUTDOWN
 from .partition_log import read_copies
+from .partition_names import PASSED_OVER
 from .storage import list_former, meta_properties, read_layout
 
 
@@ -19,11 +20,14 @@ def read_replicas(directories: list[str], names: Collection[str], cluster_id: st
     """Return what kafka_replica_info documents. A directory that has left the list counts only where its copy is longer."""
     copies: dict[str, Copy] = {}
     formatted = []
-    for path in [*directories, *list_former(directories)]:
+    paths = [*directories, *list_former(directories)]
+    # Tiered storage has its cache in the first directory only.
+    is_tiered = any(os.path.isdir(os.path.join(path, PASSED_OVER)) for path in paths)
+    for path in paths:
         with contextlib.suppress(OSError):  # a failed disk
             if (meta_properties(path) or {}).get("cluster_id") == cluster_id:
                 formatted.append(path)
-                for name, copy in read_copies(path, names).items():
+                for name, copy in read_copies(path, names, is_tiered).items():
                     if name not in copies or copy[:2] > copies[name][:2]:
                         copies[name] = copy._replace(left_in="" if path in directories else path)
     return {
