@@ -45,7 +45,7 @@ unfenced: {description: Ids of the brokers that serve., returned: always, type: 
 cluster_id: {description: The id of the cluster; empty if no broker answered., returned: always, type: str}
 reason: {description: Why no broker answered; empty if one did., returned: always, type: str}
 holders: {description: Ids of the brokers that have replicas., returned: always, type: list, elements: int}
-end: {description: The epoch and the offset at which the log ends., returned: with O(metadata_log_dir), type: list, elements: int}
+end: {description: The epoch and the offset at which the log ends., returned: if a log was read, type: list, elements: int}
 """
 
 import time
@@ -58,6 +58,7 @@ from ..module_utils._guard.actions import Known
 from ..module_utils._guard.known import describe_known, read_known
 from ..module_utils._guard.starts import is_noticed, select_exposed
 from ..module_utils._host.recorded_partitions import read_recorded
+from ..module_utils._host.storage import meta_properties
 
 IDS = {"type": "list", "elements": "int", "default": []}
 OPTIONS = {
@@ -69,12 +70,22 @@ OPTIONS = {
 }
 
 
+def read_log(directory: str) -> tuple[Known, dict[str, Any]]:
+    """Return what a copy of the metadata log says. A blank disk does not say that there are no partitions."""
+    if not meta_properties(directory):
+        return Known(reason=f"{directory} is not formatted", is_recorded=True), {}
+    try:
+        end, partitions = read_recorded(directory)
+    except (KeyError, ValueError):
+        return Known(reason=f"the metadata log in {directory} is damaged", is_recorded=True), {}
+    return Known(partitions=partitions, is_recorded=True), {"end": list(end)}
+
+
 def look_once(module: KafkaModule) -> tuple[Known, dict[str, Any]]:
     """Return what is known, and further values for the result."""
     try:
         if module.params["metadata_log_dir"]:
-            end, partitions = read_recorded(module.params["metadata_log_dir"])
-            return Known(partitions=partitions, is_recorded=True), {"end": list(end)}
+            return read_log(module.params["metadata_log_dir"])
         with first_current(BrokerNode, module.read_bootstrap()) as node:
             return read_known(node, {}), {}
     except (AdminError, LibraryError, OSError) as problem:
@@ -86,7 +97,8 @@ def read_offline(module: KafkaModule) -> dict[str, Any]:
     starting, restarting = module.params["starting"], module.params["restarting"]
     deadline = time.monotonic() + module.params["timeout"]
     known, more = look_once(module)
-    while not is_noticed(known, starting) and time.monotonic() < deadline:
+    # No wait mends a blank or damaged log.
+    while not (known.is_recorded and known.reason) and not is_noticed(known, starting) and time.monotonic() < deadline:
         time.sleep(1)
         known, more = look_once(module)
     exposed = {item for node in (*starting, *restarting) for item in select_exposed(known, node, node in restarting)}

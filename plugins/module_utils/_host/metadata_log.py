@@ -110,6 +110,8 @@ def read_records(records: bytes) -> Iterator[tuple[Reader, Reader]]:
     reader = Reader(records)
     while reader.at < len(records):
         end = reader.read_signed() + reader.at
+        if not reader.at < end <= len(records):
+            raise ValueError("a record of the metadata log has an impossible length")
         reader.take_bytes(1)
         reader.read_signed(), reader.read_signed()
         key = Reader(reader.take_bytes(max(reader.read_signed(), 0)))
