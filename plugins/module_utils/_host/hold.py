@@ -21,6 +21,7 @@ HEAD = """\
 """
 BLOCK = f"{HEAD}[Unit]\nAssertPathExists=!{HOLD_FILE}\n"
 COMMAND = re.compile(r"^ExecStart=.+$", re.MULTILINE)
+WRITABLE = re.compile(r"^ReadWritePaths=(.+)$", re.MULTILINE)
 
 
 def read_hold(path: str = HOLD_FILE) -> str:
@@ -44,4 +45,8 @@ def format_controller_only(unit: str, properties: Mapping[str, str]) -> str:
         "log.dirs": properties["metadata.log.dir"],
     }
     options = "".join(f" --override {systemd_argument(f'{key}={value}')}" for key, value in overrides.items())
-    return f"{HEAD}[Service]\nExecStart=\n{COMMAND.findall(unit)[-1]}{options}\n"
+    # A new disk has no data directory yet, and systemd starts no unit with a missing path unless it has this sign.
+    paths = " ".join(f"-{path}" for line in WRITABLE.findall(unit) for path in line.split())
+    return (
+        f"{HEAD}[Service]\nExecStart=\n{COMMAND.findall(unit)[-1]}{options}\nReadWritePaths=\nReadWritePaths={paths}\n"
+    )
