@@ -28,6 +28,7 @@ BOOTSTRAP = DYNAMIC
 # Reloaded while Kafka runs (log4j2's monitorInterval, the agent's hot reload), so they never need a restart.
 # The digest of 3.9's log4j.properties excludes its levels, which are set through the API.
 READ_WHILE_RUNNING = ("log4j2.yaml", "jmx_exporter.yml", "log levels")
+TAKE_OVER_FIRST = "take the node over with the directories that it has, and change them afterwards"
 SHOWN_DIGEST, SHOWN_LINES = 12, 4
 # Even if its listeners have reloaded the file (KAFKA-20025).
 NEW_CERTIFICATE = "restart pending (certificate): the node reaches the controllers with the one it was started with"
@@ -106,16 +107,24 @@ def _metadata_directory(node: NodeState) -> list[Difference]:
     old, new = _before(node, METADATA), stated_value(METADATA, node.desired)
     if old is None or new is None or old == new:
         return _only_the_file(node, METADATA)
-    if node.metadata_is_free and not node.predecessor:
+    if node.predecessor:
+        return [_refused(node, METADATA, old, new, TAKE_OVER_FIRST)]
+    if node.metadata_is_free:
         return [
             Difference(
                 node.host, METADATA, old, new, RESTART, "the metadata log moves there while Kafka is stopped", RESTART
             )
         ]
     reason = "the metadata log can only be moved between two directories of its own, and the new one must be empty"
+    # The same change of all controllers gives each this step, and a small quorum has no other copy.
+    caution = (
+        ""
+        if node.role == "broker"
+        else ", on one node at a time and only while a majority of the controllers runs without it"
+    )
     text = (
-        f"Restore kafka_metadata_log_dir. Or stop Kafka on {node.host}, delete the folder __cluster_metadata-0 in {old}, and let the "
-        "node copy the log from the quorum"
+        f"Restore kafka_metadata_log_dir. Or{caution}: stop Kafka on {node.host}, move the folder __cluster_metadata-0 from {old} to a "
+        "safe place, and let the node copy the log from the quorum"
     )
     step = NextStep(text, "replace", {"kafka_replace": node.host})
     return [replace(_refused(node, METADATA, old, new, reason), step=step)]
@@ -133,11 +142,7 @@ def _directories(node: NodeState) -> list[Difference]:
         return [*_only_the_file(node, key), *swapped]
     dropped, added = sorted(_items(old) - _items(new)), sorted(_items(new) - _items(old))
     if dropped and node.predecessor:
-        return [
-            _refused(
-                node, key, old, new, "take the node over with the directories that it has, and change them afterwards"
-            )
-        ]
+        return [_refused(node, key, old, new, TAKE_OVER_FIRST)]
     reasons = [f"{', '.join(added)} is formatted before the restart"] if added else []
     reasons += [_describe_dropped(node, path) for path in dropped]
     reasons += ["that takes two restarts"] if node.disks.kept_meanwhile else []

@@ -210,10 +210,11 @@ def check_lost(name: str, members: list[Member], cluster_id: str) -> list[Proble
 
 
 def lead_to_recovery(members: list[Member], problems: list[Problem]) -> list[Problem]:
-    """Return the problems with another way out if a majority of the controllers is blank: replace.yml needs a quorum."""
-    voters = [item for item in members if item.is_controller and item.report and _was_voter(item, members)]
-    blank = [item for item in voters if not item.metadata_disk.meta]
-    if 2 * len(blank) <= sum(item.is_controller for item in members):
+    """Return the problems with another way out if no majority of the voters has its log: replace.yml needs a quorum."""
+    controllers = [item for item in members if item.is_controller]
+    kept = [item for item in controllers if not item.report or item.metadata_disk.meta]
+    lost = [item for item in controllers if item not in kept and _was_voter(item, members)]
+    if not lost or len(kept) > len(lost):
         return problems
     return [replace(item, step=RECOVER) if isinstance(item, Obstacle) else item for item in problems]
 
