@@ -208,6 +208,27 @@ def test_so_does_one_with_everything_in_one_directory(lost: Disaster) -> None:
     assert (lost.problems(), lost.steps()) == ([], [("replace", {"kafka_replace": "controller-2"})])
 
 
+def test_combined_nodes_of_which_two_have_lost_everything(lost):
+    for host in CONTROLLERS:
+        lost.model["nodes"][host].update(roles=["broker", "controller"], role="combined", log_dirs=["/data"])
+        lost.model["nodes"][host]["ports"] |= lost.model["nodes"]["broker-1"]["ports"]
+        lost.report(host)["directories"].append({"path": "/data", "mountpoint": "/", "meta": lost.disk(host)["meta"]})
+    lost.stop("controller-2", "controller-3")
+    assert lost.steps("") == [("recover_quorum", {"kafka_recover_from": "controller-1"})]
+    assert "orders: controllers that will restart although they are also brokers: controller-1." in lost.plan()["lines"]
+    # The run stops the survivor too, and then plans again.
+    lost.stop("controller-1")
+    plan = lost.plan("controller-1")
+    assert (list(plan["lost"]), plan["starting"]) == (["controller-2", "controller-3"], list(CONTROLLERS))
+    assert lost.steps() == [("replace", {"kafka_replace": "controller-2,controller-3"})]
+
+
+def test_a_new_host_is_set_up_by_the_next_step(lost):
+    lost.stop(*CONTROLLERS)
+    lost.report("controller-3").update(manifest=None, kafka_version="")
+    assert (lost.plan("controller-1")["starting"], lost.steps()) == (["controller-1", "controller-2"], [("site", {})])
+
+
 def test_what_another_installation_runs_is_not_recovered(lost: Disaster) -> None:
     process = {"unit": "bus.service", "metadata_log_dir": METADATA}
     lost.hostvars["controller-1"]["__kafka_report"]["report"]["others"] = [process]

@@ -36,6 +36,7 @@ class Stage:
     def __init__(self) -> None:
         self.looks: list[Behind | str | int] = [Behind()]
         self.notes: tuple[Finding, ...] = ()
+        self.partitions = [partition("11,12,13")]
         self.now = 0.0
         self.peers: Peers | None = None
         self.question = Question()
@@ -55,7 +56,7 @@ class Stage:
         look = self.looks.pop(0) if len(self.looks) > 1 else self.looks[0]
         if isinstance(look, (str, int)):
             raise NoViewError("nobody is level", look) if isinstance(look, int) else NoViewError(look)
-        return Sample(snapshot(partition("11,12,13")), {12: look})
+        return Sample(snapshot(*self.partitions), {12: look})
 
     def needs_another(self, _gate: str, now: Sample) -> bool:
         return now.behind[12].is_behind
@@ -101,6 +102,12 @@ def test_who_is_asked_and_about_whom(stage: Stage, run: Run) -> None:
     run(targets=["both", "controller-1"], recovering=True, new_process=False, strict=True, unsafe_topics="refuse")
     targets = Target(13, True, True, True, False), Target(1, False, True, True, False)
     assert stage.question == Question(targets, frozenset({13}), True, True)
+
+
+def test_partitions_without_a_leader_are_counted(stage, run):
+    assert run(gate="before")["offline"] == 0
+    stage.partitions += [partition("12", leader=-1), partition("")]
+    assert run(gate="before")["offline"] == 2
 
 
 def test_an_open_gate(stage: Stage, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:

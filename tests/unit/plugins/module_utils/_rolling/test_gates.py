@@ -85,6 +85,13 @@ def test_a_partition_says_yes(
     assert ask(view, *targets, unavailable=frozenset(unavailable)).allowed
 
 
+@pytest.mark.parametrize("replicas", ["11,12,13", "12"])
+def test_a_partition_without_a_leader_does_not_keep_its_last_broker_from_a_restart(replicas):
+    """Its directory has failed there, and only a restart brings it back."""
+    view = snapshot(FULL, partition("12", "payments", replicas, leader=-1))
+    assert texts(ask(view, 12, refuse_unsafe=True))[0] == []
+
+
 def test_every_partition_counts() -> None:
     view = snapshot(FULL, partition("12,13", "payments"), FULL)
     assert texts(ask(view, 12))[0] == ["below_min_isr: partition payments-3: ISR 12,13 (min 2) includes target 12"]
