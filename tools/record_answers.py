@@ -132,7 +132,10 @@ def write_recording(output: Path, records: Sequence[Record], variables: dict[str
     """Write one record a line, so that a difference can be read."""
     manifest = read_manifest(variables.pop("kafka_artifacts"))
     origin = json.dumps({"kafka": find_version(records), "variables": variables, "manifest": manifest})
-    lines = ",\n".join(json.dumps(vars(record), sort_keys=True) for record in records)
+    lines = ",\n".join(
+        json.dumps({key: value for key, value in vars(record).items() if key != "after"}, sort_keys=True)
+        for record in records
+    )
     output.parent.mkdir(parents=True, exist_ok=True)
     output.write_text(f'{{"origin": {origin},\n"records": [\n{lines}\n]}}\n', encoding="utf-8")
 

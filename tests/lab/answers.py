@@ -56,6 +56,8 @@ class Record:
     hosts: list[str]
     answer: Answer
     asked: dict[str, Any] = field(default_factory=dict)
+    after: str = ""
+    """For a change to an answer: the task that any host must have been asked first."""
 
     def answers(self, call: Call) -> bool:
         """Whether this is what the host was asked."""
@@ -209,8 +211,9 @@ def replay_calls(
         last = dies.get(call.host)
         if last is not None and any((earlier.host, earlier.task) == (call.host, last) for earlier in read_calls(path)):
             raise AnsibleConnectionFailure("No route to host")
+        done = {"", *(earlier.task for earlier in read_calls(path))} if any(item.after for item in changed) else {""}
         try:
-            found = find_answer(records, changed, call)
+            found = find_answer(records, [item for item in changed if item.after in done], call)
         except UnknownQuestionError as problem:
             write_line(path, {"problem": str(problem)})  # a task may ignore its failure, a test may not
             raise

@@ -27,6 +27,7 @@ ANSWERS = {
     "kafka_data_guard": {"refusals": []},
     "kafka_description_info": {"texts": {}, "reason": ""},
     "kafka_directories": {"changed": True, "moved_from": "", "forgotten": []},
+    "kafka_directory_drain": {"moved": 0, "bytes": 0, "emptied": [], "sizes": {}, "left": {}, "healthy": []},
     "kafka_feature_info": {
         "finalized": {"kraft.version": 1, "metadata.version": 27},
         "registered": {"brokers": [], "controllers": []},
@@ -54,6 +55,7 @@ ANSWERS = {
     "kafka_restart": {"changed": True, "seconds": 1, "ended": 1.0, "new_process": True},
     "kafka_restart_gate": GATE,
     "kafka_restart_request": {"changed": True},
+    "kafka_retention_info": {"replicas": {}, "beyond": {}, "reason": ""},
     "kafka_stop": {"changed": True},
     "kafka_unclean_election": {"changed": True, "elected": []},
 }

@@ -20,6 +20,7 @@ DATA, READS = (
     "/var/lib/kafka/data",
     ("Preflight | Read this host", "Reach | Read this host", "Recovery | Read this host"),
 )
+ELECT = "Recovery | Let the best copies lead"
 DESTRUCTIVE = (
     "kafka_registration",
     "kafka_restart",
@@ -64,6 +65,7 @@ def offline(host):
             [name for name in BROKERS if name != host],
             {"ends": {"t-0": {"epoch": 1, "offset": 5}}},
         ),
+        Record("kafka_offline_info", ["*"], {"partitions": [], "names": []}, after=ELECT),
     ]
 
 
@@ -101,7 +103,7 @@ class Operation:
 
 
 BACKUP, FORMAT = "Backup | Save this node", "Storage | Format new directories"
-ASKED = "Plan | Ask the guard whether nodes may start empty"
+ASKED = "Start | Ask a broker which partitions wait for the others"
 OPERATIONS = {
     "remove": Operation(
         ("kafka_remove={host}",),
@@ -152,7 +154,7 @@ OPERATIONS = {
     ),
     "recover_partitions": Operation(
         ("kafka_recover_without={host}",),
-        "Recovery | Let the best copies lead",
+        ELECT,
         before=offline,
         refused=("limit", "other down"),
         where="any",

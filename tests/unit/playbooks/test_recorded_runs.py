@@ -25,6 +25,7 @@ ROOT = {"uid": 0, "gid": 0, "group": "shared", "home": "/srv", "shell": "/bin/ba
 MORE_REQUESTS = ("-e", '{"kafka_broker_properties": {"queued.max.requests": 600}}')
 DEFAULT = {"value": "500", "read_only": True, "source": 5, "sensitive": False, "type": "int", "synonyms": []}
 QUEUED = Record("kafka_config_info", ["broker-*"], {"configs": {"queued.max.requests": DEFAULT}})
+WAITING = {"topic": "orders", "number": 0, "leader": -1, "replicas": [11, 12, 13], "isr": [12]}
 EMPTY = {"meta": None, "entries": 0}
 BLANK = {"manifest": None, "kafka_active": False, "kafka_version": ""}
 
@@ -188,16 +189,17 @@ CASES = {
     "a new disk that is the last one in sync, while all who know it are outside the limit": Case(
         SITE,
         2,
-        ["must not start empty: it has the last in-sync copy of orders-0", f"(listed above). {UNTOUCHED}"],
+        [
+            "must not start empty: it has the last in-sync copy of orders-0",
+            f"(listed above). {UNTOUCHED}",
+            "-e kafka_recover_without=broker-2",
+        ],
         arguments=("--limit", "broker-2", "-e", "kafka_accept_new_disk=broker-2:/var/lib/kafka/data"),
         changes=[
             report("broker-2", directories={"1": EMPTY}, kafka_active=False),
             Record("kafka_process_info", ["broker-2"], {"state": {"running": False, "pid": 0}}),
-            Record(
-                "kafka_data_guard",
-                ["*"],
-                {"refusals": ["broker-2 must not start empty: it has the last in-sync copy of orders-0"]},
-            ),
+            Record("kafka_offline_info", ["*"], {"partitions": [WAITING], "names": ["orders-0"], "unfenced": [11, 13]}),
+            Record("kafka_replica_info", ["broker-[13]"], {"ends": {"orders-0": {"epoch": 1, "offset": 5}}}),
         ],
     ),
     "the plan of a change that needs restarts": Case(

@@ -1,0 +1,67 @@
+"""The order of the tasks that hold a broker back, and that let directories leave."""
+
+from __future__ import annotations
+
+from tests.lab.answers import Record
+from tests.lab.next_steps import read_commands
+
+DATA, CONFIG = "/var/lib/kafka/data", "/etc/kafka/server.properties"
+HOLD, FILES, START = "Configure | Hold the broker back", "Configure | Write the files", "Service | Start Kafka"
+
+
+def test_a_short_broker_is_held_before_its_files_are_written_and_is_not_started(replay):
+    """Both are stopped. broker-2 was the last in sync, and only broker-1 still has the partition."""
+    row = {"topic": "t", "number": 0, "leader": -1, "replicas": [11, 12], "isr": [12]}
+    changes = [
+        Record("host_info", ["broker-[12]"], {"report": {"kafka_active": False}}),
+        Record("kafka_process_info", ["broker-[12]"], {"state": {"running": False, "pid": 0}}),
+        Record("kafka_offline_info", ["*"], {"partitions": [row], "names": ["t-0"], "unfenced": [13]}),
+        Record("kafka_offline_info", ["*"], {"unfenced": [11, 13]}, after=START),
+        Record("kafka_replica_info", ["broker-1"], {"ends": {"t-0": {"epoch": 1, "offset": 5}}}),
+    ]
+    run = replay("playbooks/kafka.yml", "--limit", "broker-1,broker-2", changes=changes)
+    assert (run.code, run.hosts_told(HOLD)) == (2, ["broker-2"]), run.output
+    tasks = [call.task for call in run.orders() if call.host == "broker-2"]
+    assert tasks.index(HOLD) < tasks.index(FILES)
+    states = {call.host: call.arguments.get("state") for call in run.orders("systemd_service")}
+    assert states == {"broker-1": "started", "broker-2": None}
+    assert {call.arguments["state"] for call in run.orders("kafka_hold", "kafka_restart")} == {"stopped"}
+    [command] = read_commands(run.output)
+    assert "kafka_recover_without=broker-2" in command, run.output
+
+
+def describe_order(call):
+    """Return what a task of a turn does to the directories."""
+    if call.module == "config_files":
+        [text] = (file["content"] for file in call.arguments["files"] if file["path"] == CONFIG)
+        return next(line for line in text.splitlines() if line.startswith("log.dirs="))
+    if call.module == "kafka_directories":
+        is_unclean = str(call.arguments.get("unclean")) == "True"
+        return " ".join([call.arguments["stage"], *call.arguments.get("emptied", ()), *["unclean"] * is_unclean])
+    return " ".join([call.module.removeprefix("kafka_"), *call.arguments.get("directories", ())])
+
+
+def test_a_directory_is_emptied_at_the_turn_and_a_move_to_a_new_path_takes_two(replay):
+    """broker-1 runs with /old beside its declared directory, and broker-2 with /old alone."""
+    changes = [
+        Record(
+            "host_info", ["broker-[12]"], {"report": {"manifest": {"directories": {"/old": {"directory_id": "old"}}}}}
+        ),
+        Record("kafka_retention_info", ["*"], {"replicas": {"/old": 3}}),
+        Record("kafka_directory_drain", ["*"], {"healthy": ["/old"], "emptied": ["/old"]}),
+    ]
+    for host, used in {"broker-1": f"{DATA},/old", "broker-2": "/old"}.items():
+        loaded = {"properties": {"log.dirs": used}}
+        changes.append(Record("kafka_process_info", [host], {"state": {**loaded, "disk": loaded}}))
+        changes.append(Record("kafka_config_info", [host], {"configs": {"log.dirs": {"value": used}}}))
+    run = replay("playbooks/kafka.yml", "--limit", "broker-1,broker-2", changes=changes)
+    assert run.code == 0, run.output
+    orders = run.orders("config_files", "kafka_directories", "kafka_directory_drain", "kafka_stop", "kafka_restart")
+    turns = {
+        host: [describe_order(call) for call in orders if call.host == host and call.task != FILES]
+        for host in ("broker-1", "broker-2")
+    }
+    last = [*["directory_drain /old"] * 2, f"log.dirs={DATA}", "stop", "stopped /old", "restart", "started"]
+    first = [f"log.dirs={DATA},/old", "stop", "stopped", "restart", "started"]
+    # Until its turn, the file of a broker keeps the directories that it runs with.
+    assert turns == {"broker-1": [f"log.dirs={DATA},/old", *last], "broker-2": ["log.dirs=/old", *first, *last]}
