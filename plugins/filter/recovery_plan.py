@@ -33,7 +33,8 @@ _value:
     - C(confirmed), whether to do it; C(source), the host with the copy, empty if no controller has lost its log.
     - C(hosts), those of the cluster that answered.
     - C(voters), the hosts of all controllers; C(lost), by host the identity of each controller without a log; C(epoch) to begin with.
-    - C(starting), the controllers that are stopped and have Kafka; C(next_steps) for M(kraftops.kafka.refuse).
+    - C(starting), the controllers that are stopped and have Kafka; C(blank), those that have lost a data directory.
+    - C(next_steps) for M(kraftops.kafka.refuse).
   type: dict
 """
 

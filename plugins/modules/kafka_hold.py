@@ -34,6 +34,7 @@ RETURN = r"""
 held: {description: Whether the broker is held now., returned: success, type: bool}
 """
 
+import contextlib
 import os
 from typing import Any
 
@@ -67,6 +68,8 @@ def set_hold(module: AnsibleModule) -> dict[str, Any]:
     if not module.check_mode:
         if not text and difference.changed:
             os.unlink(HOLD_FILE)
+            with contextlib.suppress(OSError):  # it has other drop-ins
+                os.rmdir(os.path.dirname(HOLD_FILE))
         elif difference.changed:
             make_directory(os.path.dirname(HOLD_FILE))
             replace_file(HOLD_FILE, text)

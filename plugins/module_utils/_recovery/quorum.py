@@ -92,6 +92,8 @@ class Recovery:
     """What their manifests have in common with the others."""
     starting: list[str] = field(default_factory=list)
     """The controllers that are stopped and have Kafka."""
+    blank: list[str] = field(default_factory=list)
+    """The controllers that are also brokers, and have lost a data directory."""
     next_steps: list[NextStep] = field(default_factory=list)
     """The ways out of the problems; without any, what follows this run."""
 
@@ -216,6 +218,7 @@ def judge_quorum(quorum: Quorum) -> Recovery:
         bare=[item.name for item in voters if not item.report["kafka_version"]],
         manifest=find_manifest(quorum),
         starting=[item.name for item in voters if item.report["kafka_version"] and not item.report["kafka_active"]],
+        blank=[item.name for item in quorum.voters if item.report and item.empty_data],
         next_steps=[] if is_healthy else list(find_next(quorum)),
     )
 

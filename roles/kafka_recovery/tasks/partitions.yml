@@ -17,7 +17,7 @@
   ansible.builtin.set_fact:
     __kafka_election: >-
       {{ __kafka_model | kraftops.kafka.election_plan(
-           hostvars, ansible_play_hosts, lookup('kraftops.kafka.confirmed', 'kafka_recover_without'),
+           hostvars, ansible_play_hosts, __kafka_without,
            confirmed=lookup('kraftops.kafka.confirmed', 'kafka_confirm_data_loss')) }}
   run_once: true
 
@@ -60,4 +60,4 @@
   vars:
     __kafka_still_held: >-
       {{ (__kafka_model | kraftops.kafka.election_plan(
-            hostvars, ansible_play_hosts, lookup('kraftops.kafka.confirmed', 'kafka_recover_without'))).held }}
+            hostvars, ansible_play_hosts, __kafka_without)).held }}

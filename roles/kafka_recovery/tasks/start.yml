@@ -8,7 +8,9 @@
 
 - name: Recovery | Start Kafka on all controllers
   kraftops.kafka.kafka_restart:
-  when: inventory_hostname in __kafka_recovery.starting
+  when:
+    - inventory_hostname in __kafka_recovery.starting
+    - __kafka_metadata.leader_id | default(-1) < 0 # an interrupted run may have started it as a controller
 
 - name: Recovery | Wait until they have a leader
   kraftops.kafka.kafka_node_ready:
@@ -26,6 +28,24 @@
   run_once: true
 
 - name: Start the brokers of combined nodes
-  ansible.builtin.include_role:
-    name: kraftops.kafka.kafka_start
-  when: __kafka_recovery.starting | intersect(__kafka_cluster.brokers) | length > 0 and not __kafka_recovery.bare
+  when: __kafka_combined | length > 0 and not __kafka_recovery.bare
+  vars:
+    __kafka_combined: "{{ __kafka_recovery.starting | intersect(__kafka_cluster.brokers) }}"
+  block:
+    - name: Start those that may
+      ansible.builtin.include_role:
+        name: kraftops.kafka.kafka_start
+        tasks_from: release.yml
+
+    # Their copies end where each was killed. With all disks there, the longest one has every message, so its election loses none.
+    - name: Let the longest copies lead
+      ansible.builtin.include_tasks: partitions.yml
+      vars:
+        __kafka_also_without: "{{ __kafka_combined }}"
+      when:
+        - __kafka_recovery.blank | length == 0
+        - hostvars[__kafka_recovery.hosts | first].__kafka_starts.refusals | length > 0
+
+    - name: Stop if a broker is still held back
+      ansible.builtin.include_role:
+        name: kraftops.kafka.kafka_start
