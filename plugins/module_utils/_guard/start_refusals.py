@@ -178,8 +178,8 @@ def _explain_left(action: Start, known: Known, losses: list[Loss]) -> Iterator[t
 def advise_return(host: str, path: str) -> NextStep:
     """Return the step that brings a directory back."""
     text = (
-        f"Put {path} back into kafka_log_dirs of {host}. Once the broker runs, you can take it out again, and the run moves its replicas "
-        "first. If the disk is broken, unmount it instead"
+        f"Put {path} back into kafka_log_dirs of {host}. If a partition is then in two directories, move the shorter folder away. Once the "
+        "broker runs, you can take the directory out again, and the run moves its replicas first. If the disk is broken, unmount it instead"
     )
     return NextStep(text, AGAIN, limit=NO_LIMIT)
 

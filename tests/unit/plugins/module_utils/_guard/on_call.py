@@ -105,7 +105,7 @@ class Operator:
         elif found := re.match(r"Stop Kafka on (.*?) \(sudo", text):
             self.stop_hosts(self.find_hosts(found[1]), text)
         elif found := re.match(rf"Put (\S+) back into kafka_log_dirs of ({HOST})", text):
-            self.return_directory(self.named[found[2]], found[1])
+            self.return_directory(self.named[found[2]], found[1], text)
         elif found := re.match(rf"Copy these folders.* of ({HOST}), in place of its own: (.*)", text):
             for topic, source in re.findall(rf"(\w+)-0 from ({HOST})", found[2]):
                 self.copy_folder(topic, self.named[source], self.named[found[1]])
@@ -134,14 +134,19 @@ class Operator:
             if "mounted read-only" in line:
                 self.mend_disks(self.find_hosts(line))
 
-    def return_directory(self, host, path):
+    def return_directory(self, host, path, text):
         if host.look(path).state == GOOD:
             host.listed = [*host.listed, path]
+            for topic in self.world.partitions if "move the shorter folder away" in text else ():
+                folders = [host.look(other).logs for other in host.listed if topic in host.look(other).logs]
+                for logs in sorted(folders, key=lambda logs: len(logs[topic].entries))[:-1]:
+                    del logs[topic]
         else:
             self.world.break_disk(host.id, path, DEAD)
 
     def find_folder(self, topic, host):
-        return next((host.look(path).logs for path in host.listed if topic in host.look(path).logs), None)
+        paths = [*host.listed, *host.directories]
+        return next((host.look(path).logs for path in paths if topic in host.look(path).logs), None)
 
     def copy_folder(self, topic, source, target):
         assert target.process != NODE, "the files of a running broker are to be replaced"

@@ -104,13 +104,15 @@ def read_known(world, asked=None):
 def read_recorded(host, question):
     """As kafka_offline_info with a metadata directory, which has neither the settings of topics nor who runs."""
     log = host.look(META).metadata
+    if not log:
+        return select_partitions(Known(reason="not formatted"), question)
     partitions = tuple(
         item.describe(topic)._replace(min_isr=1, offline=(), elr=tuple(item.elr), last_known=tuple(item.last_known))
-        for topic, item in (log.partitions if log else {}).items()
+        for topic, item in log.partitions.items()
     )
     return {
         **select_partitions(Known(partitions=partitions, is_recorded=True), question),
-        "end": [1, log.offset] if log else [-1, 0],
+        "end": [1, log.offset],
     }
 
 

@@ -75,6 +75,7 @@ class Run:
         self.hostvars = {name: {} for name in self.named}
         self.results = {name: Results(variables) for name, variables in self.hostvars.items()}
         self.decisions, self.disks, self.reader = {}, {}, self.hosts[0]
+        self.also_without = []
 
     def play(self):
         try:
@@ -136,13 +137,8 @@ class Run:
         self.reader = self.hosts[0]
         for host in self.hosts:
             self.register(host, report={"report": {**readers.report_host(self.world, host), "directories": []}})
-        for _round in range(ROUNDS):
-            election = self.elect()
-            if election["held"]:
-                self.release()
-            if not election["leaders"] and election["held"] == self.plan_election()["held"]:
-                return Outcome(not election["is_undone"], read_steps(election["next_steps"]), election["lines"])
-        raise AssertionError("recover_partitions.yml does not end")
+        election = self.hold_elections()
+        return Outcome(not election["is_undone"], read_steps(election["next_steps"]), election["lines"])
 
     def recover_quorum(self):
         recovery = self.judge_quorum()
@@ -353,12 +349,21 @@ class Run:
         return self.is_in_sync(host)
 
     # --- roles/kafka_recovery. ---
+    def hold_elections(self):
+        for _round in range(ROUNDS):
+            election = self.elect()
+            if election["held"]:
+                self.release()
+            if not election["leaders"] and election["held"] == self.plan_election()["held"]:
+                return election
+        raise AssertionError("the elections do not end")
+
     def plan_election(self):
         return election_plan(
             readers.build_plain_model(self.world.layout),
             self.hostvars,
             [host.name for host in self.hosts],
-            self.given("kafka_recover_without"),
+            [*self.given("kafka_recover_without"), *self.also_without],
             self.given("kafka_confirm_data_loss"),
         )
 
@@ -390,11 +395,13 @@ class Run:
     def start_quorum(self, recovery):
         starting = [self.named[name] for name in recovery.starting]
         for host in (host for host in starting if host.is_broker):
-            self.world.stop(host.id)
             self.hold(host, CONTROLLER)
         for host in self.shuffle(starting):
             self.start(host)
         if not recovery.bare and not self.world.has_quorum:
             refuse(["the quorum gets no leader"])
-        if not recovery.bare and any(host.is_broker for host in starting):
+        self.also_without = [host.name for host in starting if host.is_broker]
+        if self.also_without and not recovery.bare:
+            if self.release()["refusals"] and not recovery.blank:
+                self.hold_elections()
             self.start_held()

@@ -211,6 +211,20 @@ def test_a_stale_metadata_log_does_not_let_the_best_copy_leave_the_list():
     assert world.owed["default"] == world.acknowledged["default"]
 
 
+def test_a_directory_comes_back_after_its_broker_has_begun_another_copy():
+    """The run was killed before it forgot the directory, and Kafka does not start with a partition in two."""
+    story, world = begin()
+    world.stop(13)
+    world.hosts[13].listed, world.hosts[13].configured = ["/d2"], ["/d2"]
+    world.start(13)
+    for node in (13, 12, 14):
+        world.stop(node)
+    for node in (12, 14):
+        world.delete(node, "default", "folder")
+    follow(story)
+    assert world.owed["default"] == world.acknowledged["default"]
+
+
 def test_old_segments_come_back_before_their_broker_is_elected():
     story, world = begin()
     switch_off(world, 11, 13, 12)
