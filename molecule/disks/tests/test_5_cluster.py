@@ -13,7 +13,8 @@ from tests.lab.power_failure import read_cluster
 
 def test_a_higher_minimum_waits_for_the_replicas_of_existing_topics(live, ledger, inventory):
     inventory.set_cluster(kafka_min_insync_replicas=1)
-    run("site")
+    # The minimum itself is set live. One restart for the other properties that follow it is enough here.
+    run("site", "-e", "kafka_confirm_data_loss=min.insync.replicas", "-e", "kafka_roll_max_nodes=1")
     ledger.create("two", "--partitions=2 --replication-factor=2")
     inventory.set_cluster(
         kafka_topics=[{"name": "two", "partitions": 2, "replication_factor": 3}, {"name": "__share_group_state"}]
