@@ -41,7 +41,7 @@ def test_controllers_with_new_names_are_told_the_recorded_ones(live, ledger, inv
         inventory.set_host(host, kafka_address=f"new-{host}")
     live.everywhere("systemctl restart kafka", CONTROLLERS)
     said = refuse("recover_quorum")
-    assert "controller-1:9095" in said, said
+    assert "set kafka_address: controller-1 for controller-1" in said, said
     assert any("address" in finding["what"] for finding in ask_doctor().report["problems"][:2])
 
     live.everywhere("cat /root/hosts > /etc/hosts", everyone)

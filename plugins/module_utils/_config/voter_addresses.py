@@ -80,7 +80,7 @@ def describe_detours(moves: Sequence[Move]) -> Iterator[str]:
     """Yield how the recorded names and IP addresses come to lead to their hosts again."""
     places = {move.host: move.recorded[ADDRESS] for move in moves if ADDRESS in move.recorded}
     ips = {host: found for host, place in places.items() if (found := ip_of(place))}
-    if names := [f"{place} to {host}" for host, place in places.items() if host not in ips]:
+    if names := [f"the name {place} to the host {host}" for host, place in places.items() if host not in ips]:
         yield f"In DNS, or in /etc/hosts of every node and monitoring host, point {', '.join(names)}"
     if ips:
         program = "ip6tables" if any(found.version == 6 for found in ips.values()) else "iptables"

@@ -334,7 +334,7 @@ def test_controllers_that_are_recorded_elsewhere_are_named_with_the_way_back(dis
     record(disaster, "old-1", "198.51.100.2", addresses(disaster)[2])
     [problem] = disaster.problems(chosen)
     assert f"controller-1: kafka_address is {addresses(disaster)[0]}, but the metadata log has old-1" in problem
-    assert "point old-1 to controller-1. Give 198.51.100.2 back to controller-2." in problem
+    assert "point the name old-1 to the host controller-1. Give 198.51.100.2 back to controller-2." in problem
     assert "set kafka_address: old-1 for controller-1, kafka_address: 198.51.100.2 for controller-2." in problem
     assert "controller-3" not in problem
 

@@ -198,7 +198,7 @@ CASES = [
     (
         "controllers_moved",
         [C1, C2],
-        "point old-1 to",
+        "point the name old-1 to the host",
         [call("stop", C1, C2), MOVED[1], put(C1, certificates=[MISMATCH])],
     ),
     ("quorum_lost", [C1, C2, "controller-3"], "Bring", [call("fence", C1, C2), record("old-1", C2, "controller-3")]),
