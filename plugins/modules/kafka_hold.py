@@ -11,7 +11,7 @@ short_description: Keep a Kafka broker from starting while that would lose messa
 version_added: 0.1.0
 description:
   - Manages the drop-in C(/etc/systemd/system/kafka.service.d/hold.conf), which also holds for a reboot and for C(systemctl start).
-extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   state:
     description:

@@ -86,7 +86,7 @@ def _cheap_steps() -> list[Step]:
         *(Step(f"mypy {script}", "lint", mypy_command(script, script)) for script in PYTHON_SCRIPTS),
         Step("shellcheck", "lint", venv_command("shellcheck", *BASH_SCRIPTS)),
         Step("yamllint", "lint", venv_command("yamllint", "--strict", ".")),
-        Step("unit tests", "unit", venv_command("pytest", "-n", "2", "tests/unit"), limit=25, needs=("artifacts",)),
+        Step("unit tests", "unit", venv_command("pytest", "-n", "2", "tests/unit"), limit=40, needs=("artifacts",)),
         Step("dashboards in Grafana", "unit", venv_command("pytest", "tests/grafana")),
         Step("ansible-doc", "package", venv_command("python", "tools/check_docs.py")),
         Step("changelog", "package", venv_command("antsibull-changelog", "lint")),

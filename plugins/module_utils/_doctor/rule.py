@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from enum import IntEnum
 from typing import NamedTuple
 
-from .._base.next_step import NextStep
+from .._base.next_step import NO_LIMIT, NextStep
 from .case import Case
 
 
@@ -60,7 +60,8 @@ class Rule:
 def format_step(step: NextStep) -> str:
     """Return a step that names its playbook as the command of a finding."""
     variables = (word for name, value in step.variables.items() for word in ("-e", f"{name}={value}"))
-    return PLAYBOOK + shlex.join([step.playbook, *variables, *(["--limit", step.limit] if step.limit else [])])
+    limit = [] if step.limit in ("", NO_LIMIT) else ["--limit", step.limit]
+    return PLAYBOOK + shlex.join([step.playbook, *variables, *limit])
 
 
 def make_rule(stage: Stage, runbook: str) -> Callable[[Check], Rule]:

@@ -44,7 +44,7 @@
     next_steps: "{{ __kafka_balance.next_steps | default([__kafka_execution]) }}"
   vars:
     __kafka_execution:
-      text: To execute the plan for {{ __kafka_cluster.name }}
+      text: To execute the plan for {{ __kafka_cluster.name }}{{ ', run this without --check' if ansible_check_mode else '' }}
       playbook: balance
       instead: true
       variables: {kafka_balance_execute: "{{ __kafka_cluster.name }}"}

@@ -85,8 +85,10 @@ def test_a_report_ends_with_the_command_that_executes_its_plan(replay):
     run = replay("playbooks/balance.yml", *given, changes=[Record("kafka_partition_balance", ["*"], {"planned": True})])
     assert (run.code, "also had" in run.said) == (0, False)
     assert " ".join(read_command(run)) == (
-        "kraftops.kafka.balance -e kafka_balance_drain=broker-2,broker-3 -e kafka_balance_throttle=5MB -e kafka_balance_execute=orders"
+        'kraftops.kafka.balance -e {"kafka_balance_drain": ["broker-2", "broker-3"]} -e kafka_balance_throttle=5MB '
+        "-e kafka_balance_execute=orders --check"
     )
+    assert "run this without --check" in run.said
 
 
 def test_a_balance_that_fails_ends_with_its_next_step(replay):

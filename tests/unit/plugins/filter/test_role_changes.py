@@ -1,5 +1,6 @@
 """From combined nodes to dedicated controllers, and other changes of roles: the inventory, and the plan of each state on the way."""
 
+import base64
 import uuid
 
 import pytest
@@ -17,6 +18,13 @@ class Cluster(Site):
         inventory.groups["kafka_controllers"] += BROKERS
         self.voters, self.summary, self.level = {11, 12, 13}, {}, 30
         super().__init__(inventory)
+
+    def settle(self):
+        super().settle()
+        for host, node in self.inventory.model()["nodes"].items():
+            meta = {"directory_id": base64.urlsafe_b64encode(uuid.UUID(int=node["node_id"]).bytes).decode()[:22]}
+            directories = [{"path": path, "meta": meta} for path in (node["metadata_log_dir"], *node["log_dirs"])]
+            self.hostvars[host]["__kafka_report"]["report"]["directories"] = directories
 
     def start(self, *hosts):
         """Start some nodes with what the inventory says now."""

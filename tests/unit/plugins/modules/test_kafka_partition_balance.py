@@ -302,4 +302,4 @@ def test_each_refusal_has_a_next_step(balance, cluster):
     cluster.grows = GIB
     assert said(step="begin", work=WORK).startswith("Raise kafka_balance_throttle")
     cluster.isr["orders", 5] = (13,)
-    assert said(step="begin", work=WORK).startswith("Find out")
+    assert said(step="begin", work=WORK).startswith("To find out")
