@@ -6,12 +6,12 @@ ansible:
     args:
       ansible_playbook:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/disks/inventory
-        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/disks/combined.yml
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/disks/combined/hosts.yml
         - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/disks/connection.yml
         - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
     ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/disks/inventory,\
-      ${MOLECULE_PROJECT_DIRECTORY}/molecule/disks/combined.yml,\
+      ${MOLECULE_PROJECT_DIRECTORY}/molecule/disks/combined/hosts.yml,\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/disks/connection.yml"
 scenario:
   test_sequence:

@@ -1,5 +1,5 @@
 ---
-# Three brokers with two disks each. Who votes is in ../combined.yml, which the tests replace with an inventory that they edit.
+# Three brokers with two disks each. Who votes is in ../combined/hosts.yml, which the tests replace with an inventory that they edit.
 kafka:
   children:
     kafka_brokers:

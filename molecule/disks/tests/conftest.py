@@ -13,11 +13,11 @@ from tests.lab.disks import BROKERS, CONTROLLERS
 from tests.lab.ledger import Ledger
 from tests.lab.live import Live
 
-FIRST = Path(__file__).parents[1] / "combined.yml"
+FIRST = Path(__file__).parents[1] / "combined/hosts.yml"
 
 
 class Inventory:
-    """The file that takes the place of combined.yml. It lives as long as the containers, whose state it describes."""
+    """The file that takes the place of combined/hosts.yml. It lives as long as the containers, whose state it describes."""
 
     def __init__(self, path):
         self.path = path
