@@ -18,6 +18,12 @@ options:
   brokers: {description: Ids of the brokers., type: list, elements: int, default: []}
   controllers: {description: Ids of the controllers., type: list, elements: int, default: []}
   cluster_id: {description: The cluster to which their disks belong. The nodes that answer must belong to it too., type: str, default: ""}
+  kept: {description: "For V(format), by the id of a broker the partitions that its other disks still have.", type: dict, default: {}}
+  confirmed:
+    description: For V(format), hosts and topics whose messages are given up if no running broker has a copy.
+    type: list
+    elements: str
+    default: []
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -49,6 +55,8 @@ OPTIONS = {
     "brokers": IDS,
     "controllers": IDS,
     "cluster_id": {"type": "str", "default": ""},
+    "kept": {"type": "dict", "default": {}},
+    "confirmed": {"type": "list", "elements": "str", "default": []},
 }
 
 
@@ -56,7 +64,7 @@ def check_action(module: KafkaModule) -> dict[str, Any]:
     """Ask the guard."""
     for role in ("broker", "controller"):
         module.read_listeners(role)  # names the option if an address is invalid
-    refusals = ask_guard({**module.params, "kept": {}, "confirmed": []})
+    refusals = ask_guard(module.params)
     if refusals:
         texts, steps = [str(refusal) for refusal in refusals], [asdict(refusal.step) for refusal in refusals]
         module.fail_json(msg=f"{'. '.join(texts)}.", refusals=texts, next_steps=steps)

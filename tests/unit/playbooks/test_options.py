@@ -36,6 +36,7 @@ LEFT = {
         "rules",
     },  # the last two come from the step's template
     "kafka_configs": {"timeout"},
+    "kafka_data_guard": {"confirmed", "kept"},
     "kafka_storage": {"user"},
     "kafka_topics": {"timeout"},
     "prometheus_reload": {"timeout"},
