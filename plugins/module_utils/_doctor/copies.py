@@ -70,7 +70,8 @@ def find_disks(case: Case) -> dict[int, Disks]:
 def list_unread(case: Case) -> Iterator[str]:
     """Yield what is missing for the comparison."""
     if (asked := ask_partitions(case)) and not find_view(case):
-        why = case.hosts[next(iter(asked))].waiting.get("reason") or "no answer"
+        first, *_others = asked
+        why = case.hosts[first].waiting.get("reason") or "no answer"
         yield f"whether the stopped brokers of {case.name} have whole copies: {why}"
     if unread := [name for name in ask_copies(case) if "ends" not in case.hosts[name].copies]:
         yield f"the copies of the offline partitions on {list_hosts(unread)}: the data directories could not be read"

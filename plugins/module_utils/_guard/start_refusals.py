@@ -117,7 +117,8 @@ def _explain(
     elif kind == Kind.BETTER_SERVES:
         yield short, elect
     elif kind == Kind.BETTER_STOPPED:
-        yield short, advise_start(known, free) if (free := ids - set(refused)) else _advise_copy(action, known, losses)
+        free = ids - set(refused)
+        yield short, advise_start(known, free) if free else _advise_copy(action, known, losses)
     elif kind == Kind.LEFT:
         yield from _explain_left(action, known, losses)
     elif kind == Kind.UNREAD:
