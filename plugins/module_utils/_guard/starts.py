@@ -132,6 +132,10 @@ def _judge_short(action: Start, known: Known, partition: Copies) -> Optional[Los
         return None if is_given_up else Loss(Kind.GONE, partition)
     if best is not None and copies[best].left_in:
         return Loss(Kind.LEFT, partition, frozenset({best}))
+    own = copies.get(action.broker)
+    if own and own.left_in and best in find_cut(copies) and own.start < copies[best].start:
+        # The start would forget the directory, and with it the old messages that the longest copy has lost.
+        return Loss(Kind.LEFT, partition, frozenset({action.broker}))
     if not _may_lead(partition, action.broker):
         return _judge_waiting(action, known, partition)
     if best in find_cut(copies) and partition.topic not in action.confirmed:

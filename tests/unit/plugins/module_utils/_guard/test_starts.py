@@ -56,6 +56,12 @@ LOSSES = [
     (ask(among(LEFT, SHORT)), Kind.LEFT, "Put /old back into kafka_log_dirs of broker-3", "again"),
     (ask(among(LEFT, SHORT), confirmed=["broker-3"]), Kind.LEFT, "is in /old on broker-3", "again"),
     (ask(among(LEFT, SHORT), HEALTHY._replace(isr=(11,)), (), is_recorded=True), Kind.LEFT, "is in /old", "again"),
+    (
+        ask({11: None, 12: CUT, 13: SHORT._replace(left_in="/old")}, FOLLOWER),
+        Kind.LEFT,
+        "Put /old back into kafka_log_dirs of broker-3",
+        "again",
+    ),
     (ask({13: None}, unfenced=()), Kind.UNREAD, "broker-1, broker-2, which were not read", CONFIRM),
     (ask({13: CUT}, unfenced=()), Kind.UNREAD, "which were not read", CONFIRM),
     (ask({13: SHORT._replace(committed=90)}, unfenced=()), Kind.UNREAD, "which were not read", CONFIRM),
