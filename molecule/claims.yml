@@ -292,7 +292,8 @@ claims:
     shows: >-
       by the commands that the runs print, while messages flow and none is lost: a disk is swapped, a dead one dropped, a healthy one emptied,
       and data and metadata move to other paths; two of three combined hosts are lost; combined nodes hand their votes to dedicated
-      controllers; deleted and truncated copies do not lead; a higher minimum waits for replicas; controllers with new names are told the old ones
+      controllers; deleted and truncated copies do not lead; a higher `min.insync.replicas` is refused until the topics have enough
+      replicas; when all controllers have new addresses, the doctor and the recovery say so
   release:
     cluster: K16
     minutes: 9

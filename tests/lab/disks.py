@@ -11,6 +11,12 @@ from tests.lab.wire import library
 
 BROKERS, CONTROLLERS = ("node-1", "node-2", "node-3"), ("controller-1", "controller-2", "controller-3")
 DATA, SECOND, METADATA = "/var/lib/kafka/data", "/var/lib/kafka/d2", "/var/lib/kafka/metadata"
+# Each runs in the folder of the partition.
+DAMAGES = {
+    "folder": 'rm -r "$PWD"',
+    "segments": "rm 00000000000000000000.*",
+    "tail": 'last=$(ls *.log | tail -1); truncate --size=$(($(stat --format=%s "$last") / 2)) "$last"',
+}
 
 
 def fail_disk(live, host, path):
@@ -31,6 +37,11 @@ def list_replicas(live, host, path):
 def find_directory(live, host, partition):
     """Return the data directory that has a partition."""
     return live.run(host, f"dirname /var/lib/kafka/*/{partition}").strip()
+
+
+def damage_copy(live, host, partition, damage):
+    """Do one of DAMAGES to the copy of a stopped broker."""
+    live.run(host, f"cd {find_directory(live, host, partition)}/{partition} && {DAMAGES[damage]}")
 
 
 def renew_hosts(live, *hosts):

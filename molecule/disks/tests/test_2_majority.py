@@ -1,10 +1,10 @@
-"""Two of three combined nodes are lost, with their metadata and their messages."""
+"""Two of three combined nodes are lost, with their metadata and often with their messages."""
 
 from __future__ import annotations
 
 from tests.lab.accidents import wait_until_whole
 from tests.lab.advice import follow_advice
-from tests.lab.disks import BROKERS, renew_hosts
+from tests.lab.disks import BROKERS, damage_copy, renew_hosts
 from tests.lab.live import figure
 from tests.lab.power_failure import POWER_OFF
 
@@ -31,3 +31,21 @@ def test_new_disks_get_the_messages_of_the_survivor(live, ledger):
     figure(
         f"two of three nodes lose their disks: {' → '.join(way.playbooks)}; {ledger.count} messages acknowledged, 0 lost"
     )
+
+
+def test_the_longest_copies_lead_if_only_the_metadata_is_lost(live, ledger):
+    """Each node has one short copy, so it does not matter which of them the new quorum fences last."""
+    topics = {host: f"short-on-{host}" for host in BROKERS}
+    for topic in topics.values():
+        ledger.create(topic, "--replica-assignment=11:12:13")
+        ledger.write(topic, 20_000)
+    with ledger.traffic("ledger"):
+        live.everywhere(POWER_OFF, BROKERS)
+        for host, topic in topics.items():
+            damage_copy(live, host, f"{topic}-0", "tail")
+        live.everywhere('find "$(dirname /var/lib/kafka/*/__cluster_metadata-0)" -mindepth 1 -delete', BROKERS[1:])
+        way = follow_advice("recover_quorum")
+        wait_until_whole(live, BROKERS)
+    assert way.playbooks == ["recover_quorum", "recover_quorum"]
+    assert "The best is on node-" in way.said
+    assert (way.confirms_loss, ledger.find_lost()) == (False, {})

@@ -10,17 +10,10 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._host.recorded_part
 from tests.lab.accidents import refuse, wait_until_whole
 from tests.lab.advice import follow_advice
 from tests.lab.change import docker, name_container
-from tests.lab.disks import BROKERS, CONTROLLERS, METADATA, find_directory
+from tests.lab.disks import BROKERS, CONTROLLERS, DAMAGES, METADATA, damage_copy
 from tests.lab.doctor import ask_doctor
 from tests.lab.live import figure, wait_for
 from tests.lab.power_failure import POWER_OFF, POWER_ON, read_cluster, read_partition
-
-# Each runs in the folder of the partition.
-DAMAGES = {
-    "folder": 'rm -r "$PWD"',
-    "segments": "rm 00000000000000000000.*",
-    "tail": 'last=$(ls *.log | tail -1); truncate --size=$(($(stat --format=%s "$last") / 2)) "$last"',
-}
 
 
 def fill(live, ledger, topic):
@@ -58,8 +51,8 @@ def test_deleted_and_truncated_copies_do_not_lead(live, ledger):
         fill(live, ledger, topic)
     with ledger.traffic("ledger"):
         switch_off(live, "folder")
-        for topic, damage in DAMAGES.items():
-            live.run("node-3", f"cd {find_directory(live, 'node-3', f'{topic}-0')}/{topic}-0 && {damage}")
+        for topic in DAMAGES:
+            damage_copy(live, "node-3", f"{topic}-0", topic)
         live.everywhere(POWER_ON, BROKERS[:2])
         wait_for(
             "a partition without a leader",

@@ -49,7 +49,7 @@ class Shift(NamedTuple):
 
 
 class Drain(NamedTuple):
-    """What is left to do on one broker."""
+    """The remaining moves of one broker."""
 
     healthy: list[str]
     """The directories that leave and that the broker can read."""
