@@ -4,15 +4,42 @@ from __future__ import annotations
 
 import json
 
-from tests.lab.accidents import run, wait_until_whole
+from tests.lab.accidents import read_advice, run, wait_until_whole
 from tests.lab.advice import follow_advice
-from tests.lab.change import Background, Processes
+from tests.lab.change import Background, Processes, words
 from tests.lab.disks import BROKERS, DATA, METADATA, SECOND, fail_disk, find_directory, list_replicas
-from tests.lab.live import figure
+from tests.lab.live import SHORT, figure, playbook
 
 
 def read_recorded(live, host):
     return sorted(json.loads(live.run(host, "cat /etc/kafka/manifest.json"))["directories"])
+
+
+def test_two_brokers_with_failed_disks_do_not_wait_for_each_other(live, ledger):
+    """Each still serves a partition that the other has lost, so both gates are closed."""
+    lost = set(list_replicas(live, "node-1", SECOND))
+    other = next(path for path in (DATA, SECOND) if set(list_replicas(live, "node-3", path)) != lost)
+    with ledger.traffic("ledger"):
+        for host, path in (("node-1", SECOND), ("node-3", other)):
+            fail_disk(live, host, path)
+            live.run(host, f"find {path} -mindepth 1 -delete")
+        refused = playbook(
+            "kraftops.kafka.replace",
+            "-e",
+            "kafka_replace=node-1,node-3",
+            "-e",
+            "kafka_roll_stall_timeout=20",
+            env=SHORT,
+        )
+        print(refused.output)
+        (host,), command = read_advice(refused)
+        assert refused.code != 0
+        assert "accept no acks=all writes" in words(refused.output)
+        live.run(host, "systemctl stop kafka")
+        finished = playbook(*command, artifacts=False, env=SHORT)
+        assert finished.code == 0, finished.output
+        wait_until_whole(live, BROKERS)
+    assert ledger.find_lost() == {}
 
 
 def test_a_disk_is_swapped_while_the_broker_runs_on_the_other(live, ledger):

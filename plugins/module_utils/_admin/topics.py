@@ -49,6 +49,8 @@ class Metadata(NamedTuple):
     cluster_id: str
     brokers: dict[int, Registration]
     partitions: tuple[Partition, ...]
+    degraded: frozenset[int] = frozenset()
+    """The unfenced brokers that have replicas in a failed directory."""
 
     @property
     def endpoints(self) -> dict[int, Endpoint]:
@@ -83,7 +85,8 @@ class BrokerNode(AdminNode):
 
         answer = self._ask(MetadataRequest(topics=None, allow_auto_topic_creation=False))
         brokers = {item.node_id: self._registration(item.node_id, item) for item in answer.brokers}
-        return Metadata(answer.cluster_id, brokers, read_partitions(answer))
+        offline = {node for topic in answer.topics for item in topic.partitions for node in item.offline_replicas or ()}
+        return Metadata(answer.cluster_id, brokers, read_partitions(answer), frozenset(offline & brokers.keys()))
 
     def registered(self) -> dict[int, Registration]:
         """Return the registered brokers, including fenced ones from Kafka 4.0 on."""

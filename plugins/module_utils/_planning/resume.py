@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from .._base.next_step import AGAIN, DIAGNOSE, NextStep, advise_start
+from .._base.next_step import AGAIN, DIAGNOSE, NO_LIMIT, NextStep, advise_start
 from .._model.results import RunResults, find_decision
 from .._preflight.answers import find_reports, gather_answers
 from .._run.change_report import read_result
@@ -22,6 +22,16 @@ def find_stopped(results: RunResults, hosts: Collection[str]) -> list[str]:
     return [host for host in stopped if host not in left_alone and not read_result(results[host].started)]
 
 
+def advise_pause(host: str) -> NextStep:
+    """Return the way out if brokers with failed directories keep each other's gates closed. The outage is the operator's choice."""
+    text = (
+        f"Stop Kafka on {host} (sudo systemctl stop kafka). Repair its failed directories, or take them out of kafka_log_dirs. Another "
+        "broker has a failed directory too, so the gate will not open by itself. The partitions that are named above accept no "
+        f"acks=all writes until {host} is back. Then let a run start it"
+    )
+    return NextStep(text, "site", limit=NO_LIMIT, instead=True)
+
+
 def advise_turn(results: RunResults, cluster: Collection[str]) -> list[NextStep]:
     """Return how a rolling restart goes on after a turn has failed. `cluster` are the hosts of that cluster."""
     answers = (
@@ -30,7 +40,9 @@ def advise_turn(results: RunResults, cluster: Collection[str]) -> list[NextStep]
     if own := [NextStep(**step) for answer in answers for step in answer.get("next_steps", ())]:
         return own
     stopped = find_stopped(results, cluster)
-    return [advise_start(stopped) if stopped else DIAGNOSE, NextStep("When the cause is gone, resume", AGAIN)]
+    waiting = [host for host in cluster if host in results and results[host].gate_before.get("deadlocked")]
+    first = advise_start(stopped) if stopped else advise_pause(waiting[0]) if waiting else DIAGNOSE
+    return [first, NextStep("When the cause is gone, resume", AGAIN)]
 
 
 def advise_rest(silent: Sequence[str], stopped: Sequence[str], failed: bool, requested: bool = False) -> list[NextStep]:

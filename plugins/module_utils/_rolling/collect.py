@@ -188,6 +188,7 @@ def read_snapshot(broker: BrokerNode, node_id: int, committed: Optional[int] = N
         min_isr=broker.min_isr(partition.topic for partition in metadata.partitions),
         reassigning=broker.reassignments(),
         quorum=quorum,
+        degraded=metadata.degraded,
     )
 
 

@@ -129,6 +129,11 @@ def judge_before(snapshot: Snapshot, question: Question) -> Verdict:
     )
 
 
+def is_deadlocked(snapshot: Snapshot, targets: Iterable[int], verdict: Verdict) -> bool:
+    """Return whether the gate waits in vain: the targets and another broker have failed directories, which only a restart mends."""
+    return set(targets) < snapshot.degraded and any(reason.code == "below_min_isr" for reason in verdict.reasons)
+
+
 def partitions_gate(snapshot: Snapshot, question: Question) -> Verdict:
     """Every partition that a target serves must keep its minimum of in-sync replicas without it.
 

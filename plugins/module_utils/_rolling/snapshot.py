@@ -31,6 +31,8 @@ class Snapshot:
     reassigning: dict[tuple[str, int], tuple[int, ...]] = field(default_factory=dict)
     """The replicas being added, for each partition under reassignment."""
     quorum: Optional[QuorumView] = None
+    degraded: frozenset[int] = frozenset()
+    """The unfenced brokers that have replicas in a failed directory."""
 
     def minimum(self, partition: Partition) -> int:
         """Return the effective min.insync.replicas of a partition."""

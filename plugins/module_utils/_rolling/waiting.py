@@ -9,7 +9,7 @@ from dataclasses import asdict
 from typing import Any, NamedTuple, Optional
 
 from .collect import AFTER, BEFORE, NoViewError, Probe, Sample
-from .gates import Finding, Verdict
+from .gates import Finding, Verdict, is_deadlocked
 from .summary import summarize_verdict
 
 # Pause between two samples. A throttled replica, or one that fetches large batches, does not progress every second.
@@ -68,5 +68,6 @@ def describe_look(look: Look) -> dict[str, Any]:
         if look.sample
         else {},
         "offline": sum(partition.leader < 0 for partition in look.sample.snapshot.partitions) if look.sample else 0,
+        "deadlocked": bool(look.sample and is_deadlocked(look.sample.snapshot, look.sample.behind, look.verdict)),
         "leader_id": quorum.leader_id if quorum else -1,
     }

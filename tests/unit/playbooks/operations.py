@@ -12,6 +12,7 @@ GATE = {
     "behind": {},
     "waited_seconds": 0.1,
     "offline": 0,
+    "deadlocked": False,
     "leader_id": 3,
 }
 VOTERS = [{"node_id": number, "directory_id": f"directory-{number}", "endpoints": []} for number in (1, 2, 3)]

@@ -67,7 +67,7 @@ class Operator:
     def prepare_next(self, last, outcome):
         command, texts = read_first(last, outcome.steps)
         if not command:
-            return self.ask_doctor(outcome)
+            return self.ask_doctor(outcome.is_green)
         asked = set(split_items(command.variables.get(CONFIRM))) - set(split_items(last.variables.get(CONFIRM)))
         assert all(map(self.has_lost_messages, asked)), f"asks to give up what intact disks have: {texts}"
         for text in texts:
@@ -75,14 +75,11 @@ class Operator:
             self.work_by_hand(text, command, outcome.lines)
         return command
 
-    def ask_doctor(self, outcome):
+    def ask_doctor(self, is_green):
         """No command was printed, but the cluster is not healthy."""
         hosts = self.world.hosts.values()
         failed = [host.name for host in hosts if host.failed]
-        if failed and not outcome.is_green:
-            # No run prints this yet: brokers with failed directories can keep each other's gates closed.
-            self.stop_hosts([self.named[name] for name in failed], "")
-        is_set_up = all(host.process == NODE and host.configured == host.listed for host in hosts)
+        is_set_up = all(host.process == NODE and (host.configured == host.listed or not is_green) for host in hosts)
         return Command("rolling_restart", limit=",".join(failed)) if failed and is_set_up else Command("site")
 
     def has_lost_messages(self, name):
@@ -102,6 +99,9 @@ class Operator:
             self.mend_disks(self.find_hosts(command.variables["kafka_replace"]))
         elif text.startswith("Correct the problems"):
             self.correct_problems(lines)
+        elif text.startswith("Add a directory to kafka_log_dirs and keep the old ones"):
+            (host,) = self.find_hosts(lines[0])
+            host.listed = sorted({*host.listed, *host.configured, f"/{self.world.draw_id()}"})
         elif found := re.match(r"Stop Kafka on (.*?) \(sudo", text):
             self.stop_hosts(self.find_hosts(found[1]), text)
         elif found := re.match(rf"Put (\S+) back into kafka_log_dirs of ({HOST})", text):

@@ -161,4 +161,5 @@ def take_snapshot(world):
         min_isr={topic: item.min_isr for topic, item in world.partitions.items()},
         reassigning={(topic, 0): tuple(move[0]) for topic, move in world.state.moves.items()},
         quorum=QuorumView(leader, 1, 0, voters, {node: row for node, row in rows.items() if node not in voters}),
+        degraded=frozenset(node for node in world.state.unfenced if world.hosts[node].offline),
     )

@@ -5,13 +5,16 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 
 from ansible_collections.kraftops.kafka.plugins.filter.election_plan import election_plan
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import Stored
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import split_items
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.next_step import NextStep, merge_steps
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import find_steps
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import ElectUnclean, Format
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.verdict import judge_action
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import PREFIX, HostResults
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.directory_drain import plan_drain
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.disks import DiskChange, find_disk_change
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.resume import advise_turn
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.starts import PLAN, RELEASE, TURN, Starts
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.cluster_identity import (
     join_member,
@@ -19,7 +22,12 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.cluster_
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.empty_starts import plan_questions
 from ansible_collections.kraftops.kafka.plugins.module_utils._recovery.quorum import plan_recovery
-from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.gates import Question, Target, judge_before
+from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.gates import (
+    Question,
+    Target,
+    is_deadlocked,
+    judge_before,
+)
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.gates_after import broker_back
 from tests.unit.plugins.module_utils._guard import readers
 from tests.unit.plugins.module_utils._guard.world import CONTROLLER, META, NODE, STOPPED, Directory
@@ -303,9 +311,7 @@ class Run:
         leaving = [path for path in host.configured if path not in paths]
         emptied = self.drain(host, leaving) if leaving and host.serves("") else []
         self.wait()
-        question = Question((Target(host.id, host.is_broker, host.is_controller),))
-        if not self.world.has_quorum or not judge_before(readers.take_snapshot(self.world), question).allowed:
-            refuse([f"the gate of {host.name} stays closed"])
+        self.pass_gate(host)
         is_short = False
         is_offline = any(item.leader < 0 for item in self.world.partitions.values())
         if host.is_broker and (self.disks[host.id] != DiskChange() or is_offline):
@@ -330,11 +336,23 @@ class Run:
             refuse([f"{host.name} does not get in sync after its restart"])
         self.forget(host)
 
+    def pass_gate(self, host):
+        if self.world.has_quorum:
+            snapshot = readers.take_snapshot(self.world)
+            verdict = judge_before(snapshot, Question((Target(host.id, host.is_broker, host.is_controller),)))
+            if verdict.allowed:
+                return
+            self.register(host, gate_before={"deadlocked": is_deadlocked(snapshot, [host.id], verdict)})
+        # The doctor's part is that of the operator.
+        steps = advise_turn(self.results, self.named) if self.results[host.name].gate_before.get("deadlocked") else ()
+        refuse([f"the gate of {host.name} stays closed"], steps)
+
     def drain(self, host, leaving):
         healthy, staying = ([path for path in host.usable if (path in leaving) is leaves] for leaves in (True, False))
+        stored = [Stored(path, 100, 99, {(topic, 0): 1 for topic in host.look(path).logs}, {}) for path in host.usable]
+        if refusal := plan_drain(stored, leaving, (), {}).refusal:
+            refuse([f"{host.name}: {refusal.reason}"], [refusal.step])
         for directory in map(host.look, healthy):
-            if directory.logs and not staying:
-                refuse([f"{host.name} has no other healthy data directory"])
             for topic in list(directory.logs):
                 host.look(staying[0]).logs[topic] = directory.logs.pop(topic)
         return healthy

@@ -225,6 +225,17 @@ def test_a_directory_comes_back_after_its_broker_has_begun_another_copy():
     assert world.owed["default"] == world.acknowledged["default"]
 
 
+@BOTH
+def test_two_failed_directories_do_not_keep_both_gates_closed(has_elr):
+    story, world = begin("combined", has_elr)
+    for node, path in ((1, "/d1"), (2, "/d2")):
+        host = world.hosts[node]
+        host.look("/d2").logs["other"] = host.look("/d1").logs.pop("other")
+        world.break_disk(node, path, GOOD)
+    assert follow(story) == ["site", "replace", "site"]
+    assert world.owed == world.acknowledged
+
+
 def test_old_segments_come_back_before_their_broker_is_elected():
     story, world = begin()
     switch_off(world, 11, 13, 12)
