@@ -108,6 +108,7 @@ internal:
     - kafka_log_merge
     - kafka_metadata_info
     - kafka_metadata_restore
+    - kafka_missed_election
     - kafka_offline_info
     - kafka_process_info
     - kafka_quorum_voter

@@ -9,6 +9,7 @@ from tests.lab.advice import follow_advice
 from tests.lab.change import Background, Processes, words
 from tests.lab.disks import BROKERS, DATA, METADATA, SECOND, fail_disk, find_directory, list_replicas
 from tests.lab.live import SHORT, figure, playbook
+from tests.lab.power_failure import read_partition
 
 
 def read_recorded(live, host):
@@ -65,6 +66,19 @@ def test_a_dead_disk_is_dropped_and_a_new_one_added_later(live, ledger, inventor
         live.run("node-3", f"rm -rf {SECOND}")
         inventory.set_host("node-3")
         run("site")
+    assert ledger.find_lost() == {}
+
+
+def test_an_only_copy_on_a_dead_disk_comes_back_empty_once_it_is_given_up(live, ledger):
+    live.run("node-1", "kafka-topics --create --topic=doomed --replica-assignment=13 --config=min.insync.replicas=1")
+    path = find_directory(live, "node-3", "doomed-0")
+    with ledger.traffic("ledger"):
+        fail_disk(live, "node-3", path)
+        live.run("node-3", f"find {path} -mindepth 1 -delete")
+        way = follow_advice("replace", "-e", "kafka_replace=node-3")
+        assert read_partition(live.brokers, "doomed").leader == 13
+    assert (way.playbooks, way.commands[1][-1]) == (["replace", "replace"], "kafka_confirm_data_loss=node-3")
+    live.run("node-1", "kafka-topics --delete --topic=doomed")
     assert ledger.find_lost() == {}
 
 

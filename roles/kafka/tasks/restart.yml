@@ -51,3 +51,9 @@
     stall_timeout: "{{ kafka_start_stall_timeout }}"
     since: "{{ __kafka_restart.ended | default(omit) }}"
   register: __kafka_turn_ready
+
+- name: Repeat the elections that a broker with other directories has missed
+  ansible.builtin.include_role:
+    name: kraftops.kafka.kafka_start
+    tasks_from: elect.yml
+  when: __kafka_disks | length > 0

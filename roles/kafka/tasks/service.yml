@@ -40,6 +40,14 @@
     - not __kafka_stays_stopped | bool
     - not __kafka_running or inventory_hostname not in __kafka_turns.first | default([]) + __kafka_turns.last | default([])
 
+- name: Repeat the elections that a broker with other directories has missed
+  ansible.builtin.include_role:
+    name: kraftops.kafka.kafka_start
+    tasks_from: elect.yml
+  when:
+    - not __kafka_running and not __kafka_held | bool and __kafka_decision.first_start is not defined
+    - __kafka_decision.has_former is defined or __kafka_decision.directories | length > 0
+
 - name: Forget the directories that have left
   ansible.builtin.include_role:
     name: kraftops.kafka.kafka_start

@@ -27,5 +27,8 @@
     stall_timeout: "{{ kafka_start_stall_timeout }}"
   register: __kafka_ready
 
+- name: Repeat the elections that it has missed
+  ansible.builtin.import_tasks: elect.yml
+
 - name: Forget the directories that have left
   ansible.builtin.import_tasks: forget.yml

@@ -41,6 +41,7 @@ ANSWERS = {
     "kafka_leader_election": {"partitions": 1, "failed_partitions": {}},
     "kafka_metadata_info": {"log": {"epoch": 1, "offset": 9, "state_epoch": 1, "voters": VOTERS}, "leader_id": -1},
     "kafka_metadata_restore": {"changed": True},
+    "kafka_missed_election": {"elected": [], "offline": []},
     "kafka_offline_info": {
         "partitions": [],
         "names": [],
