@@ -269,7 +269,7 @@ claims:
       two monitoring hosts send an alert once, also while one of them is stopped; a service that ends at every start fails every run
   accidents:
     cluster: K15
-    minutes: 18
+    minutes: 22
     limit: 60
     fresh: true
     affected_by:
@@ -282,7 +282,8 @@ claims:
       acknowledged message is lost
   disks:
     cluster: K24
-    minutes: 30
+    minutes: 26
+    long_minutes: 22
     limit: 75
     fresh: true
     affected_by:
@@ -290,10 +291,10 @@ claims:
        plugins/module_utils/_recovery/*, plugins/module_utils/_host/hold.py, plugins/module_utils/_planning/di*.py,
        plugins/module_utils/_planning/roles.py, plugins/module_utils/_planning/starts.py, plugins/module_utils/_steps/kafka_directories.py]
     shows: >-
-      by the commands that the runs print, while messages flow and none is lost: a disk is swapped, a dead one dropped, a healthy one emptied,
-      and data and metadata move to other paths; two of three combined hosts are lost; combined nodes hand their votes to dedicated
-      controllers; deleted and truncated copies do not lead; a higher `min.insync.replicas` is refused until the topics have enough
-      replicas; when all controllers have new addresses, the doctor and the recovery say so
+      by the commands that the runs print, while messages flow and none is lost: disks are swapped on one broker and on two, a dead one is
+      dropped, a healthy one is emptied, and data and metadata move to other paths; two of three combined hosts are lost; *long:* combined
+      nodes hand their votes to dedicated controllers; deleted and truncated copies do not lead; a higher `min.insync.replicas` is refused
+      until the topics have enough replicas; when all controllers have new addresses, the doctor and the recovery say so
   release:
     cluster: K16
     minutes: 9

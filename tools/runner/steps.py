@@ -123,7 +123,7 @@ def _claim_steps(plan: Plan, parts: Sequence[Part], needs: tuple[str, ...]) -> l
     steps = []
     for part in parts:
         if not part.claim.cluster.shared:
-            steps += [_claim_step(part, needs), _remove_step(part.claim.containers)]
+            steps += [_claim_step(part, needs), _remove_step(part.claim.containers, part.kind == LONG)]
         elif part == shared[0]:
             set_up, command = _name_set_up(plan), ["tools/molecule", "converge", "-s", "cluster"]
             steps.append(Step(set_up, "molecule", command, 30, needs, CLAIMS, expected=plan.shared.minutes))
@@ -132,10 +132,11 @@ def _claim_steps(plan: Plan, parts: Sequence[Part], needs: tuple[str, ...]) -> l
     return steps
 
 
-def _remove_step(containers: str) -> Step:
+def _remove_step(containers: str, after_long: bool = False) -> Step:
     """Return the step that removes containers; Molecule cannot if it is stopped."""
     command = ["tools/containers", "down", "--name", containers]
-    return Step(f"remove {containers}", "clean-up", command, lane=CLAIMS, always=True)
+    name = f"remove {containers} {LONG}" if after_long else f"remove {containers}"
+    return Step(name, "clean-up", command, lane=CLAIMS, always=True)
 
 
 def _claim_step(part: Part, needs: tuple[str, ...]) -> Step:

@@ -40,9 +40,9 @@ def test_a_library_update_restarts_other_services_but_not_kafka(live: Live) -> N
 
 
 def test_mtail_compiles_a_program_beside_the_one_that_runs(live: Live) -> None:
-    check = yaml.safe_load((ROOT / "roles/mtail/vars/main.yml").read_text())["__mtail_check"].replace(
-        "%s", "/run/program"
-    )
     host = live.hosts[next(iter(live.nodes))]
+    check = yaml.safe_load((ROOT / "roles/mtail/vars/main.yml").read_text())["__mtail_check"]
+    check = check.replace("{{ __mtail_system.programs.mtail }}", host.check_output("command -v mtail"))
+    check = check.replace("%s", "/run/program")
     writes = ("cat /etc/kafka_mtail/kafka_log.mtail", "echo counter a limit")
     assert [host.run(f"{write} > /run/program; {check}").rc for write in writes] == [0, 1]

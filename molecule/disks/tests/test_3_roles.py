@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import re
 
+import pytest
+
 from tests.lab.accidents import refuse, run, wait_until_whole
 from tests.lab.advice import follow_advice
 from tests.lab.change import Background, docker, name_container
 from tests.lab.disks import BROKERS, CONTROLLERS
 from tests.lab.live import figure
+
+pytestmark = pytest.mark.long
 
 
 def list_voters(live):

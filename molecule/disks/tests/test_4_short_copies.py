@@ -15,6 +15,8 @@ from tests.lab.doctor import ask_doctor
 from tests.lab.live import figure, wait_for
 from tests.lab.power_failure import POWER_OFF, POWER_ON, read_cluster, read_partition
 
+pytestmark = pytest.mark.long
+
 
 def fill(live, ledger, topic):
     """Write several segments to a topic that node-3 will be the last to lead."""

@@ -10,6 +10,8 @@ from tests.lab.disks import BROKERS, CONTROLLERS
 from tests.lab.doctor import ask_doctor
 from tests.lab.power_failure import read_cluster
 
+pytestmark = pytest.mark.long
+
 
 def test_a_higher_minimum_waits_for_the_replicas_of_existing_topics(live, ledger, inventory):
     inventory.set_cluster(kafka_min_insync_replicas=1)
