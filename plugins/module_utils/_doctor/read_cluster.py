@@ -90,9 +90,9 @@ def _look(brokers: Mapping[int, Endpoint]) -> tuple[Snapshot, int, str]:
 
 def _read_known(_node_id: int, endpoint: Endpoint) -> Snapshot:
     with GroupsNode(endpoint, timeout_ms=TIMEOUT_MS) as node:
-        cluster_id, brokers, partitions, degraded = node.known_metadata()
+        cluster_id, brokers, partitions, _degraded = node.known_metadata()
         minimums = node.min_isr(partition.topic for partition in partitions)
-    return Snapshot(str(endpoint), cluster_id, brokers, frozenset(brokers), partitions, minimums, degraded=degraded)
+    return Snapshot(str(endpoint), cluster_id, brokers, frozenset(brokers), partitions, minimums)
 
 
 def _find_retention(configs: Mapping[str, TopicEntry]) -> int:

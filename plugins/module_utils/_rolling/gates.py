@@ -17,6 +17,9 @@ from .._admin.node import QuorumView
 from .._admin.topics import Partition
 from .snapshot import CAUGHT_UP_MS, Snapshot, behind_ms, format_ids, is_caught_up
 
+# Reasons that the operator is never advised to pass by stopping the node.
+NEVER_PASSED = frozenset(("quorum", "no_leader", "recovering"))
+
 
 @dataclass(frozen=True)
 class Finding:
@@ -130,8 +133,12 @@ def judge_before(snapshot: Snapshot, question: Question) -> Verdict:
 
 
 def is_deadlocked(snapshot: Snapshot, targets: Iterable[int], verdict: Verdict) -> bool:
-    """Return whether the gate waits in vain: the targets and another broker have failed directories, which only a restart mends."""
-    return set(targets) < snapshot.degraded and any(reason.code == "below_min_isr" for reason in verdict.reasons)
+    """Return whether the gate cannot open only because the targets and another broker have failed directories.
+
+    The way out is to stop a target by hand, so a gate that also protects the quorum or a recovery does not count.
+    """
+    codes = {reason.code for reason in verdict.reasons}
+    return set(targets) < snapshot.degraded and "below_min_isr" in codes and not codes & NEVER_PASSED
 
 
 def partitions_gate(snapshot: Snapshot, question: Question) -> Verdict:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -11,6 +12,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.gates impo
     Question,
     Target,
     Verdict,
+    is_deadlocked,
     judge_before,
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.snapshot import Snapshot
@@ -317,3 +319,22 @@ def test_a_quorum_does_not_speak_about_a_broker_alone() -> None:
 
 def test_a_target_that_nobody_has_measured_is_not_behind() -> None:
     assert texts(ask(snapshot(FULL), 12, earlier={12: Behind(3, 100)})) == ([], [])
+
+
+@pytest.mark.parametrize(
+    ("degraded", "late", "recovering", "expected"),
+    [
+        ({1, 2}, {}, False, True),
+        ({1}, {}, False, False),
+        ({2, 3}, {}, False, False),
+        ({1, 2}, {3: None}, False, False),
+        ({1, 2}, {}, True, False),
+    ],
+)
+def test_a_stop_by_hand_is_only_advised_if_failed_directories_alone_close_the_gate(
+    degraded, late, recovering, expected
+):
+    view = snapshot(WEAK._replace(replicas=(1, 2, 3), isr=(1, 3), leader=1), quorum=quorum(late))
+    view = replace(view, unfenced=frozenset((1, 2, 3)), degraded=frozenset(degraded))
+    verdict = judge_before(view, Question((Target(1, is_controller=True, recovering=recovering),)))
+    assert (verdict.allowed, is_deadlocked(view, [1], verdict)) == (False, expected)
