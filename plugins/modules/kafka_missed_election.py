@@ -13,7 +13,7 @@ description:
   - The controller elects no replica that it has recorded in a directory which the broker no longer has. The broker reports the new
     directory only after its start, and no election follows that report.
   - Asks for a preferred election of each partition that has no leader and waits for this broker. That is no unclean election.
-  - Does not fail if a partition stays offline, because the directory that has it may have failed.
+  - Only warns if a partition stays offline, because the directory that has it may have failed.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.connection.address]
 options:
   node_id: {description: The broker that has just started., type: int, required: true}
@@ -36,6 +36,7 @@ from typing import Any
 
 from ..module_utils._admin.module import ADDRESS, KafkaModule
 from ..module_utils._admin.topics import BrokerNode
+from ..module_utils._base.text import shorten_names
 from ..module_utils._recovery.missed import read_missed, repeat_elections
 
 
@@ -47,6 +48,11 @@ def hold_elections(module: KafkaModule) -> dict[str, Any]:
         left = [] if module.check_mode else repeat_elections(node, broker, missed)
     offline = [item.name for item in left]
     elected = [item.name for item in missed if item.name not in offline]
+    if offline:
+        module.warn(
+            f"Broker {broker} has started, but {shorten_names(offline)} still cannot be read or written. "
+            "Run kraftops.kafka.doctor, which names the cause and the next step."
+        )
     return {"changed": bool(elected), "elected": elected, "offline": offline}
 
 

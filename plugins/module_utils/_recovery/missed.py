@@ -9,7 +9,7 @@ import time
 from .._admin.topics import BrokerNode, Partition
 from .._guard.known import read_known
 
-# A broker reports its directories about half a second after it has created the replicas, and retries for some seconds.
+# An election only succeeds once the broker has reported its directories, which it does after it has created the replicas.
 PATIENCE_SECONDS, PAUSE_SECONDS = 20, 1
 
 

@@ -79,9 +79,13 @@ def test_it_asks_again_until_the_directory_is_reported(broker, run):
     assert (run(), len(broker.asked)) == ((True, NAMES, []), 4)
 
 
-def test_a_partition_that_stays_offline_is_named(broker, run):
+def test_a_partition_that_stays_offline_is_named(broker, run, monkeypatch):
+    warnings = []
+    monkeypatch.setattr(kafka_missed_election.KafkaModule, "warn", lambda _module, text: warnings.append(text))
     broker.reported_at = 1000
     assert (run(), broker.now) == ((False, [], NAMES), missed.PATIENCE_SECONDS)
+    [warning] = warnings
+    assert [word for word in (*NAMES, "kraftops.kafka.doctor") if word not in warning] == []
 
 
 def test_check_mode_elects_nothing(broker, run):
