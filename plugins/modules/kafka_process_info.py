@@ -26,6 +26,7 @@ options:
     type: list
     elements: str
     default: []
+  named: {description: "Whether the run names this host, as for M(kraftops.kafka.kafka_restart_request).", type: bool, default: false}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -101,6 +102,7 @@ def main() -> None:
         argument_spec={
             "unit": {"type": "str", "default": "kafka.service"},
             "secrets": {"type": "list", "elements": "str", "default": [], "no_log": False},
+            "named": {"type": "bool", "default": False},
             "digest_key": {"type": "str", "no_log": True},
         },
         supports_check_mode=True,

@@ -17,6 +17,10 @@ extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafk
 options:
   kind: {description: Whether Kafka restarts or the host reboots., type: str, choices: [restart, reboot], required: true}
   state: {description: Whether the request is open., type: str, choices: [present, absent], default: present}
+  named:
+    description: Whether the run names this host in C(--limit). That is a new request, unless the existing note was made that way too.
+    type: bool
+    default: false
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -37,20 +41,21 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._files.atomic import replace_file
 from ..module_utils._files.directories import make_directory
-from ..module_utils._host.restart_requests import FILE, REBOOT, RESTART, read_marks, read_requests
+from ..module_utils._host.restart_requests import FILE, REBOOT, RESTART, find_continued, read_marks, read_requests
 from ..module_utils._steps.step import finish_step
 
 
 def note_request(module: AnsibleModule) -> dict[str, Any]:
     """Add or delete the note."""
-    kind, now = module.params["kind"], time.time()
+    kind, named, now = module.params["kind"], module.params["named"], time.time()
     before = read_requests(now)
     after = {other: note for other, note in before.items() if other != kind}
     if module.params["state"] == "present":
         _code, out, _err = module.run_command(
             ["systemctl", "show", "--property=InvocationID", "--value", "kafka.service"]
         )
-        after[kind] = before.get(kind) or {"mark": read_marks(out.strip())[kind], "since": now}
+        note = {"mark": read_marks(out.strip())[kind], "since": now, "named": named}
+        after[kind] = find_continued(before, named).get(kind, note)
     if after != before and not module.check_mode:
         make_directory(os.path.dirname(FILE))
         replace_file(FILE, json.dumps(after, sort_keys=True) + "\n")
@@ -63,6 +68,7 @@ def main() -> None:
     options = {
         "kind": {"type": "str", "choices": [RESTART, REBOOT], "required": True},
         "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+        "named": {"type": "bool", "default": False},
     }
     finish_step(AnsibleModule(argument_spec=options, supports_check_mode=True), note_request)
 

@@ -72,6 +72,7 @@ def report_process(
     why = "" if before else why_unknown(pid > 0, loaded, state.get("InvocationID", ""))
     environment = read_text(f"/proc/{pid}/environ").replace("\0", "\n") if pid else ""
     own = loaded if not why else None
+    marks = read_marks(state.get("InvocationID", ""))
     return {
         "running": pid > 0,
         "active_state": state.get("ActiveState", ""),
@@ -88,7 +89,7 @@ def report_process(
             **_loaded_state.read_files(folder, reveal, secrets),
             "appenders": _loaded_state.appenders_digest(LOG4J, read_text(f"{folder}/{LOG4J}")),
             "dynamic_keys": _loaded_state.read_dynamic_keys(folder),
-            "served": find_served(read_requests(time.time()), read_marks(state.get("InvocationID", ""))),
+            "served": find_served(read_requests(time.time()), marks, module.params.get("named", False)),
         },
         "unit": _loaded_state.unit_state(own, state, environment or None),
     }

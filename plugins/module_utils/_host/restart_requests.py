@@ -22,7 +22,7 @@ def read_marks(invocation: str) -> dict[str, str]:
 
 
 def read_requests(now: float) -> dict[str, dict[str, Any]]:
-    """Return the requests that still count, each with its `mark` and its time, `since`. A damaged note counts as none."""
+    """Return the requests that still count, each with its `mark`, its time, `since`, and perhaps `named`. A damaged note counts as none."""
     try:
         notes = json.loads(read_text(FILE))
         return {kind: note for kind, note in notes.items() if "mark" in note and now - note["since"] < LIFETIME_SECONDS}
@@ -30,6 +30,12 @@ def read_requests(now: float) -> dict[str, dict[str, Any]]:
         return {}
 
 
-def find_served(requests: dict[str, dict[str, Any]], marks: dict[str, str]) -> dict[str, float]:
-    """Return the time of each request that the host has served."""
-    return {kind: note["since"] for kind, note in requests.items() if note["mark"] != marks.get(kind, note["mark"])}
+def find_continued(requests: dict[str, dict[str, Any]], named: bool) -> dict[str, dict[str, Any]]:
+    """Return the requests that a run continues. One that has `named` the host asks anew, unless the request had named it too."""
+    return {kind: note for kind, note in requests.items() if not named or note.get("named")}
+
+
+def find_served(requests: dict[str, dict[str, Any]], marks: dict[str, str], named: bool = False) -> dict[str, float]:
+    """Return the time of each request that the run continues and the host has served."""
+    continued = find_continued(requests, named)
+    return {kind: note["since"] for kind, note in continued.items() if note["mark"] != marks.get(kind, note["mark"])}

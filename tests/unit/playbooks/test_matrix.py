@@ -331,6 +331,16 @@ def test_a_reboot_continues_with_the_hosts_that_are_left(replay):
     assert [call.arguments["state"] for call in run.orders("kafka_restart_request")] == ["present", "absent"]
 
 
+@pytest.mark.parametrize(("limit", "named"), [("broker-1", True), ("broker-1*", False)])
+def test_a_restart_tells_a_host_whether_it_is_named(replay, limit, named):
+    run = replay("playbooks/rolling_restart.yml", "--limit", limit)
+    calls = [call for call in run.calls if call.module in ("kafka_process_info", "kafka_restart_request")]
+    assert {(call.module, call.arguments["named"]) for call in calls} == {
+        ("kafka_process_info", named),
+        ("kafka_restart_request", named),
+    }, run.output
+
+
 def test_a_backup_is_fetched_into_the_current_folder(replay, tmp_path):
     run = replay("playbooks/backup.yml", "--limit", "broker-1", "-e", "kafka_backup_dir=backups")
     assert (tmp_path / "backups/now/broker-1").is_dir(), run.output

@@ -23,9 +23,9 @@ def note(tmp_path, monkeypatch, run_module):
     return lambda check=False, **options: run_module(kafka_restart_request.main, options, check=check)["changed"]
 
 
-def served(invocation, days=0):
+def served(invocation, days=0, named=False):
     requests = restart_requests.read_requests(time.time() + days * 86400)
-    return sorted(restart_requests.find_served(requests, restart_requests.read_marks(invocation)))
+    return sorted(restart_requests.find_served(requests, restart_requests.read_marks(invocation), named))
 
 
 def test_a_restart_serves_the_request_for_one_but_not_for_a_reboot(note, monkeypatch):
@@ -46,3 +46,23 @@ def test_a_damaged_note_skips_no_node(note, tmp_path, text):
     note(kind="restart")
     (tmp_path / "state/requests.json").write_text(text)
     assert served("second") == []
+
+
+def test_a_run_that_names_the_host_asks_anew_and_can_be_resumed_itself(note, monkeypatch):
+    note(kind="restart")
+    monkeypatch.setenv("INVOCATION", "second")
+    assert (served("second"), served("second", named=True)) == (["restart"], [])
+    assert note(kind="restart", named=True)
+    assert (served("second", named=True), served("third", named=True), served("third")) == (
+        [],
+        ["restart"],
+        ["restart"],
+    )
+    monkeypatch.setenv("INVOCATION", "third")
+    assert not note(kind="restart", named=True)
+
+
+def test_a_note_of_format_3_is_continued(note, tmp_path):
+    note(kind="restart")
+    (tmp_path / "state/requests.json").write_text(f'{{"restart": {{"mark": "first", "since": {time.time()}}}}}')
+    assert (served("first"), served("second"), note(kind="restart")) == ([], ["restart"], False)
