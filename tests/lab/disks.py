@@ -35,8 +35,10 @@ def list_replicas(live, host, path):
 
 
 def find_directory(live, host, partition):
-    """Return the data directory that has a partition."""
-    return live.run(host, f"dirname /var/lib/kafka/*/{partition}").strip()
+    """Return the data directory that has a partition. The folder of a new topic appears a moment after its creation."""
+    command = f"find /var/lib/kafka -mindepth 2 -maxdepth 2 -name {partition} -printf '%h\\n' || true"
+    (path,) = wait_for(f"{partition} on {host}", 30, lambda: live.run(host, command).split())
+    return path
 
 
 def damage_copy(live, host, partition, damage):
