@@ -103,7 +103,9 @@ behind:
 waited_seconds: {description: How long the module waited., returned: always, type: float}
 offline: {description: How many partitions have no leader., returned: always, type: int}
 deadlocked:
-  description: Whether the gate cannot open by itself, because the targets and another broker each have a failed directory.
+  description:
+    - Whether the gate cannot open by itself, because the targets and another broker each have a failed directory.
+    - False if the quorum or the recovery of a log also keeps the gate closed.
   returned: always
   type: bool
 leader_id: {description: The active controller; -1 if unknown., returned: always, type: int}
