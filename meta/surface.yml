@@ -171,6 +171,7 @@ internal:
     - logs_link
     - minimum_rises
     - moved_controllers
+    - named_by
     - other_versions
     - own_authorities
     - plan_summary

@@ -14,7 +14,7 @@
       kraftops.kafka.kafka_restart_request:
         kind: "{{ __kafka_request | default('restart') }}"
         state: "{{ __kafka_request_state | default('present') }}"
-        named: "{{ inventory_hostname in (ansible_limit | default('')).split(',') }}"
+        named: "{{ inventory_hostname | kraftops.kafka.named_by(ansible_limit | default('')) }}"
       # Notes of the run, like its lock.
       changed_when: false
       when:

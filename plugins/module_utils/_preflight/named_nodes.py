@@ -14,9 +14,14 @@ from .maintenance import MAINTENANCE, MASKED, REMOVED
 STOPPED = "not running"
 
 
+def split_limit(limit: str) -> set[str]:
+    """Return the patterns of a limit. Colons separate them too, but may also be part of an IPv6 address."""
+    return {*re.split(r"[,:\s]+", limit), *re.split(r"[,\s]+", limit)}
+
+
 def find_named(model: Model, hosts: Collection[str], limit: str, skipped: Collection[str]) -> Iterator[str]:
     """Yield the nodes that a limit singles out of their cluster: by name, or because the run would skip all others that it selects."""
-    names = set(re.split(r"[,:\s]+", limit))
+    names = split_limit(limit)
     for cluster in model.clusters.values() if limit else ():
         chosen = [host for host in cluster.nodes if host in hosts]
         if len(chosen) < len(cluster.nodes) and set(chosen) <= set(skipped):

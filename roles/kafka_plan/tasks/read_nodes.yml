@@ -5,7 +5,7 @@
     digest_key: "{{ __kafka_digest_key }}"
     unit: "{{ __kafka_predecessor.unit | default(omit) }}"
     secrets: "{{ __kafka_secret_names }}"
-    named: "{{ inventory_hostname in (ansible_limit | default('')).split(',') }}"
+    named: "{{ inventory_hostname | kraftops.kafka.named_by(ansible_limit | default('')) }}"
   register: __kafka_loaded
 
 # Kafka is asked with a library of this collection, which another installation does not have.

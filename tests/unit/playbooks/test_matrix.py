@@ -331,7 +331,7 @@ def test_a_reboot_continues_with_the_hosts_that_are_left(replay):
     assert [call.arguments["state"] for call in run.orders("kafka_restart_request")] == ["present", "absent"]
 
 
-@pytest.mark.parametrize(("limit", "named"), [("broker-1", True), ("broker-1*", False)])
+@pytest.mark.parametrize(("limit", "named"), [("broker-1", True), ("broker-1:!broker-2", True), ("broker-1*", False)])
 def test_a_restart_tells_a_host_whether_it_is_named(replay, limit, named):
     run = replay("playbooks/rolling_restart.yml", "--limit", limit)
     calls = [call for call in run.calls if call.module in ("kafka_process_info", "kafka_restart_request")]
