@@ -101,6 +101,7 @@ internal:
     - kafka_directories
     - kafka_directory_drain
     - kafka_features
+    - kafka_fencing
     - kafka_hold
     - kafka_installation_info
     - kafka_log_fetch

@@ -46,6 +46,7 @@ _value:
     - For V(copies), those of M(kraftops.kafka.kafka_replica_info).
     - For V(verdict), the hosts that are C(starting) now, those that are C(held) back first, and those that must start C(unclean).
       If the run cannot go on, also C(refusals), their C(lines) and their C(next_steps).
+      C(fencing) has the options of M(kraftops.kafka.kafka_fencing), if brokers wait for each other only because none is fenced.
   type: dict
 """
 

@@ -18,6 +18,23 @@ LISTENERS = ("[]Listener", {"Name": "string", "Host": "string", "Port": "uint16"
 ANSWER: Fields = {"ThrottleTimeMs": "int32", "ErrorCode": "int16", "ErrorMessage": "string?"}
 # By name: the key of the request, its fields, and those of its response.
 MESSAGES: Mapping[str, tuple[int, Fields, Fields]] = {
+    "BrokerHeartbeat": (
+        63,
+        {
+            "BrokerId": "int32",
+            "BrokerEpoch": "int64",
+            "CurrentMetadataOffset": "int64",
+            "WantFence": "bool",
+            "WantShutDown": "bool",
+        },
+        {
+            "ThrottleTimeMs": "int32",
+            "ErrorCode": "int16",
+            "IsCaughtUp": "bool",
+            "IsFenced": "bool",
+            "ShouldShutDown": "bool",
+        },
+    ),
     "UnregisterBroker": (64, {"BrokerId": "int32"}, ANSWER),
     "AddRaftVoter": (
         80,

@@ -103,6 +103,13 @@ class VoterNode(AdminNode):
         self._check(answer.error_code, answer.error_message)
         return True
 
+    def send_heartbeat(self, broker: int, epoch: int) -> None:
+        """Renew the session of a broker at the active controller. It claims no metadata, so a fenced broker stays fenced."""
+        request = message_classes("BrokerHeartbeat")[0](
+            broker_id=broker, broker_epoch=epoch, current_metadata_offset=-1, want_fence=False, want_shut_down=False
+        )
+        self._check(self._ask(request).error_code, None)
+
     def record_listeners(self, cluster_id: str, quorum: QuorumView, node_id: int, listeners: Listeners) -> None:
         """Replace the recorded endpoints of a controller; only the active controller accepts it, and only one change at a time."""
         fields = {

@@ -8,12 +8,14 @@ The formats are those of Kafka's metadata records (KIP-631, KIP-966), which have
 from __future__ import annotations
 
 import os
+from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from .._guard.actions import Copies
 from .metadata_log import FOLDER, SNAPSHOT, Position, Reader, list_log_files, read_batches, read_records
 
-TOPIC, PARTITION, PARTITION_CHANGE, REMOVE_TOPIC, CLEAR_ELR = 2, 3, 5, 9, 28
+REGISTER_BROKER, TOPIC, PARTITION, PARTITION_CHANGE, REMOVE_TOPIC, CLEAR_ELR = 0, 2, 3, 5, 9, 28
 # The tagged fields that are lists of brokers.
 PARTITION_TAGS = {1: "elr", 2: "last_known"}
 CHANGE_TAGS, LEADER_TAG = {0: "isr", 2: "replicas", 4: "adding", 6: "elr", 7: "last_known"}, 1
@@ -24,22 +26,48 @@ Topics = dict[bytes, tuple[str, dict[int, Copies]]]
 
 def read_recorded(directory: str) -> tuple[Position, tuple[Copies, ...]]:
     """Return the end of the copy in a metadata directory, and the partitions as they are there."""
-    folder, end = os.path.join(directory, FOLDER), Position(-1, 0)
     topics: Topics = {}
+    end = _replay(directory, partial(_apply_record, topics))
+    return end, tuple(partition for _name, partitions in topics.values() for partition in partitions.values())
+
+
+def read_broker_epochs(directory: str) -> dict[int, int]:
+    """Return the epoch of each broker's latest registration."""
+    epochs: dict[int, int] = {}
+
+    def apply(value: Reader) -> None:
+        kind, version = _read_type(value)
+        if kind == REGISTER_BROKER:
+            broker = _read_broker(value)
+            value.take_bytes(16 + (version >= 2))  # the incarnation, and before it whether it migrates from ZooKeeper
+            epochs[broker] = value.read_number(8)
+
+    _replay(directory, apply)
+    return epochs
+
+
+def _replay(directory: str, apply: Callable[[Reader], None]) -> Position:
+    """Pass the value of each record to `apply`, and return the end of the log."""
+    folder, end = os.path.join(directory, FOLDER), Position(-1, 0)
     for name in list_log_files(folder):
         snapshot = SNAPSHOT.fullmatch(name)
         with open(os.path.join(folder, name), "rb") as stream:
             for batch in read_batches(stream, with_data=True):
                 if snapshot or batch.end.offset > end.offset:
                     for _key, value in read_records(batch.data):
-                        _apply_record(topics, value)
+                        apply(value)
                     end = end if snapshot else batch.end
         end = Position(int(snapshot.group(2)), int(snapshot.group(1))) if snapshot else end
-    return end, tuple(partition for _name, partitions in topics.values() for partition in partitions.values())
+    return end
+
+
+def _read_type(value: Reader) -> tuple[int, int]:
+    _frame, kind, version = value.read_unsigned(), value.read_unsigned(), value.read_unsigned()
+    return kind, version
 
 
 def _apply_record(topics: Topics, value: Reader) -> None:
-    _frame, kind, version = value.read_unsigned(), value.read_unsigned(), value.read_unsigned()
+    kind, version = _read_type(value)
     if kind == TOPIC:
         name = value.read_string()
         topics[value.take_bytes(16)] = name, {}

@@ -156,6 +156,7 @@ class Starts:
         return {
             "starting": self._limit_voters(starting) if self.moment == RELEASE else starting,
             "unclean": unclean,
+            "fencing": self._ask_fencing(planned),
             "held": [
                 host
                 for host in stopped
@@ -164,6 +165,16 @@ class Starts:
             "refusals": [{"reason": refusal.reason, "step": list_steps([refusal.step])[0]} for refusal in refusals],
             "lines": [f"{self.nodes[0].cluster}: {refusal.reason}." for refusal in refusals],
             "next_steps": list_steps(refusal.step for refusal in refusals),
+        }
+
+    def _ask_fencing(self, planned: Round) -> dict[str, Any]:
+        """Return the host with the best metadata log, and the options of kafka_fencing; nothing if no broker needs it."""
+        if not planned.unfenced:
+            return {}
+        return {
+            **self.view["item"],
+            "controllers": [node.controller for node in self.nodes if node.is_controller and node.name in self.reports],
+            "brokers": planned.unfenced,
         }
 
     @cached_property
@@ -181,10 +192,11 @@ class Starts:
         return replace(step, playbook=AGAIN, limit=NO_LIMIT) if step.playbook == START and self.blank else step
 
     def _can_go_on(self, known: Known, planned: Round) -> bool:
-        """Return whether the run starts a node, after which it asks again."""
+        """Return whether the run starts a node or has brokers fenced, after which it asks again."""
         controllers = (node.name for node in self.nodes if node.is_controller and node.name in self.hosts)
         starts_quorum = self.moment == PLAN and any(not self.reports[host]["kafka_active"] for host in controllers)
-        return bool(planned.starting) or (starts_quorum and known.is_recorded)
+        fences = self.moment == PLAN and bool(planned.unfenced)
+        return bool(planned.starting) or fences or (starts_quorum and known.is_recorded)
 
     def _limit_voters(self, hosts: list[str]) -> list[str]:
         """Keep only one of the nodes that run as controllers: they restart, and the quorum cannot spare two."""

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from .._base.next_step import Refusal
 from .._guard.actions import Disks, Known, Start
 from .._guard.start_refusals import CONFIRM, WITHOUT, advise_replacement, describe_losses
-from .._guard.starts import Kind, Loss, find_losses, must_start_unclean
+from .._guard.starts import Kind, Loss, find_losses, is_noticed, must_start_unclean
 from .._guard.verdict import judge_action
 
 
@@ -34,6 +34,8 @@ class Round:
     starting: list[int] = field(default_factory=list)
     unclean: list[int] = field(default_factory=list)
     refusals: list[Refusal] = field(default_factory=list)
+    unfenced: list[int] = field(default_factory=list)
+    """Brokers that wait for each other only because each could still lead. Once they are fenced, only one can."""
 
 
 def plan_round(
@@ -70,7 +72,9 @@ def plan_round(
         reason = f"{known.list_nodes(blank)} cannot start before its directories are set up"
         refusals.append(Refusal(reason, advise_replacement(known.join_nodes(blank))))
     unclean = [node for node, start in starts.items() if must_start_unclean(start, known)]
-    return Round([node for node in startable if not losses[node]], unclean, refusals)
+    is_circle = all(any(_waits_for(loss, blocked, Kind.BETTER_STOPPED) for loss in losses[node]) for node in startable)
+    unfenced = [node for node in startable if is_circle and known.is_recorded and not is_noticed(known, [node])]
+    return Round([node for node in startable if not losses[node]], unclean, refusals, unfenced)
 
 
 def _waits_for(loss: Loss, brokers: set[int], kind: Kind) -> bool:

@@ -11,6 +11,15 @@
   ansible.builtin.include_tasks: start.yml
   when: inventory_hostname in __kafka_round.starting
 
+- name: Start | Let the active controller fence the stopped brokers
+  kraftops.kafka.kafka_fencing:
+    controllers: "{{ __kafka_round.fencing.controllers }}"
+    metadata_log_dir: "{{ __kafka_round.fencing.directory }}"
+    brokers: "{{ __kafka_round.fencing.brokers }}"
+  delegate_to: "{{ __kafka_round.fencing.host | default(inventory_hostname) }}"
+  register: __kafka_fencing
+  when: inventory_hostname == __kafka_start_reader and __kafka_round.fencing | length > 0 and not ansible_check_mode
+
 - name: Go on with the others
   ansible.builtin.include_tasks: release.yml
-  when: __kafka_round.starting | length > 0
+  when: __kafka_round.starting | length > 0 or hostvars[__kafka_start_reader].__kafka_fencing.fenced | default(false)

@@ -37,6 +37,7 @@ ANSWERS = {
         "reason": "",
     },
     "kafka_features": {"changed": True, "raised": {}},
+    "kafka_fencing": {"changed": True, "fenced": True},
     "kafka_hold": {"changed": True, "held": True},
     "kafka_leader_election": {"partitions": 1, "failed_partitions": {}},
     "kafka_metadata_info": {"log": {"epoch": 1, "offset": 9, "state_epoch": 1, "voters": VOTERS}, "leader_id": -1},

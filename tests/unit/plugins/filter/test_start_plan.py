@@ -175,3 +175,38 @@ def test_a_first_turn_changes_the_directories_of_one_broker_only(fleet):
     assert changed["nodes"]["broker-1"]["log_dirs"] == from_plain(changed).nodes["broker-1"].log_dirs == ["/new", DATA]
     assert with_log_dirs(changed, "broker-1", [DATA]) == model
     assert from_plain(model).nodes["broker-1"].log_dirs == [DATA]
+
+
+def ask_unfenced(fleet, moment, ends, **partition):
+    """All brokers are held back, and the log still has them in sync for one partition on each, as on Kafka 3.9."""
+    hold(fleet, *BROKERS)
+    partitions = [Copies(host, 0, 11, (11, 12, 13), (11, 12, 13))._replace(**partition) for host in BROKERS]
+    log = view(*partitions, unfenced=(), end=[1, 9], item={"host": "controller-2", "directory": METADATA})
+    disks = [
+        {
+            "item": {"host": host},
+            "ends": {f"{topic}-0": Copy(1, ends[host] if topic == host else 100)._asdict() for topic in BROKERS},
+            "is_ready": True,
+        }
+        for host in BROKERS
+    ]
+    return ask(fleet, "verdict", moment, exposed={}, recorded={"results": [log]}, copies={"results": disks})
+
+
+def test_brokers_that_could_all_lead_with_a_short_copy_are_fenced_first(running):
+    short = dict.fromkeys(BROKERS, 50)
+    planned, verdict = (ask_unfenced(running, moment, short) for moment in ("plan", "release"))
+    assert (planned["held"], planned["refusals"], verdict["starting"]) == (BROKERS, [], [])
+    assert verdict["fencing"] == {
+        "host": "controller-2",
+        "directory": METADATA,
+        "controllers": [f"{host}:9093" for host in CONTROLLERS],
+        "brokers": [11, 12, 13],
+    }
+    fenced = ask_unfenced(running, "release", short, leader=-1, isr=(11,))
+    assert (fenced["starting"], fenced["fencing"]) == (BROKERS[1:], {})
+
+
+def test_no_broker_is_fenced_if_one_has_all_messages(running):
+    verdict = ask_unfenced(running, "release", {**dict.fromkeys(BROKERS, 50), "broker-2": 100})
+    assert (verdict["starting"], verdict["fencing"]) == (["broker-2"], {})

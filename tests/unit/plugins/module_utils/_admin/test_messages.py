@@ -14,6 +14,17 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.messages imp
 DIRECTORY = uuid.UUID(int=7)
 END = b"\x00"  # no tagged fields
 REQUESTS: list[tuple[str, dict[str, Any], bytes]] = [
+    (
+        "BrokerHeartbeat",
+        {
+            "broker_id": 14,
+            "broker_epoch": 9,
+            "current_metadata_offset": -1,
+            "want_fence": False,
+            "want_shut_down": False,
+        },
+        (14).to_bytes(4, "big") + (9).to_bytes(8, "big") + b"\xff" * 8 + bytes(2) + END,
+    ),
     ("UnregisterBroker", {"broker_id": 14}, (14).to_bytes(4, "big") + END),
     ("UnregisterController", {"controller_id": 4}, (4).to_bytes(4, "big") + END),
     (
@@ -56,5 +67,5 @@ def test_the_response_can_be_read(name: str) -> None:
     assert message_classes(name)
     gc.collect()
     response = ResponseClassRegistry.get_response_class(SimpleNamespace(request_api_key=key, request_api_version=0))
-    message = b"\x05NONE" if "ErrorMessage" in fields else b""
+    message = b"\x05NONE" if "ErrorMessage" in fields else bytes(list(fields.values()).count("bool"))
     assert response.decode(bytes(4) + (7).to_bytes(2, "big") + message + END).error_code == 7
