@@ -96,6 +96,7 @@ internal:
     - kafka_client_info
     - kafka_cluster_lock
     - kafka_configs
+    - kafka_cut_copies
     - kafka_data_guard
     - kafka_description_info
     - kafka_directories

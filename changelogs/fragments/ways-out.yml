@@ -9,6 +9,8 @@ minor_changes:
 bugfixes:
   - No run starts a broker that would lead a partition with less than another copy has, for example after its folder was deleted. That deleted
     the messages on the other brokers.
+  - A broker whose oldest segments were deleted fetches the whole partition again when a run starts it. The other brokers used to delete their
+    old messages when it became the leader.
   - The playbook ``recover_partitions`` honours ``kafka_recover_without`` for a broker whose disk is still readable, and fails while partitions
     stay offline.
   - A reinstalled broker that has replicas needs ``replace``, so that a disk that is not mounted is not formatted by ``site``.

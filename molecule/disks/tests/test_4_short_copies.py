@@ -34,6 +34,12 @@ def switch_off(live, topic):
     live.run("node-3", POWER_OFF)
 
 
+def read_first_segments(live, topic):
+    """The offset at which each broker's copy begins. The others would follow one that begins later, as soon as it leads."""
+    listed = live.everywhere(f"basename -s .log /var/lib/kafka/*/{topic}-0/*.log", BROKERS)
+    return {host: min(map(int, names.split())) for host, names in listed.items()}
+
+
 def read_waiting(partitions):
     return {
         item.name: (item.leader, item.replicas, set(item.isr), item.leader < 0 and item.awaited) for item in partitions
@@ -69,10 +75,28 @@ def test_deleted_and_truncated_copies_do_not_lead(live, ledger):
         assert ask_doctor().first[1] == ["node-3"]
         way = follow_advice("replace", "-e", "kafka_replace=node-3")
         wait_until_whole(live, BROKERS)
+    assert read_first_segments(live, "segments") == dict.fromkeys(BROKERS, 0)
     assert "node-3 must not start: it has the last in-sync copy of" in way.said
     assert way.playbooks == ["replace", "recover_partitions", "site"]
     assert (way.confirms_loss, ledger.find_lost()) == (False, {})
     figure(f"three short copies on the last leader: {ledger.count} messages acknowledged so far, 0 lost")
+
+
+@pytest.mark.usefixtures("dedicated")
+@pytest.mark.parametrize(("book", "is_stopped"), [("site", True), ("rolling_restart", False)])
+def test_a_follower_fetches_deleted_segments_again(live, ledger, book, is_stopped):
+    topic = f"cut-{book}"
+    fill(live, ledger, topic)
+    with ledger.traffic("ledger"):
+        if is_stopped:
+            live.run("node-2", POWER_OFF)
+        damage_copy(live, "node-2", f"{topic}-0", "segments")
+        way = follow_advice(book, "--limit=node-2")
+        wait_until_whole(live, BROKERS)
+    assert f"{topic}-0" in way.said
+    assert read_first_segments(live, topic) == dict.fromkeys(BROKERS, 0)
+    assert live.run("node-2", f"ls /var/lib/kafka/*/{topic}-0.*-stray/*.log")
+    assert ledger.find_lost() == {}
 
 
 @pytest.mark.usefixtures("dedicated")

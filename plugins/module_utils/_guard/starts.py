@@ -13,6 +13,7 @@ from collections.abc import Collection, Iterable, Iterator
 from enum import Enum, auto
 from typing import NamedTuple, Optional
 
+from .._admin.topics import Partition
 from .._base.canary import TOPIC as CANARY
 from .actions import Copies, Copy, Known, Start
 from .ranking import find_copies, find_cut, is_short, rank_copies
@@ -75,6 +76,15 @@ def is_noticed(known: Known, stopped: Collection[int]) -> bool:
     """Return whether the active controller has fenced these brokers, so that it is settled for whom each partition waits."""
     led = (item for item in known.partitions or () if item.leader >= 0)
     return known.partitions is not None and not known.unfenced.union(*(item.isr for item in led)).intersection(stopped)
+
+
+def must_fetch_again(partition: Partition, broker: int, start: int, leader_start: int) -> bool:
+    """Return whether a stopped broker has to set aside its copy, which begins at `start`, and fetch the leader's.
+
+    Kafka never fetches what lies before a follower's end, and counts it as in sync. When it leads one day, the others delete their
+    older messages.
+    """
+    return partition.leader >= 0 and broker not in partition.isr and leader_start < start
 
 
 def must_start_unclean(action: Start, known: Known) -> bool:
@@ -161,11 +171,14 @@ def _select_counting(action: Start, known: Known, partition: Copies) -> dict[int
 
 
 def _judge_waiting(action: Start, known: Known, partition: Copies) -> Optional[Loss]:
-    """Judge a short copy that only an unclean election would choose. It is held only if it is empty, and the start changes nothing else."""
+    """Judge a short copy that only an unclean election would choose. It is held only if it is empty, and the start changes nothing else.
+
+    A copy without its oldest segments counts as empty: it can be fetched again only if the partition has a leader at the start.
+    """
     own, serving = action.disks[action.broker].copies.get(partition.name), known.serving(partition) - {action.broker}
     # A last known leader that runs waits for the eligible replicas, and so perhaps for this very start.
     awaited = partition.awaited - serving - {action.broker}
-    is_empty = own is None or bool(own.left_in)
+    is_empty = own is None or bool(own.left_in) or action.broker in find_cut(find_copies(partition, action.disks))
     if (
         is_empty
         and (awaited or not partition.awaited & serving)

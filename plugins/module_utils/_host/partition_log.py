@@ -54,9 +54,14 @@ def _find_start(folder: str, is_compacted: bool, is_tiered: bool) -> tuple[int, 
         end = _read_segment_end(os.path.join(folder, name))
         if (end.offset if end else int(name[:20])) < int(following[:20]):
             return int(following[:20]), True
-    first = int(segments[0][:20])
-    declared = min((entry.offset for entry in _read_epochs(folder)), default=first)
+    first, declared = read_beginning(folder)
     return max(first, declared), declared < first and not is_tiered
+
+
+def read_beginning(folder: str) -> tuple[int, int]:
+    """Return the offset at which the oldest segment begins, and the one at which the log began when Kafka last changed it."""
+    first = min((int(name[:20]) for name in list_names(folder) if SEGMENT.fullmatch(name)), default=0)
+    return first, min((entry.offset for entry in _read_epochs(folder)), default=first)
 
 
 def read_log_end(folder: str) -> Optional[Position]:

@@ -30,6 +30,12 @@
     config: /etc/kafka/server.properties
   when: __kafka_decision.added.format != 'none'
 
+- name: Restart | Set aside copies that have lost their oldest segments
+  kraftops.kafka.kafka_cut_copies:
+    node_id: "{{ __kafka_node.node_id }}"
+    bootstrap: "{{ __kafka_cluster.bootstrap | reject('eq', __kafka_broker_address) | list }}"
+  when: __kafka_broker_address | length > 0 and not __kafka_predecessor and not ansible_check_mode
+
 - name: Restart | Restart Kafka
   kraftops.kafka.kafka_restart:
     replaces: "{{ __kafka_predecessor.unit | default(omit) }}"

@@ -16,6 +16,14 @@
     state: "{{ 'controller' if __kafka_controller_address else 'stopped' }}"
   when: __kafka_held | bool
 
+- name: Service | Set aside copies that have lost their oldest segments
+  kraftops.kafka.kafka_cut_copies:
+    node_id: "{{ __kafka_node.node_id }}"
+    bootstrap: "{{ __kafka_cluster.bootstrap | reject('eq', __kafka_broker_address) | list }}"
+  when:
+    - __kafka_broker_address | length > 0 and __kafka_decision.started
+    - not __kafka_running and not __kafka_held | bool and not __kafka_predecessor and not ansible_check_mode
+
 - name: Service | Start Kafka
   ansible.builtin.systemd_service:
     name: kafka.service

@@ -8,6 +8,11 @@
     unclean: true
   when: inventory_hostname in __kafka_round.unclean
 
+- name: Start | Set aside copies that have lost their oldest segments
+  kraftops.kafka.kafka_cut_copies:
+    node_id: "{{ __kafka_node.node_id }}"
+    bootstrap: "{{ __kafka_cluster.bootstrap | reject('eq', __kafka_broker_address) | list }}"
+
 - name: Start | Release the broker
   kraftops.kafka.kafka_hold:
     state: released

@@ -36,6 +36,7 @@ ANSWERS = {
         "min_insync_replicas": {"1": "2"},
         "reason": "",
     },
+    "kafka_cut_copies": {"set_aside": []},
     "kafka_features": {"changed": True, "raised": {}},
     "kafka_fencing": {"changed": True, "fenced": True},
     "kafka_hold": {"changed": True, "held": True},

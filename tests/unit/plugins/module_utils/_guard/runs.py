@@ -10,6 +10,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.next_step import NextStep, merge_steps
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import find_steps
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import ElectUnclean, Format
+from ansible_collections.kraftops.kafka.plugins.module_utils._guard.starts import must_fetch_again
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.verdict import judge_action
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import PREFIX, HostResults
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.directory_drain import plan_drain
@@ -208,7 +209,9 @@ class Run:
         asked = [host for host in self.world.brokers if self.model.nodes[host.name].broker in question["bootstrap"]]
         live = readers.select_partitions(readers.read_known(self.world, asked), question)
         logs = [
-            readers.read_recorded(self.named[item["host"]], question) for item in question["logs"] if live["reason"]
+            {**readers.read_recorded(self.named[item["host"]], question), "item": item}
+            for item in question["logs"]
+            if live["reason"]
         ]
         self.register(reader, exposed=live, recorded={"results": logs})
         question = ask().ask_copies()
@@ -248,7 +251,20 @@ class Run:
         for path in host.configured if is_unclean else ():
             host.look(path).is_clean = False
 
+    def set_aside(self, host):
+        """As kafka_cut_copies."""
+        for topic, item in (
+            self.world.partitions.items() if host.is_broker and not host.hold and not host.process else ()
+        ):
+            own, leader = host.find_log(topic), self.world.hosts.get(item.leader)
+            led = leader.find_log(topic) if leader and leader.serves(topic) and self.world.has_quorum else None
+            if own and led and must_fetch_again(item, host.id, own.start, led.start):
+                for directory in map(host.look, host.usable):
+                    directory.is_clean = False
+                    directory.logs.pop(topic, None)
+
     def start(self, host):
+        self.set_aside(host)
         self.world.start(host.id)
         self.changed()
         if not host.process:

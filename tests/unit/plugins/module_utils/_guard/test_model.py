@@ -141,7 +141,17 @@ def test_the_last_leader_has_lost_files(has_elr, part):
     switch_off(world, 12, 13, 14)
     world.delete(14, "default", part)
     assert follow(story) == ["site", "recover_partitions"]
-    assert world.owed["default"] == world.acknowledged["default"] or part == "oldest"  # see World._replicate
+    assert world.owed["default"] == world.acknowledged["default"]
+
+
+@BOTH
+@pytest.mark.parametrize("down", [(13,), (13, 12, 14)], ids=["alone", "with all others"])
+def test_a_follower_has_lost_its_oldest_segments(has_elr, down):
+    story, world = begin(has_elr=has_elr)
+    switch_off(world, *down)
+    world.delete(13, "default", "oldest")
+    assert follow(story) == ["site"]
+    assert world.hosts[13].find_log("default").messages == world.acknowledged["default"]
 
 
 @BOTH

@@ -228,8 +228,8 @@ class World:
         following = [node for node in item.replicas if self.hosts[node].serves(topic) and node not in late]
         for log in (self.hosts[node].find_log(topic) for node in following if node != item.leader):
             log.follow(leader)
-            # The guard compares only partitions that wait for a broker. A follower without its old segments gets in sync as it is, and
-            # the others delete theirs when it leads one day.
+            # A follower that starts without its old segments, at boot or while the partition has no leader, gets in sync as it is.
+            # The others delete theirs when it leads one day.
             self.owed[topic] -= leader.messages - log.messages
         if self.has_quorum:
             item.change_isr(following)
