@@ -5,6 +5,7 @@ requires_ansible: ">=2.16.0"
 action_groups:
   bootstrap:
     - kafka_canary
+    - kafka_cut_copies
     - kafka_features
     - kafka_offline_info
     - kafka_partition_balance
