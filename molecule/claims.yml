@@ -283,18 +283,20 @@ claims:
   disks:
     cluster: K24
     minutes: 26
-    long_minutes: 22
+    long_minutes: 25
     limit: 75
     fresh: true
     affected_by:
       [roles/kafka_start/*, roles/kafka_recovery/*, playbooks/stages/tasks/add_directories.yml, plugins/module_utils/_guard/*,
-       plugins/module_utils/_recovery/*, plugins/module_utils/_host/hold.py, plugins/module_utils/_planning/di*.py,
+       plugins/module_utils/_recovery/*, plugins/module_utils/_host/hold.py, plugins/module_utils/_host/cut_copies.py,
+       plugins/module_utils/_planning/di*.py,
        plugins/module_utils/_planning/roles.py, plugins/module_utils/_planning/starts.py, plugins/module_utils/_steps/kafka_directories.py]
     shows: >-
       by the commands that the runs print, while messages flow and none is lost: disks are swapped on one broker and on two, a dead one is
       dropped, a healthy one is emptied, and data and metadata move to other paths; two of three combined hosts are lost; *long:* combined
-      nodes hand their votes to dedicated controllers; deleted and truncated copies do not lead; a higher `min.insync.replicas` is refused
-      until the topics have enough replicas; when all controllers have new addresses, the doctor and the recovery say so
+      nodes hand their votes to dedicated controllers; deleted and truncated copies do not lead; deleted segments are fetched again;
+      a higher `min.insync.replicas` is refused until
+      the topics have enough replicas; when all controllers have new addresses, the doctor and the recovery say so
   release:
     cluster: K16
     minutes: 9
