@@ -17,7 +17,6 @@ description:
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.connection.bootstrap]
 options:
   node_id: {description: The broker on this host., type: int, required: true}
-  timeout: {description: Seconds to wait until the stopped broker has left the in-sync replicas., type: int, default: 40}
   config: {description: The node's C(server.properties)., type: path, default: /etc/kafka/server.properties}
 author: The kraftops.kafka maintainers (@kraftops)
 """
@@ -50,14 +49,15 @@ from ..module_utils._host.storage import CONFIG, read_layout
 OPTIONS = {
     **BOOTSTRAP,
     "node_id": {"type": "int", "required": True},
-    "timeout": {"type": "int", "default": 40},
     "config": {"type": "path", "default": CONFIG},
 }
+# A broker that was killed stays in sync until it is fenced, after 9 s by default.
+WAIT_SECONDS = 40
 
 
 def read_leaders(module: KafkaModule, names: Collection[str]) -> dict[Partition, int]:
     """Return those of some partitions that another broker leads without this one, each with its oldest offset there."""
-    broker, deadline = module.params["node_id"], time.monotonic() + module.params["timeout"]
+    broker, deadline = module.params["node_id"], time.monotonic() + WAIT_SECONDS
     with first_current(GroupsNode, module.read_bootstrap()) as node:
         while True:
             metadata = node.metadata()

@@ -20,7 +20,6 @@ options:
   controllers: {description: Addresses of the controllers., type: list, elements: str, required: true}
   metadata_log_dir: {description: The metadata directory of the controller on this host., type: path, required: true}
   brokers: {description: Ids of the stopped brokers., type: list, elements: int, required: true}
-  timeout: {description: Seconds to wait. It must be longer than C(broker.session.timeout.ms)., type: int, default: 120}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -50,8 +49,9 @@ OPTIONS: dict[str, dict[str, Any]] = {
     "controllers": {"type": "list", "elements": "str", "required": True},
     "metadata_log_dir": {"type": "path", "required": True},
     "brokers": {"type": "list", "elements": "int", "required": True},
-    "timeout": {"type": "int", "default": 120},
 }
+# Far above broker.session.timeout.ms, which is 9 s by default.
+WAIT_SECONDS = 120
 
 
 def are_fenced(module: KafkaModule) -> bool:
@@ -75,12 +75,12 @@ def await_fencing(module: KafkaModule) -> dict[str, Any]:
         return {"changed": False, "fenced": True}
     if module.check_mode:
         return {"changed": True, "fenced": False}
-    deadline = time.monotonic() + module.params["timeout"]
+    deadline = time.monotonic() + WAIT_SECONDS
     try:
         send_heartbeat(module)
         while not are_fenced(module):
             if time.monotonic() > deadline:
-                raise AdminError(f"they are still in sync after {module.params['timeout']} s")
+                raise AdminError(f"they are still in sync after {WAIT_SECONDS} s")
             time.sleep(1)
     except AdminError as problem:
         module.warn(f"The brokers {', '.join(map(str, module.params['brokers']))} were not fenced: {problem}.")

@@ -22,6 +22,7 @@ LEFT = {
     # The steps of an execution, which the action plugin hands over by name from what it has looked at.
     "kafka_partition_balance": {"step", "wait", "work"},
     # The unit tests set them, to work in a folder of their own and not to wait.
+    "kafka_cut_copies": {"config"},
     "kafka_directories": {"config"},
     "kafka_directory_drain": {"wait"},
     # Released, so they stay; the playbooks use the defaults.
