@@ -72,7 +72,9 @@ class Operator:
         assert all(map(self.has_lost_messages, asked)), f"asks to give up what intact disks have: {texts}"
         for text in texts:
             self.story.append(f"  Next: {text}")
-            self.work_by_hand(text, command, outcome.lines)
+            # Alone it would name no cause, and so be a dead end.
+            if not text.startswith("When the cause is gone") or text == texts[0]:
+                self.work_by_hand(text, command, outcome.lines)
         return command
 
     def ask_doctor(self, is_green):

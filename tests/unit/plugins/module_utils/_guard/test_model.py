@@ -266,3 +266,9 @@ def test_a_broker_on_a_read_only_disk_can_be_given_up(has_elr):
     world.start(13)
     assert story.operator.play(Command("recover_partitions", {"kafka_recover_without": "node-14"})).is_green
     assert world.partitions["default"].leader == 13
+
+
+def test_the_run_is_resumed_after_the_work_by_hand():
+    story = Story("dedicated", True, 2362)
+    assert story.tell() <= MOST_RUNS
+    assert "  Next: When the cause is gone, resume:" in story.operator.story
