@@ -10,10 +10,8 @@ import uuid
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from .kafka_files import CLEAN_SHUTDOWN, list_partitions
-from .metadata_log import FOLDER
+from .kafka_files import CLEAN_SHUTDOWN, has_tiered_storage, list_replicas
 from .partition_log import read_beginning
-from .partition_names import PASSED_OVER
 
 LONGEST_NAME = 255
 
@@ -27,12 +25,12 @@ class CutCopy(NamedTuple):
 
 def find_cut_copies(directories: Sequence[str]) -> dict[str, CutCopy]:
     """Return them by partition. With tiered storage, Kafka itself deletes local segments that are still part of the log."""
-    if any(os.path.isdir(os.path.join(path, PASSED_OVER)) for path in directories):
+    if has_tiered_storage(directories):
         return {}
     found = {}
     for path in directories:
         with contextlib.suppress(OSError):  # a failed disk
-            for name in (name for name in list_partitions(path) if name != FOLDER):
+            for name in list_replicas(path):
                 first, declared = read_beginning(os.path.join(path, name))
                 if declared < first:
                     found[name] = CutCopy(os.path.join(path, name), first)

@@ -6,7 +6,9 @@ from __future__ import annotations
 
 import os
 import re
+from collections.abc import Iterable
 
+from .metadata_log import FOLDER
 from .partition_names import LOST_FOUND, PASSED_OVER, SUFFIXES, is_partition
 
 META = "meta.properties"
@@ -59,3 +61,13 @@ def list_partitions(path: str) -> list[str]:
     return [
         name for name in list_names(path) if is_partition(name) and name != PASSED_OVER and not name.endswith(SUFFIXES)
     ]
+
+
+def list_replicas(path: str) -> list[str]:
+    """Return the same without the metadata log."""
+    return [name for name in list_partitions(path) if name != FOLDER]
+
+
+def has_tiered_storage(directories: Iterable[str]) -> bool:
+    """Return whether a broker uses tiered storage, which has its cache in the first data directory only."""
+    return any(os.path.isdir(os.path.join(path, PASSED_OVER)) for path in directories)

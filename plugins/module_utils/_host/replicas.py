@@ -10,9 +10,8 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from .._guard.actions import Copy, Disks
-from .kafka_files import CLEAN_SHUTDOWN
+from .kafka_files import CLEAN_SHUTDOWN, has_tiered_storage
 from .partition_log import read_copies
-from .partition_names import PASSED_OVER
 from .storage import list_former, meta_properties, read_layout
 
 
@@ -21,8 +20,7 @@ def read_replicas(directories: list[str], names: Collection[str], cluster_id: st
     copies: dict[str, Copy] = {}
     formatted = []
     paths = [*directories, *list_former(directories)]
-    # Tiered storage has its cache in the first directory only.
-    is_tiered = any(os.path.isdir(os.path.join(path, PASSED_OVER)) for path in paths)
+    is_tiered = has_tiered_storage(paths)
     for path in paths:
         with contextlib.suppress(OSError):  # a failed disk
             if (meta_properties(path) or {}).get("cluster_id") == cluster_id:

@@ -16,7 +16,16 @@ from .._base.errors import InputError
 from .._base.text import shorten_names
 from .._files.atomic import open_replacement
 from .._files.remove import remove_entry
-from .._host.kafka_files import CLEAN_SHUTDOWN, META, OF_PARTITION, find_own, is_own_file, list_names, list_partitions
+from .._host.kafka_files import (
+    CLEAN_SHUTDOWN,
+    META,
+    OF_PARTITION,
+    find_own,
+    is_own_file,
+    list_names,
+    list_partitions,
+    list_replicas,
+)
 from .._host.metadata_log import FOLDER, read_metadata_log
 from .._host.storage import (
     describe_directory,
@@ -38,7 +47,7 @@ def prepare_start(module: AnsibleModule) -> dict[str, Any]:
     """Do what needs a stopped Kafka."""
     metadata, data = read_layout(module.params["config"])
     for path in module.params["emptied"]:
-        if names := _list_replicas(path):
+        if names := list_replicas(path):
             raise InputError(
                 f"{path} has got new replicas since it was emptied: {shorten_names(names)}. Run again to move them"
             )
@@ -51,10 +60,6 @@ def prepare_start(module: AnsibleModule) -> dict[str, Any]:
         if source:
             move_metadata(module, source, metadata)
     return {"changed": bool(marks or source), "moved_from": source}
-
-
-def _list_replicas(directory: str) -> list[str]:
-    return [name for name in list_partitions(directory) if name != FOLDER]
 
 
 def _is_same(path: str, other: str) -> bool:
@@ -83,7 +88,7 @@ def move_metadata(module: AnsibleModule, source: str, target: str) -> None:
     """
     if is_locked(source) or is_locked(target):
         raise InputError(f"Kafka still runs with {source}, so its metadata log was not moved. Run again")
-    if names := _list_replicas(target):
+    if names := list_replicas(target):
         raise InputError(
             f"{target} has replicas of {shorten_names(names)}, so the metadata log was not moved there. Set kafka_metadata_log_dir to an "
             "empty directory"
@@ -131,7 +136,7 @@ def _is_spent(path: str, recorded_id: str, metadata: str) -> bool:
     """Return whether a directory that has left is the recorded one and has no log, or has the rest of a metadata log that has moved."""
     if meta := meta_properties(path):
         return meta["directory_id"] == recorded_id and not list_partitions(path)
-    return (meta_properties(metadata) or {}).get("directory_id") == recorded_id and not _list_replicas(path)
+    return (meta_properties(metadata) or {}).get("directory_id") == recorded_id and not list_replicas(path)
 
 
 def forget_former(module: AnsibleModule) -> dict[str, Any]:
