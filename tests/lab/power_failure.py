@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import MovesNode
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError, first_current
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.known import read_known
@@ -23,6 +24,13 @@ def cut_unflushed(host, directories, share):
     """Let a broker that was killed lose a share of what it had not flushed; return the bytes."""
     script = Path(unflushed.__file__).read_text(encoding="utf-8")
     return int(docker("exec", name_container(host), "python3", "-c", script, str(share), *directories))
+
+
+def begin_move(asked, topic, target):
+    """Reassign the first partition of a topic. If a new replica is on a stopped broker, the move stays in progress."""
+    with MovesNode(asked.endpoint, library()) as node:
+        assert node.reassign({(topic, 0): target}) == {}
+        assert node.moving()[topic, 0].after == target
 
 
 def read_cluster(brokers):

@@ -8,16 +8,19 @@ from tests.lab.change import Background, Processes, words
 from tests.lab.elections import Elections
 from tests.lab.live import figure, wait_for
 from tests.lab.next_steps import read_commands
-from tests.lab.power_failure import POWER_OFF, POWER_ON, read_cluster, read_partition, wait_for_model
+from tests.lab.power_failure import POWER_OFF, POWER_ON, begin_move, read_cluster, read_partition, wait_for_model
 
 ALL = ("broker-1", "broker-2", "broker-3", "broker-4")
-PINNED = "pinned"
+PINNED, MOVING = "pinned", "moving"
 EMPTY = "broker-4 must not start empty: it has the last in-sync copy of"
 
 
 def test_a_power_failure_with_a_dead_disk_loses_nothing(live, ledger):
-    """The best copy is not the first one, which an ordinary unclean election would take."""
+    """The best copy is not the first one, which an ordinary unclean election would take. Of a partition that is being moved, it is
+    the one that leaves."""
     ledger.create(PINNED, "--replica-assignment=12:13:14")
+    ledger.create(MOVING, "--replica-assignment=13:14 --config=min.insync.replicas=1")
+    ledger.write(MOVING, 1000)
     model, asked = Elections([12, 13, 14], 2, True, {12, 13, 14}), live.brokers[:1]
     with ledger.traffic("ledger"):
         for host, count in (("broker-2", 20000), ("broker-3", 10000), ("broker-4", 0)):
@@ -26,6 +29,7 @@ def test_a_power_failure_with_a_dead_disk_loses_nothing(live, ledger):
             live.run(host, POWER_OFF)
             model.fence(live.nodes[host].node_id)
             wait_for_model(asked, PINNED, model)
+        begin_move(asked[0], MOVING, (12, 14))
         live.run("broker-4", WIPE)
         for host in ("broker-2", "broker-3"):
             live.run(host, POWER_ON)
@@ -51,7 +55,9 @@ def test_a_power_failure_with_a_dead_disk_loses_nothing(live, ledger):
         assert EMPTY in way.said
         assert read_partition(asked, PINNED).replicas == (12, 13, 14)
         wait_until_whole(live, ALL)
-    assert ledger.find_lost() == {}
+    assert (read_partition(asked, MOVING).replicas, ledger.find_lost()) == ((12, 14), {})
+    live.run("broker-1", f"kafka-topics --delete --topic={MOVING}")
+    del ledger.acknowledged[MOVING]
     figure(
         f"power failure with a dead disk: {len(ledger.acknowledged[PINNED])} messages acknowledged before it, 0 lost"
     )

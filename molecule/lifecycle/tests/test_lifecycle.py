@@ -16,7 +16,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.voters impor
 from tests.lab.change import Background, Processes, wait_until_whole, words
 from tests.lab.elections import Elections
 from tests.lab.live import ROOT, Live, Node, Play, figure, playbook, wait_for
-from tests.lab.power_failure import POWER_OFF, POWER_ON, read_partition, wait_for_model
+from tests.lab.power_failure import POWER_OFF, POWER_ON, begin_move, read_partition, wait_for_model
 from tests.lab.traffic import Traffic
 from tests.lab.wire import Wire, library
 
@@ -118,18 +118,23 @@ def test_the_last_broker_in_sync_does_not_start_empty(live: Live) -> None:
 
 
 def test_the_best_copy_leads_when_the_last_one_in_sync_is_lost(live):
-    """Without eligible leader replicas. The best copy is not the first one, and Kafka elects as the model says."""
+    """Without eligible leader replicas. The best copy is not the first one, also in a move, and Kafka elects as the model says."""
     first, second, last = live.brokers
     live.run(
         first.name, "kafka-topics --create --topic=recovered --replica-assignment=1:2:3 --config=min.insync.replicas=1"
     )
     wait_for("the topic", 60, partial(read_partition, [last], "recovered"))
+    live.run(first.name, "kafka-topics --create --topic=moving --replica-assignment=2:3 --config=min.insync.replicas=1")
+    for broker in live.brokers:
+        wait_for("the topic", 60, partial(read_partition, [broker], "moving"))
+    live.run(last.name, f"seq 1000 | {live.kcat} -P -t moving -X acks=all")
     model, produce = Elections([1, 2, 3], 1, False, {1, 2, 3}), f"seq 1000 | {live.kcat} -P -t recovered -X acks=all"
     for broker in (first, second):
         live.run(last.name, produce)
         live.run(broker.name, POWER_OFF)
         model.fence(broker.node_id)
         wait_for_model([last], "recovered", model)
+    begin_move(last, "moving", (1, 3))
     live.run(last.name, f"{POWER_OFF}; rm -rf {DATA}/*")
     model.fence(last.node_id)
     for broker in (first, second):
@@ -140,6 +145,9 @@ def test_the_best_copy_leads_when_the_last_one_in_sync_is_lost(live):
     run("playbooks/replace.yml", "-e", f"kafka_replace={last.name}")
     wait_for("all copies", 180, lambda: (found := read_partition([first], "recovered")) and len(found.isr) == 3)
     assert len(live.run(last.name, f"{live.kcat} -C -q -e -t recovered").split()) == 2000
+    wait_for("the end of the move", 60, lambda: getattr(read_partition([first], "moving"), "replicas", ()) == (1, 3))
+    assert len(live.run(last.name, f"{live.kcat} -C -q -e -t moving").split()) == 1000
+    live.run(first.name, "kafka-topics --delete --topic=moving")
 
 
 def is_in_sync(asked: Node, expected: set[int]) -> bool:

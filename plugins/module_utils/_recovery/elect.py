@@ -3,7 +3,8 @@
 """Make Kafka elect chosen replicas for partitions without a leader.
 
 No request names a leader. An unclean election takes the first replica that runs, with and without eligible leader replicas. So the chosen
-one is put first, which moves no data and needs no leader, and the order is restored afterwards.
+one is put first, which moves no data and needs no leader, and the order is restored afterwards. A move in progress goes on: a
+reassignment with the same replicas in another order leaves unchanged which of them are being added and removed.
 """
 
 from __future__ import annotations
@@ -32,14 +33,12 @@ def elect_replicas(node: MovesNode, action: ElectUnclean, known: Known) -> None:
     """Hold the elections if the guard permits them; raise AdminError if a partition does not get its chosen leader."""
     require_safe(action, known)
     offline = find_offline(action, known)
+    moves = node.moving() if any(item.is_moving for item in offline) else {}
     for start in range(0, len(offline), BATCH):
         batch = offline[start : start + BATCH]
-        orders = {item[:2]: item.replicas for item in batch if not item.is_moving}
-        first = {
-            item[:2]: sorted(item.replicas, key=action.leaders[item.name].__ne__)
-            for item in batch
-            if not item.is_moving
-        }
+        # A move may end as soon as it has a leader. Asking for its target again is right either way; all replicas would undo it.
+        orders = {item[:2]: moves[item[:2]].after if item[:2] in moves else item.replicas for item in batch}
+        first = {item[:2]: sorted(item.replicas, key=action.leaders[item.name].__ne__) for item in batch}
         _reorder(node, first)
         _require_none("Kafka refused the election", node.elect_unclean(Partition(*item[:5]) for item in batch))
         _reorder(node, orders)
@@ -47,7 +46,7 @@ def elect_replicas(node: MovesNode, action: ElectUnclean, known: Known) -> None:
 
 
 def _reorder(node: MovesNode, orders: Mapping[Name, list[int] | tuple[int, ...]]) -> None:
-    refused = node.reassign(orders) if orders else {}
+    refused = node.reassign(orders)
     _require_none(
         "Kafka refused another order of the replicas", {f"{name[0]}-{name[1]}": why for name, why in refused.items()}
     )

@@ -97,7 +97,7 @@ def plan_election(
         *(refusal.reason for refusal in others),
         *_describe_loss(elected),
     ]
-    problems = [*_find_unread(elected, known, disks), *_find_moving(elected, known)]
+    problems = list(_find_unread(elected, known, disks))
     later = [refusal.step for refusal in others]
     if not given_up:
         absent = {
@@ -176,17 +176,3 @@ def _find_unread(elected: list[Choice], known: Known, disks: Mapping[int, Disks]
     if unread:
         step = NextStep("Make the host reachable, and run again without --limit", AGAIN, limit=NO_LIMIT)
         yield Refusal(f"{known.list_nodes(unread)} may have a better copy, but its disks were not read", step)
-
-
-def _find_moving(elected: list[Choice], known: Known) -> Iterator[Refusal]:
-    """Yield the partitions for which Kafka cannot be made to elect the best copy: a move in progress fixes the order of the replicas."""
-    for partition, _copies, leader, *_others in elected:
-        before = [
-            node for node in partition.replicas[: partition.replicas.index(leader)] if node in known.serving(partition)
-        ]
-        if partition.is_moving and before:
-            text = f"Stop Kafka on {known.list_nodes(before)} (sudo systemctl stop kafka), and add it to {WITHOUT}"
-            reason = (
-                f"{partition.name} is being moved, so Kafka would elect {known.name(before[0])} and not the best copy"
-            )
-            yield Refusal(reason, NextStep(text, AGAIN, {WITHOUT: known.join_nodes(before)}))

@@ -272,3 +272,11 @@ def test_the_run_is_resumed_after_the_work_by_hand():
     story = Story("dedicated", True, 2362)
     assert story.tell() <= MOST_RUNS
     assert "  Next: When the cause is gone, resume:" in story.operator.story
+
+
+@BOTH
+def test_a_move_in_progress_costs_no_combined_node_its_vote(has_elr):
+    """The new, empty replica comes first. Stopping it to elect the best copy would end the quorum."""
+    story = Story("combined", has_elr, 1328)
+    assert story.tell() <= MOST_RUNS
+    assert not [line for line in story.operator.story if "Stop Kafka" in line]

@@ -277,10 +277,10 @@ class World:
         self._find_quorum()
 
     def elect(self, topic, leader):
-        """An unclean election takes the first replica that runs. The order of a move in progress cannot be changed for it."""
+        """An unclean election takes the first replica that runs."""
         item = self.partitions[topic]
         order = item.replicas
-        item.replicas = order if topic in self.state.moves else sorted(order, key=leader.__ne__)
+        item.replicas = sorted(order, key=leader.__ne__)
         item.elect(unclean=True)
         item.replicas = order
 

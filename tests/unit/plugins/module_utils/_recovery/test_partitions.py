@@ -93,14 +93,14 @@ def test_a_confirmation_is_advised_only_if_every_disk_was_read():
     [
         ({11: (3, 9)}, {}, "broker-2 may have a better copy, but its disks were not read"),
         ({11: (3, 9)}, {"unfenced": (11,)}, "broker-2 does not serve its copy of orders-0"),
-        (
-            {11: (3, 9), 12: (3, 10)},
-            {"partition": OFFLINE._replace(is_moving=True)},
-            "Kafka would elect broker-1 and not the best copy",
-        ),
     ],
 )
 def test_what_is_refused(ends, options, why):
     election = plan(ends, **options)
     assert election.leaders == {}
     assert why in election.problems[0]
+
+
+def test_the_best_copy_leads_a_partition_that_is_being_moved():
+    election = plan({11: (3, 9), 12: (3, 10)}, partition=OFFLINE._replace(is_moving=True))
+    assert (election.leaders, election.problems) == ({"orders-0": 12}, [])
