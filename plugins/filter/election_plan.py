@@ -67,7 +67,7 @@ def read_view(model: Model, cluster: str, results: RunResults) -> Known:
     """Return what a broker of the cluster has said about its offline partitions."""
     answers = [results[host].offline for host in model.clusters[cluster].brokers if host in results]
     answer: dict[str, Any] = next((found for found in answers if "reason" in found), {"reason": "none was asked"})
-    return parse_known(answer, {node.node_id: node.name for node in model.nodes_of(cluster)})
+    return parse_known(answer, model.nodes_of(cluster))
 
 
 def plan_cluster(model: Model, cluster: str, results: RunResults, given_up: list[int], confirmed: Any) -> Election:

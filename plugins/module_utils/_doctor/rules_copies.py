@@ -39,7 +39,7 @@ def find_copy_short(case: Case) -> Iterator[Finding]:
     disks = find_disks(case)
     if not disks:
         return
-    known = parse_known(find_view(case), {node.node_id: node.name for _host, node in case.nodes})
+    known = parse_known(find_view(case), [node for _host, node in case.nodes])
     stopped = [node for node in list_stopped(case) if node in disks]
     short = [
         node for node in stopped if any(loss.kind not in PASSING for loss in find_losses(Start(node, disks), known))

@@ -57,6 +57,8 @@ class Known:
     """The brokers of the inventory."""
     is_recorded: bool = False
     """Whether it was read from the metadata log on a disk, because no broker answered. Then no broker counts as serving."""
+    controllers: frozenset[int] = frozenset()
+    """The controllers of the inventory."""
 
     def serving(self, partition: Copies) -> frozenset[int]:
         """Return the replicas of a partition that could be elected."""

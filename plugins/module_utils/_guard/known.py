@@ -4,10 +4,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from .._admin.topics import BrokerNode
+from .._model.model import Node
 from .actions import Copies, Known
 
 
@@ -40,8 +41,9 @@ def describe_known(known: Known, chosen: Sequence[Copies]) -> dict[str, Any]:
     }
 
 
-def parse_known(answer: Mapping[str, Any], names: Mapping[int, str]) -> Known:
-    """Return what such a result says."""
+def parse_known(answer: Mapping[str, Any], nodes: Collection[Node]) -> Known:
+    """Return what such a result says about the cluster of these nodes."""
+    names = {node.node_id: node.name for node in nodes}
     if answer["reason"]:
         return Known(reason=answer["reason"], names=names)
     rows: list[dict[str, Any]] = [
@@ -50,5 +52,10 @@ def parse_known(answer: Mapping[str, Any], names: Mapping[int, str]) -> Known:
     ]
     partitions = tuple(Copies(**row) for row in rows)
     return Known(
-        answer["cluster_id"], partitions, frozenset(answer["unfenced"]), names=names, is_recorded="end" in answer
+        answer["cluster_id"],
+        partitions,
+        frozenset(answer["unfenced"]),
+        names=names,
+        is_recorded="end" in answer,
+        controllers=frozenset(node.node_id for node in nodes if node.is_controller),
     )

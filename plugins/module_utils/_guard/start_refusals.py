@@ -66,9 +66,13 @@ def advise_start(known: Known, brokers: Collection[int]) -> NextStep:
 
 def advise_stop(known: Known, brokers: Collection[int], work: str = "") -> NextStep:
     """Return the step in which running brokers are stopped by hand, so that a run can choose the order of the starts."""
-    return NextStep(
-        f"Stop Kafka on {known.list_nodes(brokers)} (sudo systemctl stop kafka). {work}Then let a run start it", START
-    )
+    stop = f"Stop Kafka on {known.list_nodes(brokers)} (sudo systemctl stop kafka). "
+    if known.controllers.intersection(brokers):
+        stop += (
+            "That also stops its controller. Unless a majority of the controllers still runs then, it ends the quorum until the next steps "
+            "restore it, so first bring back any controller that you can. "
+        )
+    return NextStep(f"{stop}{work}Then let a run start it", START)
 
 
 def explain_cut(known: Known, node: int, copies: Mapping[Copies, Mapping[int, Copy]]) -> Refusal:

@@ -139,7 +139,7 @@ class Starts:
 
     def judge_round(self, confirmed: Collection[str]) -> dict[str, Any]:
         """Return the verdict; see the filter start_plan."""
-        known = parse_known(self.view, {node.node_id: node.name for node in self.nodes})
+        known = parse_known(self.view, self.nodes)
         answers = {answer["item"]["host"]: answer for answer in self.own.copies.get("results", ()) if "ends" in answer}
         disks = {self.model.nodes[host].node_id: parse_disks(answer) for host, answer in answers.items()}
         candidates = {

@@ -61,7 +61,7 @@ def test_the_partitions_that_are_named(run, options, names):
 
 
 def test_the_guard_reads_back_what_was_found(run):
-    assert parse_known(run(SETTLED, starting=[13]), {}) == Known("c", (WAITS,), frozenset({11, 12}))
+    assert parse_known(run(SETTLED, starting=[13]), []) == Known("c", (WAITS,), frozenset({11, 12}))
 
 
 def test_it_waits_for_an_answer_and_until_the_broker_is_fenced(run):
@@ -76,7 +76,7 @@ def test_after_the_timeout_it_names_what_still_counts_on_the_broker(run):
 
 def test_no_answer_is_a_reason_and_no_failure(run):
     result = run(AdminError("no broker answers"))
-    assert ("failed" in result, parse_known(result, {})) == (False, Known(reason="no broker answers"))
+    assert ("failed" in result, parse_known(result, [])) == (False, Known(reason="no broker answers"))
 
 
 @pytest.fixture
@@ -89,7 +89,7 @@ def folder(tmp_path):
 def test_a_log_on_disk_is_read_instead(run, folder):
     write_segment(folder, 0, SEGMENT)
     result = run(metadata_log_dir=str(folder.parent), starting=[13], timeout=40)
-    assert (result["end"], result["waited"], parse_known(result, {})) == (
+    assert (result["end"], result["waited"], parse_known(result, [])) == (
         [1, 8],
         0,
         Known(partitions=(), is_recorded=True),

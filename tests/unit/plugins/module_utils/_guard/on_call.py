@@ -116,8 +116,10 @@ class Operator:
         assert not self.world.find_lost(), "messages are lost by the advice"
 
     def stop_hosts(self, hosts, text):
+        had_quorum = self.world.has_quorum
         for host in hosts:
             self.world.stop(host.id)
+        assert self.world.has_quorum == had_quorum or "ends the quorum" in text, "the quorum ends without a warning"
         if "Repair its failed directories" in text:
             self.mend_disks(hosts)
         for topic, source in re.findall(rf"(\w+)-0 from ({HOST})", text):

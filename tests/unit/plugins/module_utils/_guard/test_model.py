@@ -280,3 +280,13 @@ def test_a_move_in_progress_costs_no_combined_node_its_vote(has_elr):
     story = Story("combined", has_elr, 1328)
     assert story.tell() <= MOST_RUNS
     assert not [line for line in story.operator.story if "Stop Kafka" in line]
+
+
+@pytest.mark.parametrize("playbook", ["site", "recover_partitions"])
+def test_a_stop_by_hand_that_ends_the_quorum_is_announced_and_leads_out(playbook):
+    story, world = begin("combined")
+    world.move("single", (3, 1, 2))
+    world.delete(1, "loose", "folder")
+    world.lose_host(2, is_reinstalled=False)
+    assert "recover_quorum" in follow(story, Command(playbook))
+    assert "ends the quorum" in "".join(story.operator.story)

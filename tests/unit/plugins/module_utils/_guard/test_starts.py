@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import Copies, Copy, Disks, Known, Start
@@ -139,3 +141,11 @@ def test_brokers_that_wait_for_each_other_are_told_what_to_copy():
     )
     assert planned.starting == []
     assert "of broker-1, in place of its own: a-0 from broker-2" in planned.refusals[0].step.text
+
+
+@pytest.mark.parametrize(("controllers", "warns"), [({11, 12, 13}, True), ({1, 2, 11}, False)])
+def test_only_the_stop_of_a_combined_node_warns_about_the_quorum(controllers, warns):
+    action, known = ask({11: SHORT, 12: SHORT, 13: WHOLE}, ELIGIBLE)
+    (refusal,) = judge_action(action, replace(known, controllers=frozenset(controllers)))
+    assert refusal.step.text.startswith("Stop Kafka on broker-2")
+    assert ("ends the quorum" in refusal.step.text) is warns
