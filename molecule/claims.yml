@@ -164,11 +164,13 @@ claims:
       and hosts are rebooted, all while messages flow, and none is lost; the way out of an expired authority keeps messages and users
   five_controllers:
     cluster: K4
-    minutes: 7
-    limit: 25
-    affected_by: [roles/kafka_roll/*, plugins/module_utils/_rolling/*]
+    minutes: 11
+    limit: 30
+    fresh: true
+    affected_by: [roles/kafka_roll/*, plugins/module_utils/_rolling/*, plugins/module_utils/_planning/bootstrap_servers.py]
     shows: >-
-      five controllers, the host of one is frozen: the roll of the others goes on, and the run ends with an error
+      five controllers, the host of one is frozen: the roll of the others goes on, and the run ends with an error; the last controller that a
+      broker knows moves or leaves only after that broker's restart, and the broker finds the next active one
   upgrade:
     cluster: K6
     minutes: 8

@@ -8,3 +8,6 @@ bugfixes:
   - >-
     The playbook ``recover_partitions`` also elects the best copy of a partition that is being moved. You no longer have to stop a broker
     for that, which could end the quorum of combined nodes.
+  - >-
+    The last controller that a running broker knows is neither removed nor moved to another address until that broker has restarted. The broker
+    used to lose the quorum at the next election. The playbook ``site`` restarts brokers that are already in this state.

@@ -144,7 +144,7 @@ report:
       description: >-
         The Kafka processes that this collection has not started, with C(pid), C(user), C(unit), C(version), C(network) and directories.
       type: list
-    network: {description: The properties that name the node's listeners., type: dict}
+    network: {description: The properties that name the node's listeners and controllers., type: dict}
     clients: {description: The number of connections to O(plaintext_port) by the address of the client., type: dict}
     trust: {description: The certificates that the node trusts; empty without TLS., type: str}
     kafka_held:

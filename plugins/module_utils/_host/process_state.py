@@ -23,7 +23,13 @@ FOLDER = "/run/kafka/loaded"
 CONFIG_FOLDER = "/etc/kafka"
 STATE, PROPERTIES, OPTIONS = "state", "server.properties", "jvm.options"
 DYNAMIC_KEYS = "dynamic-keys"
-NETWORK = ("listeners", "controller.listener.names", "listener.security.protocol.map")
+NETWORK = (
+    "listeners",
+    "controller.listener.names",
+    "listener.security.protocol.map",
+    "controller.quorum.bootstrap.servers",
+    "controller.quorum.voters",
+)
 LOG_CONFIGS = ("log4j2.yaml", "log4j.properties")
 FILE_DIGEST = "sha256:"
 # The unit contains a digest of its own text under this name; PLACEHOLDER replaces it in the digested text.
@@ -106,7 +112,7 @@ def kafka_version(running: bool, folder: str = FOLDER, config_folder: str = CONF
 
 
 def read_network(running: bool, folder: str = FOLDER, config_folder: str = CONFIG_FOLDER) -> dict[str, str]:
-    """Return the properties that name a node's listeners: as its process has loaded them, or as its next start would."""
+    """Return the properties that name a node's listeners and controllers: as its process has loaded them, or as its next start would."""
     loaded = parse_properties(read_text(os.path.join(folder, PROPERTIES))) if running else {}
     properties = loaded or parse_properties(read_text(os.path.join(config_folder, PROPERTIES)))
     return {key: properties[key] for key in NETWORK if key in properties}

@@ -14,9 +14,11 @@ from .._admin.node import Listeners
 from .._admin.voters import has_moved
 from .._base.endpoint import Endpoint
 from .._base.next_step import NextStep
+from .._base.text import shorten_names
 from .._config.listeners import controller_endpoints
 from .._model.model import Cluster, Model, Node
 from .._model.results import RunResults, find_health
+from .bootstrap_servers import THEN_AGAIN, advise_restart, find_stranded
 from .difference import FORBIDDEN, Difference
 
 TOGETHER = "the quorum would be lost if several controllers changed their addresses at once ({}). Move one at a time"
@@ -30,26 +32,54 @@ def find_moved(model: Model, name: str, results: RunResults) -> dict[str, str]:
     cluster = model.clusters[name]
     if cluster.quorum_voters:
         return {}
-    quorum = find_health(results, cluster.nodes).get("summary", {}).get("quorum") or {}
-    recorded = {voter["node_id"]: voter.get("listeners", {}) for voter in quorum.get("voters", [])}
+    recorded = _read_recorded(cluster, results)
     found = {}
     for node in model.controllers_of(name):
-        places: Listeners = {key: (host, port) for key, (host, port) in recorded.get(node.node_id, {}).items()}
+        places = recorded.get(node.node_id, {})
         if node.name in results and has_moved(places, find_listeners(cluster, node)):
             found[node.name] = str(Endpoint(*next(iter(places.values()))))
     return found
 
 
+def _read_recorded(cluster: Cluster, results: RunResults) -> dict[int, Listeners]:
+    """Return the listeners that the metadata log has for each voter."""
+    quorum = find_health(results, cluster.nodes).get("summary", {}).get("quorum") or {}
+    return {
+        voter["node_id"]: {key: (host, port) for key, (host, port) in voter.get("listeners", {}).items()}
+        for voter in quorum.get("voters", [])
+    }
+
+
+def list_recorded(cluster: Cluster, results: RunResults, without: int = -1) -> list[str]:
+    """Return the hosts at which the metadata log has the voters, or all but one of them."""
+    recorded = _read_recorded(cluster, results)
+    return [host for voter, places in recorded.items() if voter != without for host, _port in places.values()]
+
+
 def find_unsafe_moves(model: Model, name: str, results: RunResults) -> Iterator[Difference]:
-    """Yield a refusal for each controller that would move together with another one."""
+    """Yield a refusal for each controller that would move together with another one, or that is the last one a broker knows."""
     moved = find_moved(model, name, results)
-    if len(moved) < 2 or all(_has_arrived(model, host, results) for host in moved):
+    if all(_has_arrived(model, host, results) for host in moved):
+        return
+    if len(moved) == 1:
+        yield from _check_brokers(model, *moved.popitem(), results)
         return
     step = plan_first_move(model, name, moved, results)
     for host, place in moved.items():
         why = TOGETHER.format(", ".join(moved))
         yield Difference(
             host, "kafka_address", place, model.nodes[host].address, FORBIDDEN, why, refused=True, step=step
+        )
+
+
+def _check_brokers(model: Model, host: str, place: str, results: RunResults) -> Iterator[Difference]:
+    node = model.nodes[host]
+    others = list_recorded(model.clusters[node.cluster], results, without=node.node_id)
+    if others and (brokers := find_stranded(model.nodes_of(node.cluster), results, [node.address, *others])):
+        why = f"the running Kafka of {shorten_names(brokers)} knows no other controller, and would not find the quorum"
+        step = advise_restart(brokers)
+        yield Difference(
+            host, "kafka_address", place, node.address, FORBIDDEN, why, refused=True, step=step, later=(THEN_AGAIN,)
         )
 
 

@@ -13,8 +13,9 @@ from .._base.text import count_things, shorten_names
 from .._base.versions import METADATA, release_features
 from .._guard.actions import Known, RemoveVoters
 from .._guard.verdict import judge_action
-from .._model.model import Cluster, Model
+from .._model.model import Cluster, Model, Node
 from .._model.results import RunResults, find_decision, find_health
+from .bootstrap_servers import THEN_AGAIN, advise_restart, find_stranded
 
 # A broker gets no new replicas in these directories (KIP-1066, from Kafka 4.3 on).
 CORDON = "cordoned.log.dirs"
@@ -51,6 +52,8 @@ class Removal:
     """A host that stays, from which the others are removed."""
     can_cordon: bool = False
     """Whether Kafka can be told to place no new replicas on a broker."""
+    last_steps: tuple[NextStep, ...] = ()
+    """The steps that follow those of the refusals."""
 
     @property
     def problems(self) -> list[str]:
@@ -70,7 +73,7 @@ class Removal:
             "cordon": self._cordon("set") if self.can_cordon else [],
             "uncordon": self._cordon("delete") if self.can_cordon else [],
             "problems": self.problems,
-            "next_steps": list_steps(refusal.step for refusal in self.refusals),
+            "next_steps": list_steps([*(refusal.step for refusal in self.refusals), *self.last_steps]),
             "lines": [_describe(self.cluster, node) for node in self.nodes] if not self.problems else [],
             "after": self._describe_rest(),
             "undone": [
@@ -145,7 +148,8 @@ def plan_removal(model: Model, results: RunResults, names: Sequence[str]) -> Rem
         why = "no node that stays takes part in this run, so nothing can be moved there. Run again without --limit"
         problems.append(Refusal(f"{cluster.name}: {why}", WIDEN))
     can_cordon = health.get("features", {}).get(METADATA, 0) >= CORDON_LEVEL
-    return Removal(cluster.name, nodes, problems, through, can_cordon)
+    stranded = list(_check_bootstrap(model.nodes_of(cluster.name), results, summary, nodes))
+    return Removal(cluster.name, nodes, [*problems, *stranded], through, can_cordon, (THEN_AGAIN,) if stranded else ())
 
 
 def _find_clusters(model: Model, results: RunResults, name: str) -> list[str]:
@@ -251,3 +255,15 @@ def _check_voters(summary: Mapping[str, Any], nodes: Iterable[Leaving], cluster:
     else:
         for refusal in judge_action(RemoveVoters(frozenset(leaving)), Known(voters=voters, names=leaving)):
             yield Refusal(str(refusal), refusal.step)
+
+
+def _check_bootstrap(
+    members: list[Node], results: RunResults, summary: Mapping[str, Any], nodes: Sequence[Leaving]
+) -> Iterator[Refusal]:
+    names = ", ".join(node.name for node in nodes if node.is_voter)
+    leaving, voters = {node.node_id for node in nodes}, {voter["node_id"] for voter in summary["quorum"]["voters"]}
+    staying = [node for node in members if node.node_id not in leaving]
+    addresses = [node.address for node in staying if node.is_controller and node.node_id in voters]
+    if names and (hosts := find_stranded(staying, results, addresses)):
+        why = f"the running Kafka of {shorten_names(hosts)} knows none of the controllers that stay, and would not find the quorum"
+        yield Refusal(f"{names} cannot be removed: {why}", advise_restart(hosts))

@@ -23,7 +23,7 @@ IDENTITY = {
 # roles.py decides about a change of the roles themselves.
 ROLES = "process.roles"
 DIRECTORIES, METADATA = ("log.dirs", "log.dir"), "metadata.log.dir"
-# Adding a controller restarts no node: one of those that a node knows tells it the active one (KIP-853). See roles.py for the exception.
+# Adding a controller restarts no node: one of those that a node knows tells it the active one (KIP-853). See bootstrap_servers.py.
 BOOTSTRAP = DYNAMIC
 # Reloaded while Kafka runs (log4j2's monitorInterval, the agent's hot reload), so they never need a restart.
 # The digest of 3.9's log4j.properties excludes its levels, which are set through the API.

@@ -4,8 +4,7 @@
 
 A combined node becomes a broker at its turn, after it has left the quorum. For any other change, a node leaves its cluster and comes back.
 
-A node without a vote looks for a new active controller only among the bootstrap servers that its process was started with (KIP-853).
-So each running node must know a controller that stays before the first vote is removed.
+Each running node must know a controller that stays before the first vote is removed (see bootstrap_servers.py).
 """
 
 from __future__ import annotations
@@ -15,9 +14,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Optional
 
 from .._admin.registration import UNREGISTERS_CONTROLLERS
-from .._base.addresses import normalize_host
 from .._base.confirmations import split_items
-from .._base.endpoint import Endpoint
 from .._base.next_step import AGAIN, NO_LIMIT, NextStep, Refusal
 from .._base.problems import list_hosts
 from .._config.handover import advise_first_step, find_successors
@@ -25,6 +22,8 @@ from .._config.listeners import DYNAMIC, STATIC, find_step
 from .._config.synonyms import FROM_CLUSTER, FROM_NODE, current_value, find_override
 from .._model.model import Model
 from .._model.results import RunResults, find_health
+from .bootstrap_servers import knows_none
+from .controller_addresses import list_recorded
 from .difference import FORBIDDEN, NONE, RESTART, Difference
 from .node_input import ClusterState, NodeState
 from .options import Options
@@ -102,7 +101,7 @@ def plan_roles(model: Model, state: ClusterState, results: RunResults, options: 
     obstacle = _find_obstacle(model, state, summary, giving_up) if giving_up else None
     for node in giving_up:
         lines[node.host] = [_judge_leaving(node, obstacle, options, state.metadata_level)]
-    for node in _find_outdated(model, state.name, nodes):
+    for node in _find_outdated(model, state.name, nodes, results):
         lines.setdefault(node.host, [_describe_bootstrap(node)])
     registered = set(summary.get("controllers", ())) - voters
     left_over = [node for node in nodes if node.roll_node.node_id in registered and _has_no_controller(node)]
@@ -208,31 +207,24 @@ def _refuse_other(node: NodeState, voters: set[int], is_static: bool) -> Differe
 
 def _find_unaware(model: Model, nodes: Iterable[NodeState], controllers: list[str]) -> list[NodeState]:
     """Return the running brokers that were started with none of these controllers as a bootstrap server."""
-    addresses = {normalize_host(model.nodes[host].address) for host in controllers}
+    addresses = [model.nodes[host].address for host in controllers]
     brokers = (node for node in nodes if node.running and node.role != CONTROLLER)
-    return [node for node in brokers if addresses and (known := _read_bootstrap(node)) and not known & addresses]
+    return [node for node in brokers if knows_none(node.before, addresses)]
 
 
-def _find_outdated(model: Model, name: str, nodes: list[NodeState]) -> list[NodeState]:
-    """Return those that restart for their bootstrap servers: in step 1, and a broker that was down during both steps."""
+def _find_outdated(model: Model, name: str, nodes: list[NodeState], results: RunResults) -> list[NodeState]:
+    """Return those that restart for their bootstrap servers: in step 1, and brokers whose controllers have all left or moved."""
     cluster = model.clusters[name]
     if cluster.quorum_voters:
         return []
     if successors := find_successors(cluster):
         return _find_unaware(model, nodes, successors)
-    brokers = {normalize_host(node.address) for node in model.brokers_of(name)}
-    return [node for node in _find_unaware(model, nodes, cluster.controllers) if _read_bootstrap(node) <= brokers]
-
-
-def _read_bootstrap(node: NodeState) -> set[str]:
-    """Return the hosts at which a node looks for the quorum; without bootstrap servers, Kafka takes the static voters."""
-    servers = split_items(node.before.get(DYNAMIC) or node.before.get(STATIC))
-    return {normalize_host(Endpoint.parse(server.rpartition("@")[2]).host) for server in servers}
+    # The inventory may have addresses to which the controllers have not moved yet.
+    addresses = [*(node.address for node in model.controllers_of(name)), *list_recorded(cluster, results)]
+    return [node for node in nodes if node.running and node.role == BROKER and knows_none(node.before, addresses)]
 
 
 def _describe_bootstrap(node: NodeState) -> Difference:
-    reason = (
-        "it was started without the dedicated controllers, and would not find the quorum without the combined nodes"
-    )
+    reason = "it was started with none of the controllers that stay, and would not find the quorum after an election"
     old = node.before.get(DYNAMIC) or node.before[STATIC]
     return Difference(node.host, DYNAMIC, old, node.desired[DYNAMIC], RESTART, reason, RESTART)

@@ -252,3 +252,14 @@ def test_a_removed_node_comes_back_with_other_roles(inventory, host, group):
     Cluster.stop(site, host)
     plan = site.plan()
     assert (plan["refused"], plan["restart"], plan["leaving_quorum"]) == (False, [host], [])
+
+
+@pytest.mark.parametrize(("recorded", "restarts"), [("controller-1", ["broker-4"]), ("old", [])])
+def test_a_broker_restarts_if_all_its_controllers_are_gone(cluster, recorded, restarts):
+    """As after an exchange of all controllers by an earlier release. One that has not moved yet is not gone."""
+    cluster.first_step().take_out().settle()
+    cluster.state("broker-4")["properties"][SERVERS] = "old:9093"
+    voters = [{"node_id": item, "directory_id": str(uuid.UUID(int=item)), "caught_up": True} for item in (1, 2, 3)]
+    voters[0]["listeners"] = {"CONTROLLER": [recorded, 9093]}
+    cluster.summary = {"quorum": {"leader_id": 1, "voters": voters}}
+    assert cluster.plan()["restart"] == restarts

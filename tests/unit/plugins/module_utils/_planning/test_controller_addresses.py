@@ -85,3 +85,23 @@ def test_with_tls_the_others_get_their_recorded_addresses_back_first(running):
     line, _other = find_unsafe_moves(*sort(read(running, {"controller-1": "10.0.0.1", "controller-2": "10.0.0.2"})))
     assert "kafka_address: 10.0.0.2 for controller-2" in line.step.text
     assert "10.0.0.1" not in line.step.text
+
+
+@pytest.mark.parametrize(
+    ("servers", "advertised", "is_refused"),
+    [
+        ("10.0.0.1:9093,10.0.0.2:9093,10.0.0.3:9093", (), True),
+        ("10.0.0.1:9093,10.0.0.2:9093,10.0.0.3:9093", ("controller-2",), False),
+        ("10.0.0.2:9093,controller-3:9093", (), False),
+        ("controller-2:9093", (), False),
+    ],
+)
+def test_the_last_controller_that_a_broker_knows_moves_after_its_restart(running, servers, advertised, is_refused):
+    model, results = read(running, {"controller-2": "10.0.0.2"}, advertised)
+    report = {"kafka_active": True, "network": {"controller.quorum.bootstrap.servers": servers}}
+    results = {**results, **read_results({"broker-3": {"__kafka_report": {"report": report}}}, ["broker-3"])}
+    found = [
+        (line.host, line.refused, line.step.playbook, line.step.limit, line.later[0].playbook)
+        for line in find_unsafe_moves(model, "orders", results)
+    ]
+    assert found == [("controller-2", True, "rolling_restart", "broker-3", "again")] * is_refused

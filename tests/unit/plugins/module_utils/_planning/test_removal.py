@@ -19,9 +19,10 @@ def remove(
     strangers: Any = (),
     level: int = 0,
     absent: Any = None,
+    reports: Any = None,
 ) -> dict[str, Any]:
     """Return the plan. `late` nodes are down; `strangers` are brokers in no inventory, from id 100 on running; `level` is the metadata
-    version; `absent` has the hosts that do not take part, with the reason.
+    version; `absent` has the hosts that do not take part, with the reason; `reports` has what some hosts say about Kafka.
     """
     nodes = fleet.model["nodes"].values()
     summary = {
@@ -52,6 +53,8 @@ def remove(
         name: {"__kafka_preflight": preflight} for name in fleet.model["nodes"] if name not in absent
     }
     hostvars["broker-1"]["__kafka_health"] = {"summary": summary, "features": {"metadata.version": level}}
+    others = [{"item": host, "report": report} for host, report in (reports or {}).items()]
+    hostvars["broker-1"]["__kafka_other_reports"] = {"results": others}
     return plan_removal(from_plain(fleet.whole_model()), read_results(hostvars, hostvars), names).as_dict()
 
 
@@ -192,3 +195,35 @@ def test_no_controller_leaves_a_static_quorum(five):
 def test_the_way_out(five: Any, state: dict[str, Any], step: tuple[Any, ...]) -> None:
     found = remove(five, "broker-4", **state)["next_steps"]
     assert [(item["playbook"], item["variables"], item["limit"]) for item in found] == [step]
+
+
+def started_with(servers, key="controller.quorum.bootstrap.servers", is_running=True):
+    return {"kafka_active": is_running, "network": {key: servers}}
+
+
+@pytest.mark.parametrize(
+    "report",
+    [
+        started_with("controller-1:9093,Controller-2.:9093"),
+        started_with("gone-long-ago:9093"),
+        started_with("1@controller-1:9093", "controller.quorum.voters"),
+    ],
+)
+def test_the_last_controllers_that_a_broker_knows_stay_until_it_has_restarted(five, report):
+    reports = {"broker-2": report, "broker-4": report}
+    plan = remove(five, "controller-1", "controller-2", absent={"broker-4": "limit"}, reports=reports)
+    assert "Kafka of broker-2, broker-4 knows none of the controllers that stay" in plan["problems"][0]
+    steps = [(step["playbook"], step["limit"]) for step in plan["next_steps"]]
+    assert steps == [("rolling_restart", "broker-2,broker-4"), ("again", "")]
+
+
+def test_no_other_node_keeps_controllers_from_leaving(five):
+    old = started_with("controller-1:9093")
+    reports = {
+        "controller-3": old,
+        "broker-2": started_with("controller-1:9093,controller-3:9093"),
+        "broker-3": started_with("controller-1:9093", is_running=False),
+        "broker-4": old,
+    }
+    assert remove(five, "controller-1", "controller-2", "broker-4", reports=reports)["next_steps"] == []
+    assert remove(five, "broker-4", reports={"broker-2": started_with("gone-long-ago:9093")})["next_steps"] == []
