@@ -98,11 +98,17 @@ def describe_losses(
     action: Start, known: Known, losses: Iterable[Loss], refused: Collection[int] = ()
 ) -> Iterator[Refusal]:
     """Yield a refusal for each kind of loss. `refused` are the brokers that must not start either."""
-    for kind, found in group_losses(losses).items():
+    for kind, found in group_losses(sorted(losses, key=lambda loss: _rank_damage(action, loss))).items():
         is_empty = all(loss.partition.name not in action.disks[action.broker].copies for loss in found)
         head = f"{known.name(action.broker)} must not {'restart' if action.runs else 'start'}{' empty' * is_empty}"
         for reason, step in _explain(kind, action, known, found, refused):
             yield Refusal(f"{head}: {reason}", step)
+
+
+def _rank_damage(action: Start, loss: Loss) -> int:
+    """Put deleted files first. A refusal describes only one copy, and after a crash, many end a few messages early."""
+    own = action.disks[action.broker].copies.get(loss.partition.name)
+    return 0 if own is None or own.left_in else 1 if own.is_cut else 2
 
 
 def _explain(

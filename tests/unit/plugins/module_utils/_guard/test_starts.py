@@ -149,3 +149,19 @@ def test_only_the_stop_of_a_combined_node_warns_about_the_quorum(controllers, wa
     (refusal,) = judge_action(action, replace(known, controllers=frozenset(controllers)))
     assert refusal.step.text.startswith("Stop Kafka on broker-2")
     assert ("ends the quorum" in refusal.step.text) is warns
+
+
+@pytest.mark.parametrize(
+    ("own", "words"), [(None, "is missing there"), (LEFT, "is missing there"), (CUT, "lacks the segments")]
+)
+def test_deleted_files_are_named_before_copies_that_only_end_earlier(own, words):
+    """After any crash under traffic, some copies lack a few messages that were never acknowledged."""
+    busy = [LAST._replace(topic="busy", number=number) for number in range(4)]
+    action, known = ask(among(own))
+    disks = {
+        node: Disks({**found.copies, **{item.name: SHORT if node == 13 else WHOLE for item in busy}})
+        for node, found in action.disks.items()
+    }
+    (refusal,) = judge_action(replace(action, disks=disks), replace(known, partitions=(*busy, LAST)))
+    assert "copy of orders-0, busy-0" in refusal.reason
+    assert f"but orders-0 {words}" in refusal.reason
