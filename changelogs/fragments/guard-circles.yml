@@ -10,4 +10,5 @@ bugfixes:
     for that, which could end the quorum of combined nodes.
   - >-
     The last controller that a running broker knows is neither removed nor moved to another address until that broker has restarted. The broker
-    used to lose the quorum at the next election. The playbook ``site`` restarts brokers that are already in this state.
+    used to lose the quorum at the next election. The playbook ``site`` restarts brokers that are already in this state. The move
+    of a cluster's only controller is not checked.
