@@ -37,8 +37,9 @@ prometheus_watched_topics: ""
 # Factor for all durations: scrape interval and timeout, windows of rules, and how long a condition must hold before an alert fires. For
 # tests; 1 is the default pace.
 prometheus_time_scale: 1.0
-# URLs of the runbooks and of Grafana, for links in alerts. An empty dashboard URL means Grafana on the monitoring host.
-prometheus_runbook_url: https://github.com/kraftops/kraftops.kafka/blob/main/docs/runbooks
+# URL of a folder with the runbooks (<Alert>.md), for links in alerts; empty for the dashboard "Kafka runbooks" in Grafana.
+prometheus_runbook_url: ""
+# URL of Grafana, for links in alerts; empty for grafana_root_url, or else for Grafana on the monitoring host.
 prometheus_dashboard_url: ""
 # Additional command line arguments, one per entry; spaces and quotes are passed literally.
 prometheus_arguments: []

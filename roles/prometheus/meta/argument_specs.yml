@@ -91,11 +91,11 @@ argument_specs:
         default: 1.0
       prometheus_runbook_url:
         type: str
-        description: URL of the folder with the runbooks, for links in alerts.
-        default: https://github.com/kraftops/kraftops.kafka/blob/main/docs/runbooks
+        description: URL of a folder with the runbooks (C(<Alert>.md)), for links in alerts; empty for the dashboard "Kafka runbooks" in Grafana.
+        default: ""
       prometheus_dashboard_url:
         type: str
-        description: URL of Grafana, for links in alerts; empty for Grafana on the monitoring host.
+        description: URL of Grafana, for links in alerts; empty for C(grafana_root_url), or else for Grafana on the monitoring host.
         default: ""
       prometheus_arguments:
         type: list
