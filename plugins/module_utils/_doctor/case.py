@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from functools import cached_property
 from typing import Any, Optional
@@ -14,6 +14,7 @@ from .._config.voter_addresses import Move, find_moves
 from .._model.model import Model, Node
 from .._model.results import HostResults, RunResults
 from .._model.service import Service
+from .._monitoring.consumer_policies import Policy, find_policy
 from .._preflight.access import cause_of, join_answers
 from .._preflight.services import MONITORING
 from .questions import KAFKA, Route, list_routes
@@ -34,6 +35,9 @@ class Limits:
     retention_headroom: float = 0.1
     skew: float = 0.3
     skew_least: float = 20
+    lag_ignored: float = 10
+    scale: float = 1
+    """prometheus_time_scale, the factor for all durations."""
 
 
 def choose_limits(thresholds: Mapping[str, Any]) -> Limits:
@@ -135,6 +139,11 @@ class Case:
     others: Mapping[str, Host] = field(default_factory=dict)
     """All hosts of the inventory."""
     has_canary: bool = False
+    policies: Sequence[Policy] = ()
+
+    def policy_of(self, group: str, topic: str = "") -> Policy:
+        """Return what is declared about a group, in one topic or in all. What the lag exporter leaves out is ignored."""
+        return find_policy(self.policies, group, topic)
 
     @cached_property
     def canary(self) -> list[Probe]:

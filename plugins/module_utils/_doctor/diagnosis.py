@@ -5,15 +5,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from .._base.problems import list_hosts
-from . import rules_clients, rules_cluster, rules_copies, rules_hosts, rules_network, rules_processes
+from . import rules_clients, rules_cluster, rules_consumers, rules_copies, rules_hosts, rules_network, rules_processes
 from .case import Case
 from .copies import list_unread
 from .rule import Finding, Rule, Stage
 
-FILES = (rules_hosts, rules_copies, rules_processes, rules_network, rules_cluster, rules_clients)
+FILES = (rules_hosts, rules_copies, rules_processes, rules_network, rules_cluster, rules_clients, rules_consumers)
 RULES = sorted(
     (rule for file in FILES for rule in vars(file).values() if isinstance(rule, Rule)), key=lambda rule: rule.stage
 )
@@ -50,7 +50,31 @@ def apply_rules(cases: Iterable[Case]) -> list[Entry]:
         for rule in RULES
         for finding in merge_findings(rule.check(case))
     ]
-    return sorted(entries, key=lambda entry: entry.stage)
+    return _put_causes_first(sorted(entries, key=lambda entry: entry.stage))
+
+
+def _explains(cause: Entry, effect: Entry) -> bool:
+    return (
+        cause is not effect and cause.cluster == effect.cluster and bool(cause.finding.explains & effect.finding.about)
+    )
+
+
+def _put_causes_first(entries: list[Entry]) -> list[Entry]:
+    """Move each finding that explains an earlier one to the place right before it, and give it that stage."""
+    causes = [entry for entry in entries if entry.finding.explains]
+    ordered: list[Entry] = []
+    placed: set[int] = set()
+
+    def place(entry: Entry, stage: Stage) -> None:
+        if id(entry) not in placed:
+            placed.add(id(entry))
+            for cause in (cause for cause in causes if _explains(cause, entry)):
+                place(cause, stage)
+            ordered.append(replace(entry, stage=stage))
+
+    for entry in entries:
+        place(entry, entry.stage)
+    return ordered
 
 
 def merge_findings(findings: Iterable[Finding]) -> Iterator[Finding]:
@@ -67,20 +91,24 @@ def merge_findings(findings: Iterable[Finding]) -> Iterator[Finding]:
         evidence = [
             text if len(names) == len(hosts) else f"{list_hosts(names)}: {text}" for text, names in owners.items()
         ]
-        yield group[0]._replace(hosts=hosts, evidence=evidence)
+        about = frozenset(subject for finding in group for subject in finding.about)
+        explains = frozenset(subject for finding in group for subject in finding.explains)
+        yield group[0]._replace(hosts=hosts, evidence=evidence, about=about, explains=explains)
 
 
 def find_effects(cause: Entry, entries: Iterable[Entry]) -> list[Entry]:
-    """Return the later findings about the same hosts, which may follow from one."""
-    return [
-        entry
-        for entry in entries
-        if entry.cluster == cause.cluster
-        and cause.stage < entry.stage <= Stage.CLIENT
+    """Return the findings that one explains, and the later ones about the same hosts, which may follow from it."""
+    return [entry for entry in entries if _explains(cause, entry) or _may_follow(cause, entry)]
+
+
+def _may_follow(cause: Entry, effect: Entry) -> bool:
+    return (
+        effect.cluster == cause.cluster
+        and cause.stage < effect.stage <= Stage.CLIENT
         # The host of a consumer is no cause of its trouble.
-        and not entry.rule.name.startswith("consumer_")
-        and set(entry.finding.hosts) & set(cause.finding.hosts)
-    ]
+        and not effect.rule.name.startswith("consumer_")
+        and bool(set(effect.finding.hosts) & set(cause.finding.hosts))
+    )
 
 
 def list_unchecked(case: Case) -> list[str]:

@@ -28,6 +28,13 @@ class Stage(IntEnum):
     RISK = 9
 
 
+class Subject(NamedTuple):
+    """Something that can be in trouble, such as a group, a topic, or the replicas of a host."""
+
+    kind: str
+    name: str
+
+
 class Finding(NamedTuple):
     """One thing that is wrong. Findings of a rule with the same `what` are merged, so figures of a host belong in `evidence`."""
 
@@ -37,6 +44,10 @@ class Finding(NamedTuple):
     advice: str
     command: str
     """For the first of the hosts; or the name of a playbook with its arguments, if it begins with PLAYBOOK."""
+    about: frozenset[Subject] = frozenset()
+    """What is in trouble, so that a cause can name this finding as its effect."""
+    explains: frozenset[Subject] = frozenset()
+    """Whose trouble follows from this. If one of them has a problem, this finding is a problem too, and stands before it."""
 
 
 PLAYBOOK = "kraftops.kafka."

@@ -35,6 +35,8 @@ class Group(NamedTuple):
 
     state: str
     members: tuple[str, ...] = ()
+    clients: tuple[str, ...] = ()
+    """The client ids of its members."""
 
 
 @dataclass(frozen=True)
@@ -58,6 +60,8 @@ class State:
     """The partitions under reassignment by name, with the replicas that are being added."""
     throttled_topics: frozenset[str] = frozenset()
     throttled_brokers: frozenset[int] = frozenset()
+    throttle_rates: Mapping[int, Mapping[str, int]] = field(default_factory=dict)
+    """For each of those brokers, its throttles in bytes per second, by the name of the config."""
     failed_directories: Mapping[int, list[str]] = field(default_factory=dict)
     sizes: Mapping[str, int] = field(default_factory=dict)
     """Bytes of each partition, by name."""
@@ -91,7 +95,7 @@ def read_state(text: str) -> State:
     """Return the state that write_state has written."""
     found = json.loads(text)
     sets = ("serving", "unclean", "throttled_topics", "throttled_brokers")
-    by_id = ("racks", "failed_directories", "silent")
+    by_id = ("racks", "throttle_rates", "failed_directories", "silent")
     typed: dict[str, Any] = {
         **{name: frozenset(found[name]) for name in sets},
         **{name: {int(key): value for key, value in found[name].items()} for name in by_id},
@@ -99,7 +103,10 @@ def read_state(text: str) -> State:
             Partition(topic, number, leader, tuple(replicas), tuple(isr))
             for topic, number, leader, replicas, isr in found["partitions"]
         ),
-        "groups": {name: Group(state, tuple(members)) for name, (state, members) in found["groups"].items()},
+        "groups": {
+            name: Group(state, tuple(members), tuple(clients))
+            for name, (state, members, clients) in found["groups"].items()
+        },
         "readings": tuple(Reading(*reading) for reading in found["readings"]),
     }
     return State(**{**found, **typed})

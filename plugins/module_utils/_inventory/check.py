@@ -29,6 +29,7 @@ from .authority_folders import check_folders
 from .canary import check_canary
 from .components import EXTERNAL
 from .fault_tolerance import describe_tolerance
+from .grafana_additions import check_grafana
 from .quorum import check_quorum
 from .reader import READERS, HostReader
 from .secret_references import with_references
@@ -68,6 +69,7 @@ def inventory_check(
     _topics_input.check_topics(model, readers, refused, run)
     _users_input.check_users(model, readers, refused, run)
     _alertmanager_input.check_receivers(model.monitoring_nodes, readers, refused, run)
+    check_grafana(model, readers, refused, run)
     check_canary(model, readers, run)
     check_folders(model, readers, run)
     properties = _check_properties(model)

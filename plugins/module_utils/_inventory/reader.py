@@ -14,7 +14,7 @@ from .._base.problems import HIDDEN, Findings
 from .._base.secrets import SECRET_NAME
 from .._base.untag import words_behind
 from .._config.property_check import BadElementsError
-from . import external_variables, firewall_variables, system_variables
+from . import consumer_variables, external_variables, firewall_variables, system_variables
 from . import reserved_properties as rules
 from .components import COMPONENTS
 from .limits import check_size
@@ -61,6 +61,7 @@ READERS: Readable = {
     "kafka_broker_properties": (values.parse_mapping, {}),
     "kafka_canary_enabled": (values.yes_or_no, False),
     "kafka_cluster_name": (values.cluster_name, ""),
+    "kafka_consumer_policies": (consumer_variables.parse_policies, []),
     "kafka_controller_properties": (values.parse_mapping, {}),
     "kafka_extra_properties_allowed": (values.property_patterns, []),
     "kafka_heap": (values.parse_heap, "1g"),
@@ -112,6 +113,7 @@ OPTIONAL = (
     "host_keep_kafka_user",
     "kafka_address",
     "kafka_canary_enabled",
+    "kafka_consumer_policies",
     "kafka_rack",
     "monitoring_tls_dir",
 )

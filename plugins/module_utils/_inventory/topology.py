@@ -22,7 +22,7 @@ from .._config.listeners import PORTS, find_client_protocol, target_step
 from .._config.synonyms import head_of
 from .._model.external import ExternalNode
 from .._model.model import UNKNOWN_ID, Cluster, Model, MonitoringNode, Node
-from . import conflicts, external, firewall_variables, system_variables
+from . import conflicts, consumer_variables, external, firewall_variables, system_variables
 from .components import BROKERS, COMPONENTS, CONTROLLERS, EXTERNAL, KAFKA, Settings, find_services
 from .exporter_ports import VARIABLE as EXPORTER_PORT
 from .exporter_ports import number_clusters
@@ -94,11 +94,26 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
             numbered_exporters=numbered,
             firewalls=_read_declared(readers, firewall_variables.VARIABLES),
             systems=_read_declared(readers, system_variables.VARIABLES),
+            consumer_policies=_read_policies([*nodes.values(), *outside.values()], list(monitoring), readers, findings),
         )
     )
     external.check_clusters(model, readers, findings)
     conflicts.find_conflicts(model, findings)
     return model, findings, readers
+
+
+def _read_policies(
+    nodes: Sequence[Node | ExternalNode], monitors: list[str], readers: Readers, findings: Findings
+) -> dict[str, list[dict[str, Any]]]:
+    """Return the consumer policies of the clusters that have any: those of their nodes, then those of the monitoring hosts."""
+    variable = consumer_variables.VARIABLE
+    common = [policy for host in monitors for policy in readers[host].get(variable)]
+    found = {}
+    for name in sorted({node.cluster for node in nodes}):
+        declaring = [node for node in nodes if node.cluster == name and readers[node.name].has(variable)]
+        listed = [*(_agreed(variable, declaring, readers, findings) if declaring else []), *common]
+        found[name] = [policy for number, policy in enumerate(listed) if policy not in listed[:number]]
+    return {name: policies for name, policies in found.items() if policies}
 
 
 def _read_declared(readers: Readers, variables: Mapping[str, tuple[str, Any, Any]]) -> dict[str, dict[str, Any]]:

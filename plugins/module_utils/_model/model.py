@@ -178,6 +178,8 @@ class Model:
     """By host, what the inventory adds to the table of systems; only for hosts where it adds something."""
     firewalls: dict[str, dict[str, Any]] = field(default_factory=dict)
     """By host, whether its ports are to be opened (`enabled`), and the declared networks; only what the inventory sets."""
+    consumer_policies: dict[str, list[dict[str, Any]]] = field(default_factory=dict)
+    """By cluster, the entries of kafka_consumer_policies; only for clusters that have any."""
 
     @property
     def monitored_clusters(self) -> dict[str, Cluster | ExternalCluster]:
@@ -208,6 +210,7 @@ _ONLY_FOR_PYTHON = {
     "services",
     "systems",
     "firewalls",
+    "consumer_policies",
     "missing_programs",
     "properties",
     "log_levels",

@@ -13,5 +13,8 @@ kafka_confirm_data_loss: []
 # Declared topics: {name, partitions, replication_factor, config, state}. Must be the same on all brokers of a cluster.
 kafka_topics: []
 
+# What the alerts and the doctor should know about consumer groups: {group, topic, max_pause, severity, ignore}. The first match applies.
+kafka_consumer_policies: []
+
 # File on the control node for the report as JSON, written at each turn and at the end; empty for none.
 kafka_report_file: ""

@@ -54,6 +54,32 @@ argument_specs:
             choices:
               - present
               - absent
+      kafka_consumer_policies:
+        description: What the alerts and the doctor should know about consumer groups (docs/monitoring.md). The first entry that matches
+          applies. Set it for the hosts of a cluster, or for the monitoring hosts to cover all clusters.
+        type: list
+        elements: dict
+        default: []
+        options:
+          group:
+            description: Regular expression for the whole name of a group; all groups if omitted.
+            type: str
+          topic:
+            description: Regular expression for the whole name of a topic; all topics if omitted.
+            type: str
+          max_pause:
+            description: How long the group may leave messages waiting, such as C(26h) for a nightly job.
+            type: str
+          severity:
+            description: With C(warning) or C(info), the group never pages. With C(critical), it pages even if it looks abandoned.
+            type: str
+            choices:
+              - critical
+              - warning
+              - info
+          ignore:
+            description: Whether the group has no alerts and no findings. It stays on the dashboards.
+            type: bool
       kafka_report_file:
         description: File on the control node for the report as JSON, written at each turn and at the end; empty for none.
         type: str

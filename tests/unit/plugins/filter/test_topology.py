@@ -52,6 +52,7 @@ def test_empty_inventory(defaults: Any) -> None:
         "alertmanager_tls": False,
         "lag_exporter_local": False,
         "firewalls": {},
+        "consumer_policies": {},
         "systems": {},
     }
     assert [one["why"] for one in found["problems"]] == ["no hosts in group kafka"]
