@@ -1,7 +1,8 @@
 ---
 # The same metric names for offsets, whichever exporter provides them: danielqsj/kafka_exporter (kafka_topic_partition_*,
 # kafka_consumergroup_current_offset, label consumergroup) or klag-exporter (kafka_partition_*, kafka_consumergroup_group_*, label
-# group). `max by` removes duplicates when a cluster has both.
+# group). `max by` removes duplicates when a cluster has both. Share groups come from the probe (kafka_sharegroup_*); their start offset
+# counts as committed.
 #
 # Both omit partitions whose leader does not answer, so while a broker is down, a sum over their series is not the total. Values of a group
 # in a topic therefore exist twice:
@@ -15,6 +16,17 @@
 groups:
   - name: kafka_offsets
     rules:
+      # Rates divide by the time between two readings: danielqsj's exporter reads while it is scraped, every 45 s, and klag-exporter serves
+      # its last offsets for three more rounds if it cannot reach Kafka. timestamp() gives the time of a scrape only for a plain selector of
+      # scraped series. With two exporters, the later reading has the higher offsets.
+      - record: kafka:cluster:offsets_read_timestamp_seconds
+        expr: >-
+          max by (cluster) (kafka_lag_exporter_last_update_timestamp_seconds or timestamp(kafka_topic_partition_current_offset))
+          or max by (cluster) (timestamp(kafka_partition_latest_offset))
+      # The file of a probe that has stopped is still scraped, and its offsets would look like a group that has stopped.
+      - record: kafka:node:probe_outdated
+        expr: time() - max by (cluster, instance) (kafka_probe_last_success_timestamp_seconds{probe="cluster"}) > [[ seconds 5m ]]
+
       # If klag-exporter gets only one end of a partition, it reports that value for both ends; if it gets neither, -1001. So a head that falls
       # back to the beginning, and a beginning that jumps to the head, are excluded for five minutes.
       - record: kafka:topic_partition:head
@@ -49,44 +61,63 @@ groups:
       - record: kafka:group_partition:committed
         expr: >-
           max by (cluster, consumergroup, topic, partition) (kafka_consumergroup_current_offset >= 0
-          or label_replace(kafka_consumergroup_group_offset >= 0, "consumergroup", "$1", "group", "(.*)"))
+          or label_replace(kafka_consumergroup_group_offset >= 0, "consumergroup", "$1", "group", "(.*)")
+          or kafka_sharegroup_start_offset >= 0 unless on (cluster, instance) kafka:node:probe_outdated)
       # klag-exporter reports a lag of 0 if it does not know the head.
       - record: kafka:group_partition:lag
         expr: >-
           max by (cluster, consumergroup, topic, partition) (kafka_consumergroup_lag >= 0
           or label_replace(kafka_consumergroup_group_lag >= 0 and on (cluster, topic, partition) kafka:topic_partition:head,
-          "consumergroup", "$1", "group", "(.*)"))
+          "consumergroup", "$1", "group", "(.*)")
+          or kafka_sharegroup_lag >= 0 unless on (cluster, instance) kafka:node:probe_outdated)
 
-      # If klag-exporter cannot reach Kafka, it serves its last offsets for three more rounds, so rates divide by the time between its offsets.
-      - record: kafka:cluster:offsets_read_timestamp_seconds
-        expr: >-
-          max by (cluster) (kafka_lag_exporter_last_update_timestamp_seconds)
-          or max by (cluster) (timestamp(kafka:topic:partitions_seen or kafka:group_partition:committed))
       # After the loss of a broker, its partitions seem to stand still: the head is the high watermark, which waits for a lost replica until that
       # leaves the ISR (replica.lag.time.max.ms, 30 s). Exists only for that long.
       - record: kafka:cluster:heads_held
         expr: max_over_time(kafka:brokers:up[75s]) > kafka:brokers:up
-      # If the head of five minutes ago was held or not visible, that of seven minutes ago is used. A new partition has neither. A head that was
+      # The time of the latest reading, if a rate can begin or end with it. It cannot if:
+      # - heads were held when it was taken, even if they no longer are;
+      # - the scrape took much longer than usual: it waited for a silent broker, and read some offsets up to 30 s after its timestamp;
+      # - another scrape has arrived since the first rule of this group, so that offsets and time may be of different readings.
+      - record: kafka:cluster:offsets_settled_timestamp_seconds
+        expr: >-
+          kafka:cluster:offsets_read_timestamp_seconds
+          unless on (cluster) kafka:cluster:heads_held
+          unless on (cluster) max_over_time(timestamp(kafka:cluster:heads_held)[3m:15s]) - [[ seconds 15s ]]
+          > on (cluster) kafka:cluster:offsets_read_timestamp_seconds
+          unless on (cluster) (scrape_duration_seconds{job="kafka_exporter"}
+          > quantile_over_time(0.5, scrape_duration_seconds{job="kafka_exporter"}[15m]) + [[ seconds 8s ]]
+          and on (cluster, instance) kafka_brokers)
+          unless on (cluster) max by (cluster) (kafka_lag_exporter_last_update_timestamp_seconds or timestamp(kafka_brokers))
+          > kafka:cluster:offsets_read_timestamp_seconds
+      # While this exists, rates keep their last value: for at most three minutes after the last settled reading.
+      - record: kafka:cluster:offsets_unsettled
+        expr: >-
+          group by (cluster) (kafka:cluster:offsets_read_timestamp_seconds unless kafka:cluster:offsets_settled_timestamp_seconds
+          and last_over_time(kafka:cluster:offsets_settled_timestamp_seconds[3m]))
+      # If the head of five minutes ago was not settled or not visible, an earlier one is used. A new partition has none. A head that was
       # higher belongs to a topic of the same name that was deleted.
       - record: kafka:partition:messages_in:rate5m
         expr: >-
           (kafka:topic_partition:head - kafka:topic_partition:head offset 5m >= 0) / on (cluster) group_left ()
-          (kafka:cluster:offsets_read_timestamp_seconds - kafka:cluster:offsets_read_timestamp_seconds offset 5m > 0)
-          unless on (cluster) kafka:cluster:heads_held offset 5m
+          (kafka:cluster:offsets_settled_timestamp_seconds - kafka:cluster:offsets_settled_timestamp_seconds offset 5m > 0)
+          or (kafka:topic_partition:head - kafka:topic_partition:head offset 6m >= 0) / on (cluster) group_left ()
+          (kafka:cluster:offsets_settled_timestamp_seconds - kafka:cluster:offsets_settled_timestamp_seconds offset 6m > 0)
           or (kafka:topic_partition:head - kafka:topic_partition:head offset 7m >= 0) / on (cluster) group_left ()
-          (kafka:cluster:offsets_read_timestamp_seconds - kafka:cluster:offsets_read_timestamp_seconds offset 7m > 0)
-          unless on (cluster) kafka:cluster:heads_held offset 7m
+          (kafka:cluster:offsets_settled_timestamp_seconds - kafka:cluster:offsets_settled_timestamp_seconds offset 7m > 0)
+          or (kafka:topic_partition:head - kafka:topic_partition:head offset 8m >= 0) / on (cluster) group_left ()
+          (kafka:cluster:offsets_settled_timestamp_seconds - kafka:cluster:offsets_settled_timestamp_seconds offset 8m > 0)
+          or last_over_time(kafka:partition:messages_in:rate5m[3m]) and kafka:topic_partition:head
+          and on (cluster) kafka:cluster:offsets_unsettled
           or (delta(kafka:topic_partition:head[5m]) >= 0) / [[ seconds 5m ]] and kafka:topic_partition:head
           unless on (cluster, topic) kafka:topic:partitions_unseen offset 5m > 0
-          unless on (cluster) kafka:cluster:heads_held offset 5m
+          and on (cluster) kafka:cluster:offsets_settled_timestamp_seconds unless on (cluster) kafka:cluster:heads_held offset 5m
       # If offsets are missing, the brokers' own counters are used, as long as no broker was away: what it had not yet reported is lost.
       - record: kafka:topic:messages_in:rate5m
         expr: >-
           sum by (cluster, topic) (kafka:partition:messages_in:rate5m)
           unless on (cluster, topic) (kafka:topic:partitions_unseen > 0
           or kafka:topic:partitions_seen > count by (cluster, topic) (kafka:partition:messages_in:rate5m))
-          unless on (cluster) (kafka:cluster:heads_held unless on (cluster)
-          kafka:cluster:offsets_read_timestamp_seconds == kafka:cluster:offsets_read_timestamp_seconds offset 15s)
           or sum by (cluster, topic) (rate(kafka_server_brokertopicmetrics_messagesin_total{topic!=""}[5m]))
           and on (cluster, topic) kafka:topic:partitions
           unless on (cluster) max by (cluster) (max_over_time(kafka_controller_kafkacontroller_activebrokercount[5m]))
@@ -111,10 +142,23 @@ groups:
           (max by (cluster, consumergroup, topic, partition) (kafka_consumergroup_lag) == -1)
           unless on (cluster, topic) kafka:topic:partitions_unseen > 0
 
+      # The probe reads share groups at its own pace.
       - record: kafka:group_partition:messages_consumed:rate5m
         expr: >-
-          clamp_min(kafka:group_partition:committed - kafka:group_partition:committed offset 5m, 0) / on (cluster) group_left ()
-          (kafka:cluster:offsets_read_timestamp_seconds - kafka:cluster:offsets_read_timestamp_seconds offset 5m > 0)
+          max by (cluster, consumergroup, topic, partition) (
+          clamp_min(kafka_sharegroup_start_offset - (kafka_sharegroup_start_offset offset 5m >= 0), 0) / on (cluster, instance) group_left ()
+          (kafka_probe_last_success_timestamp_seconds{probe="cluster"}
+          - kafka_probe_last_success_timestamp_seconds{probe="cluster"} offset 5m > 0))
+          or clamp_min(kafka:group_partition:committed - kafka:group_partition:committed offset 5m, 0) / on (cluster) group_left ()
+          (kafka:cluster:offsets_settled_timestamp_seconds - kafka:cluster:offsets_settled_timestamp_seconds offset 5m > 0)
+          or clamp_min(kafka:group_partition:committed - kafka:group_partition:committed offset 6m, 0) / on (cluster) group_left ()
+          (kafka:cluster:offsets_settled_timestamp_seconds - kafka:cluster:offsets_settled_timestamp_seconds offset 6m > 0)
+          or clamp_min(kafka:group_partition:committed - kafka:group_partition:committed offset 7m, 0) / on (cluster) group_left ()
+          (kafka:cluster:offsets_settled_timestamp_seconds - kafka:cluster:offsets_settled_timestamp_seconds offset 7m > 0)
+          or clamp_min(kafka:group_partition:committed - kafka:group_partition:committed offset 8m, 0) / on (cluster) group_left ()
+          (kafka:cluster:offsets_settled_timestamp_seconds - kafka:cluster:offsets_settled_timestamp_seconds offset 8m > 0)
+          or last_over_time(kafka:group_partition:messages_consumed:rate5m[3m]) and kafka:group_partition:committed
+          and on (cluster) kafka:cluster:offsets_unsettled
           or clamp_min(delta(kafka:group_partition:committed[5m]), 0) / [[ seconds 5m ]] and kafka:group_partition:committed
       - record: kafka:group_topic:messages_consumed:rate5m:seen
         expr: sum by (cluster, consumergroup, topic) (kafka:group_partition:messages_consumed:rate5m)
