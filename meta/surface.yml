@@ -161,6 +161,9 @@ internal:
     - firewall_hosts
     - firewall_obstacle
     - firewall_ports
+    - grafana_access
+    - grafana_address
+    - grafana_data_sources
     - host_system
     - installed_items
     - joining_controllers
@@ -195,6 +198,7 @@ internal:
     - tagged_components
     - tools
     - unsigned_requests
+    - web_options
     - with_exporter_ports
     - with_log_dirs
     - with_secrets
@@ -204,8 +208,10 @@ internal:
     - confirmed
     - deprecation
     - digest_key
+    - grafana_dashboards
     - host_library
     - play_variables
+    - prometheus_additions
     - template_text
 
 # With their successors. These filters warn by themselves: for one in runtime.yml, Ansible warns in every run, used or not.

@@ -14,6 +14,7 @@ description:
   - One call takes as long as one C(template) task, however many files it writes.
   - Validates all files, and looks up their owners and groups, before writing the first one.
   - Replaces each file atomically, with its owner and mode.
+  - In YAML, hides the value of a line that ends with two blanks and C(# secret), in the diff and in the checker's message.
   - Refuses a symbolic link in place of a file.
   - Can hold a file back, which reports the difference and leaves the file unchanged.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff, kraftops.kafka.digests]
@@ -58,6 +59,12 @@ options:
       validate:
         description: A command that must accept the new text; C(%s) is replaced by a temporary file with it.
         type: str
+      needs:
+        description: Files on the host that the text names. If it changes, O(files[].read_by) must be able to read them.
+        type: list
+        elements: path
+        default: []
+      read_by: {description: The user of the program that reads the file., type: str}
   absent_marked:
     description:
       - Patterns, each with a text. Removes files that match, contain the text, and are not listed in O(files). For folders that

@@ -27,6 +27,9 @@ options:
     choices: [prometheus, alertmanager]
     default: prometheus
   unit: {description: Its systemd unit; empty for the unit named after the program., type: str, default: ""}
+  user: {description: User for HTTP basic authentication; empty for none., type: str, default: ""}
+  password: {description: The password of O(user)., type: str}
+  path_prefix: {description: A path below which the program is asked if it answers with status 404 at O(url)., type: str, default: ""}
   paths:
     description: Files, and folders with their files, that it reads only at start and at a reload.
     type: list

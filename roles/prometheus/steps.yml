@@ -7,36 +7,71 @@
     - name: Create the user prometheus
       account: {name: prometheus, home: "{{ prometheus_data_dir }}"}
 
-- name: Write configuration, rules and targets
-  vars:
-    __prometheus_rules: "{{ __prometheus_rules }}"
-    __prometheus_jobs: "{{ (__kafka_model | kraftops.kafka.scrape_targets(hostvars)).jobs }}"
-    # In the folders of an existing Prometheus, this tells our files from the others.
-    __prometheus_prefix: "{{ '' if prometheus_install | bool else 'kraftops-' }}"
-  config_files:
-    directories:
-      - when: prometheus_install | bool
-        block:
-          - {path: /etc/prometheus}
-          - {path: "{{ prometheus_data_dir }}", owner: prometheus, group: prometheus, mode: "0750"}
-      - {path: "{{ prometheus_rules_dir }}"}
-      - {path: "{{ prometheus_targets_dir }}"}
-    files:
-      - when: prometheus_install | bool
-        block:
-          - path: /etc/prometheus/prometheus.yml
-            template: prometheus.yml.j2
-            validate: "{{ __prometheus_home }}/promtool check config --syntax-only %s"
-          - {path: /etc/systemd/system/prometheus.service, template: prometheus.service.j2}
-      - {path: "{{ prometheus_targets_dir }}/kraftops-scrape.yml", template: scrape.yml.j2, when: not prometheus_install | bool}
-      - loop: "{{ __prometheus_rules.files | dict2items }}"
-        path: "{{ prometheus_rules_dir }}/{{ __prometheus_prefix }}{{ item.key }}"
-        content: "{{ item.value }}"
-        validate: "{{ __prometheus_home ~ '/promtool check rules %s' if prometheus_install | bool else '' }}"
-      - loop: "{{ __prometheus_jobs | dict2items }}"
-        path: "{{ prometheus_targets_dir }}/{{ __prometheus_prefix }}{{ item.key }}.json"
-        content: "{{ item.value | to_nice_json(sort_keys=true) }}\n"
-    absent_globs: ["{{ prometheus_rules_dir }}/{{ __prometheus_prefix }}*.yml", "{{ prometheus_targets_dir }}/{{ __prometheus_prefix }}*.json"]
+- vars:
+    __prometheus_added: "{{ lookup('kraftops.kafka.prometheus_additions', existing=not prometheus_install | bool) }}"
+  block:
+    # An existing Prometheus may run in a container or as another user, and would not start with a file that it cannot read.
+    - when: __prometheus_added.private and not prometheus_install | bool
+      block:
+        - name: Find the group of the existing Prometheus
+          group_info: {name: prometheus}
+          register: __prometheus_group
+
+        - name: Check who may read the secrets of the added jobs
+          when: __prometheus_group is defined and not __prometheus_group.exists
+          fail:
+            msg: >-
+              prometheus_scrape_configs has secrets, which only the group prometheus may read, but {{ inventory_hostname }} has no such
+              group; nothing was written. Create it and add the user of Prometheus to it, or name files instead of the secrets
+              (password_file, credentials_file).
+
+    - name: Write configuration, rules and targets
+      vars:
+        __prometheus_rules: "{{ __prometheus_rules }}"
+        __prometheus_jobs: "{{ (__kafka_model | kraftops.kafka.scrape_targets(hostvars)).jobs }}"
+        # In the folders of an existing Prometheus, this tells our files from the others.
+        __prometheus_prefix: "{{ '' if prometheus_install | bool else 'kraftops-' }}"
+        __prometheus_group_name: "{{ 'prometheus' if __prometheus_added.private else 'root' }}"
+        __prometheus_mode: "{{ '0640' if __prometheus_added.private else '0644' }}"
+      config_files:
+        directories:
+          - when: prometheus_install | bool
+            block:
+              - {path: /etc/prometheus}
+              - {path: "{{ prometheus_data_dir }}", owner: prometheus, group: prometheus, mode: "0750"}
+          - {path: "{{ prometheus_rules_dir }}"}
+          - {path: "{{ prometheus_targets_dir }}"}
+        files:
+          - when: prometheus_install | bool
+            block:
+              - path: /etc/prometheus/prometheus.yml
+                template: prometheus.yml.j2
+                group: "{{ __prometheus_group_name }}"
+                mode: "{{ __prometheus_mode }}"
+                validate: "{{ __prometheus_promtool }} check config --syntax-only %s"
+                needs: "{{ __prometheus_added.needs }}"
+                read_by: prometheus
+              - {path: /etc/systemd/system/prometheus.service, template: prometheus.service.j2}
+          - when: not prometheus_install | bool
+            path: "{{ prometheus_targets_dir }}/kraftops-scrape.yml"
+            template: scrape.yml.j2
+            group: "{{ __prometheus_group_name }}"
+            mode: "{{ __prometheus_mode }}"
+            validate: "{{ __prometheus_promtool ~ ' check config --syntax-only %s' if __prometheus_added.jobs else '' }}"
+          - loop: "{{ __prometheus_rules.files | dict2items }}"
+            path: "{{ prometheus_rules_dir }}/{{ __prometheus_prefix }}{{ item.key }}"
+            content: "{{ item.value }}"
+            validate: "{{ __prometheus_home ~ '/promtool check rules %s' if prometheus_install | bool else '' }}"
+          - loop: "{{ __prometheus_added.rules | dict2items }}"
+            path: "{{ prometheus_rules_dir }}/{{ __prometheus_prefix }}{{ item.key }}"
+            content: "{{ item.value | string }}"
+            validate: "{{ __prometheus_promtool }} check rules %s"
+          - loop: "{{ __prometheus_jobs | dict2items }}"
+            path: "{{ prometheus_targets_dir }}/{{ __prometheus_prefix }}{{ item.key }}.json"
+            content: "{{ item.value | to_nice_json(sort_keys=true) }}\n"
+        absent_globs:
+          - "{{ prometheus_rules_dir }}/{{ __prometheus_prefix }}*.yml"
+          - "{{ prometheus_targets_dir }}/{{ __prometheus_prefix }}*.json"
 
 - name: Run Prometheus
   when: prometheus_install | bool
@@ -50,6 +85,10 @@
   prometheus_reload:
     url: "{{ __prometheus_url }}"
     unit: "{{ prometheus_existing_unit }}"
+    user: "{{ '' if prometheus_install | bool else prometheus_existing_user | string }}"
+    password: "{{ '' if prometheus_install | bool else prometheus_existing_password | default('') | string }}"
+    path_prefix: "{{ '' if prometheus_install | bool else prometheus_external_url | urlsplit('path') }}"
     paths:
       - {block: [/etc/prometheus/prometheus.yml], when: prometheus_install | bool}
+      - {block: ["{{ prometheus_targets_dir }}/kraftops-scrape.yml"], when: not prometheus_install | bool}
       - "{{ prometheus_rules_dir }}"

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import base64
+import http.client
 import re
 import ssl
 import urllib.error
@@ -34,9 +35,9 @@ def get_answer(
     return _ask(urllib.request.Request(url), timeout, login, context)  # noqa: S310 (roles pass http addresses)
 
 
-def send_post(url: str, timeout: float = 10) -> Optional[Answer]:
+def send_post(url: str, timeout: float = 10, login: Optional[Login] = None) -> Optional[Answer]:
     """Return the answer to an empty POST, or None when nothing answers."""
-    return _ask(urllib.request.Request(url, data=b"", method="POST"), timeout)  # noqa: S310 (as with get)
+    return _ask(urllib.request.Request(url, data=b"", method="POST"), timeout, login)  # noqa: S310 (as with get)
 
 
 def _ask(
@@ -55,7 +56,7 @@ def _ask(
             return Answer(response.status, response.read().decode("utf-8", "replace"))
     except urllib.error.HTTPError as error:
         return Answer(error.code, error.read().decode("utf-8", "replace"))
-    except (OSError, ValueError):
+    except (OSError, ValueError, http.client.HTTPException):
         return None
 
 

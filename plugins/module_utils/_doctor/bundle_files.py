@@ -127,8 +127,10 @@ def _show_unit(unit: str) -> str:
 
 
 def _scrape(port: int) -> str:
+    status = ""
     for scheme in ("http", "https"):
         answer = get_answer(f"{scheme}://127.0.0.1:{port}/metrics", timeout=5)
         if answer and answer.status == 200:
             return "".join(line for line in answer.text.splitlines(keepends=True) if not line.startswith("#"))
-    raise OSError(f"port {port} serves no metrics")
+        status = f" (status {answer.status})" if answer else status
+    raise OSError(f"port {port} serves no metrics{status}")

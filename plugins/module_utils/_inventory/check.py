@@ -30,11 +30,18 @@ from .canary import check_canary
 from .components import EXTERNAL
 from .fault_tolerance import describe_tolerance
 from .grafana_additions import check_grafana
+from .prometheus import check_prometheus
 from .quorum import check_quorum
 from .reader import READERS, HostReader
 from .secret_references import with_references
 
-SECRETS = ("grafana_admin_password", "grafana_logs_password", "kafka_external_password", "log_shipper_password")
+SECRETS = (
+    "grafana_admin_password",
+    "grafana_logs_password",
+    "kafka_external_password",
+    "log_shipper_password",
+    "prometheus_existing_password",
+)
 
 
 def inventory_check(
@@ -70,6 +77,7 @@ def inventory_check(
     _users_input.check_users(model, readers, refused, run)
     _alertmanager_input.check_receivers(model.monitoring_nodes, readers, refused, run)
     check_grafana(model, readers, refused, run)
+    check_prometheus(model.monitoring_nodes, readers, defaults, run)
     check_canary(model, readers, run)
     check_folders(model, readers, run)
     properties = _check_properties(model)

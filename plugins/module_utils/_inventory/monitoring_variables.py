@@ -118,6 +118,17 @@ def folder_with(names: str) -> Parse:
     return parse
 
 
+def parse_file_patterns(value: Any) -> list[str]:
+    """Return patterns of files on the control node."""
+
+    def parse(item: Any) -> str:
+        if not values.parse_folder(item):
+            raise values.BadValueError("an empty pattern", "Remove it")
+        return values.parse_folder(item)
+
+    return values.parse_elements(value, parse, "patterns", '["/srv/rules/*.yml"]')
+
+
 def parse_settings(value: Any) -> dict[str, Any]:
     """Return sections of settings, each a mapping of strings and numbers, as in an ini file."""
     found = values.parse_mapping(value, secret=True)

@@ -16,6 +16,7 @@ from .._base.untag import words_behind
 from .._config.property_check import BadElementsError
 from . import consumer_variables, external_variables, firewall_variables, system_variables
 from . import reserved_properties as rules
+from .alert_templates import read_with_templates
 from .components import COMPONENTS
 from .limits import check_size
 from .shared_values import SharedValues
@@ -41,6 +42,7 @@ ADDRESSES: Readable = {
     "node_exporter_bind_address": (values.bind_address, ""),
     "prometheus_bind_address": (values.bind_address, ""),
     "prometheus_dashboard_url": (values.parse_url, ""),
+    "prometheus_external_url": (values.parse_url, ""),
     "prometheus_runbook_url": (values.parse_url, ""),
 }
 READERS: Readable = {
@@ -124,6 +126,8 @@ IN_MODEL = frozenset(
 IN_MODEL -= {"kafka_exporter_port"}
 # Texts in which a trailing line break is harmless.
 LINES = ("log_shipper_ca",)
+# Braces in it may be templates of Prometheus.
+ALERT_RULES = "prometheus_alert_rules"
 PROPERTY_VARIABLES = ("kafka_properties", "kafka_controller_properties", "kafka_broker_properties")
 SETTING = re.compile("[a-z_]+")
 OWN_ADDRESS = "Set it to the name or address that other hosts connect to, or use that as the inventory name"
@@ -292,7 +296,8 @@ class HostReader:
             return False, None
         try:
             check_size(name, self.written(name))
-            value, is_secret = self.shared.read(name, self._own)
+            read = read_with_templates if name == ALERT_RULES else self.shared.read
+            value, is_secret = read(name, self._own)
             if is_secret:
                 self._findings.hide(self.host, name)
             check_size(name, value)
@@ -304,6 +309,7 @@ class HostReader:
         except Exception as error:  # whatever the templating raises, undefined variables and vaults included
             if needed:
                 why, fix = explain_unreadable(error, words_behind(name, getattr(self._own, "_vars", {})))
+                fix += UNSAFE if name == ALERT_RULES and fix in (DEFINE, CORRECT) else ""
                 self._findings.problem((self.host, name), None, why, fix)
                 self.refused.add(name)
         return False, None
@@ -364,6 +370,7 @@ def _check_ends(name: str, value: Any) -> None:
 
 DEFINE = "Provide what it needs, or set the value directly"
 CORRECT = "Fix the template, or set the value directly"
+UNSAFE = ". If the braces are meant for Prometheus, write !unsafe before the text: summary: !unsafe '{{ ... }}'"
 
 
 def explain_unreadable(error: Exception, words: Iterable[str] = ()) -> tuple[str, str]:

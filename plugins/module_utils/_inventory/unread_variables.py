@@ -37,6 +37,7 @@ ELSEWHERE: Mapping[str, str] = {
     "broker_id": "kafka_node_id",
     "grafana_address": "grafana_bind_address",
     "grafana_admin_user": "grafana_settings",
+    "grafana_dashboards": "grafana_dashboard_files",
     "grafana_domain": "grafana_root_url",
     "grafana_http_addr": "grafana_bind_address",
     "grafana_http_port": "grafana_port",
@@ -103,10 +104,15 @@ ELSEWHERE: Mapping[str, str] = {
     "prometheus_global": "prometheus_scrape_interval and prometheus_external_labels",
     "prometheus_retention": "prometheus_retention_time",
     "prometheus_retention_days": "prometheus_retention_time",
+    "prometheus_rule_files": "prometheus_alert_rules_files",
+    "prometheus_scrape_config_files": "prometheus_scrape_configs",
+    "prometheus_static_targets_files": "prometheus_scrape_configs",
     "prometheus_storage_retention": "prometheus_retention_time",
     "prometheus_storage_retention_size": "prometheus_retention_size",
     "prometheus_storage_retention_time": "prometheus_retention_time",
     "prometheus_storage_tsdb_path": "prometheus_data_dir",
+    "prometheus_targets": "prometheus_scrape_configs",
+    "prometheus_web_external_url": "prometheus_external_url",
     "prometheus_web_listen_address": "prometheus_port and prometheus_bind_address",
 }
 # Other projects' words for ours, and words that ours omit: kafka_broker_port, node_exporter_extra_args.

@@ -143,6 +143,7 @@ FINER: Mapping[str, Parse] = {
     ),
     "node_exporter_network_speed": _parsers.parse_speeds,
     "node_exporter_textfile_dir": values.parse_service_directory,
+    "prometheus_alert_rules_files": _monitoring.parse_file_patterns,
     "prometheus_arguments": _monitoring.parse_arguments(
         {
             "config.file": "",

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import http.client
 import json
 import urllib.error
 import urllib.request
@@ -119,14 +120,18 @@ class Alertmanager:
         opener = urllib.request.build_opener(*handlers)
         try:
             with opener.open(request, timeout=TIMEOUT) as answer:
-                text = answer.read().decode("utf-8", "replace")
-                return json.loads(text) if text else None
+                status, text = answer.status, answer.read().decode("utf-8", "replace")
         except urllib.error.HTTPError as error:
             message = error.read().decode("utf-8", "replace").strip()
             raise AlertmanagerError(f"{self.url} returned {error.code}: {message or error.reason}") from error
-        except (OSError, ValueError) as error:
+        except (OSError, ValueError, http.client.HTTPException) as error:
             reason = getattr(error, "reason", None) or error
             raise AlertmanagerError(f"{self.url} did not answer: {reason}") from error
+        try:
+            return json.loads(text) if text else None
+        except ValueError as error:
+            why = "but not from Alertmanager's API; a proxy may have answered with its login page"
+            raise AlertmanagerError(f"{self.url} returned {status}, {why}") from error
 
 
 def seconds_left(silence: Mapping[str, Any], now: datetime) -> float:

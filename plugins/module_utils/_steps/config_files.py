@@ -11,8 +11,10 @@ import pwd
 import re
 import shutil
 import stat
+import subprocess
 import tempfile
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -20,6 +22,7 @@ from ansible.module_utils.basic import AnsibleModule
 from .._files import directories
 from .._files.atomic import owner_ids, replace_file
 from .._files.compare import Difference, compare_file, read_bytes, read_text
+from .._files.marked_yaml import has_secrets, hide_marked, hide_quoted
 from .._host.comments import rewrite_comments
 
 OCTAL = re.compile("[0-7]{3,5}")
@@ -39,6 +42,8 @@ FILE = {
     "sensitive": {"type": "bool", "default": False},
     "secrets": {"type": "list", "elements": "str", "default": [], "no_log": False},
     "validate": {"type": "str"},
+    "needs": {"type": "list", "elements": "path", "default": []},
+    "read_by": {"type": "str"},
 }
 DIRECTORY = {**COMMON, "mode": {"type": "str", "default": "0755"}}
 ARGUMENTS = {
@@ -148,9 +153,33 @@ def validate_file(module: AnsibleModule, entry: dict[str, Any]) -> None:
     code, out, err = module.run_command(entry["validate"].replace("%s", path))
     os.unlink(path)
     if code != 0:
-        message = (out + err).strip().replace(path, entry["path"])
+        message = hide_quoted((out + err).strip(), entry["content"] or "").replace(path, entry["path"])
         refused = f"`{entry['validate']}` rejected the new text; nothing was written"
         module.fail_json(msg=f"{entry['path']}: {refused}. {message}")
+
+
+def check_needs(module: AnsibleModule, entry: dict[str, Any]) -> None:
+    """Fail unless the program can read the files that the new text names: its checker may accept what it cannot start with."""
+    missing = [path for path in entry["needs"] if not can_read(entry["read_by"], path)]
+    if missing:
+        module.fail_json(
+            msg=f"{entry['path']}: names {', '.join(missing)}, which {entry['read_by'] or 'the program'} cannot read; "
+            "nothing was written. Put each file on this host and let that user read it, or correct its path."
+        )
+
+
+def can_read(user: str | None, path: str) -> bool:
+    """Return whether a user can read a file; only whether it exists if the user does not, or if this process is not root's."""
+    try:
+        account = pwd.getpwnam(user or "")
+    except KeyError:
+        account = None
+    if account is None or os.geteuid() != 0 or not os.path.isfile(path):
+        return os.path.isfile(path)
+    groups = os.getgrouplist(account.pw_name, account.pw_gid)
+    command = ["test", "-r", path]
+    done = subprocess.run(command, user=account.pw_uid, group=account.pw_gid, extra_groups=groups, check=False)  # noqa: S603
+    return done.returncode == 0
 
 
 def checker_is_there(entry: dict[str, Any]) -> bool:
@@ -202,12 +231,26 @@ def check_all(module: AnsibleModule, entries: list[dict[str, Any]], differences:
             module.fail_json(
                 msg=f"{entry['path']}: invalid mode {entry['mode']}; use a quoted octal number, such as '0640'."
             )
-        if not entry["validate"] or not differences[entry["path"]].changed:
-            continue
-        if checker_is_there(entry):
-            validate_file(module, entry)
-        elif not module.check_mode:
-            module.fail_json(msg=f"{entry['path']}: `{entry['validate']}` is not installed; nothing was written.")
+        if differences[entry["path"]].changed:
+            check_text(module, entry)
+
+
+def check_text(module: AnsibleModule, entry: dict[str, Any]) -> None:
+    """Fail if the program would not accept the new text of a file."""
+    check_needs(module, entry)
+    if entry["validate"] and checker_is_there(entry):
+        validate_file(module, entry)
+    elif entry["validate"] and not module.check_mode:
+        fix = f"Install {entry['validate'].split()[0]} on this host, where root can run it"
+        module.fail_json(msg=f"{entry['path']}: `{entry['validate']}` is not installed; nothing was written. {fix}.")
+
+
+def hide_secrets(found: Difference) -> Difference:
+    """Return a difference with digests in place of the values that its texts mark as secret."""
+    if not has_secrets(f"{found.before}\n{found.after}"):
+        return found
+    before = None if found.before is None else hide_marked(found.before)
+    return replace(found, before=before, after=hide_marked(found.after), other_bytes=found.changed)
 
 
 def is_replaced(difference: Difference) -> bool:
@@ -226,7 +269,9 @@ def write_files(module: AnsibleModule, params: dict[str, Any]) -> dict[str, Any]
     """Write the files and return the module's result."""
     entries = [release_comments(entry) for entry in params["files"]]
     differences = {
-        item["path"]: compare_file(item["path"], desired_content(item), item["sensitive"], frozenset(item["secrets"]))
+        item["path"]: hide_secrets(
+            compare_file(item["path"], desired_content(item), item["sensitive"], frozenset(item["secrets"]))
+        )
         for item in entries
     }
     strays = find_strays(params)

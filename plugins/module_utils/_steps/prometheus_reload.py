@@ -21,6 +21,9 @@ ARGUMENTS = {
     "url": {"type": "str", "required": True},
     "program": {"type": "str", "choices": list(PROGRAMS), "default": "prometheus"},
     "unit": {"type": "str", "default": ""},
+    "user": {"type": "str", "default": ""},
+    "password": {"type": "str", "no_log": True},
+    "path_prefix": {"type": "str", "default": ""},
     "paths": {"type": "list", "elements": "path", "required": True},
     "timeout": {"type": "int", "default": 60},
 }
@@ -33,6 +36,9 @@ ERROR = re.compile(r"\blevel=error\b|" + REFUSED.pattern, re.IGNORECASE)
 CURSOR = "-- cursor: "
 # Seconds by which the journal may lag behind the metrics.
 GRACE = 1.0
+LOGIN = "prometheus_existing_user and prometheus_existing_password"
+# Waiting does not change these.
+DENIED = (401, 403)
 
 
 class Reload(NamedTuple):
@@ -42,13 +48,44 @@ class Reload(NamedTuple):
     time: float
 
 
-def last_reload(url: str, program: str) -> Optional[Reload]:
-    """Ask the program for its last reload; None when it does not answer."""
-    answer = _local_http.get_answer(f"{url}/metrics")
+def find_login(params: dict[str, Any]) -> Optional[_local_http.Login]:
+    """Return the login for the program, if it needs one."""
+    return _local_http.Login(params["user"], params["password"] or "") if params["user"] else None
+
+
+def ask_metrics(params: dict[str, Any]) -> Optional[_local_http.Answer]:
+    """Return the program's answer to a request for its metrics; None when it does not answer."""
+    return _local_http.get_answer(f"{params['url']}/metrics", login=find_login(params))
+
+
+def read_reload(answer: Optional[_local_http.Answer], program: str) -> Optional[Reload]:
+    """Return the last reload in an answer; None when it does not have the program's metrics."""
     if answer is None or answer.status != 200:
         return None
     good, when = (_local_http.find_metric(answer.text, program + name) for name in (SUCCESSFUL, TIMESTAMP))
     return None if good is None or when is None else Reload(good == 1, when)
+
+
+def last_reload(params: dict[str, Any]) -> Optional[Reload]:
+    """Ask the program for its last reload; None when it does not tell."""
+    return read_reload(ask_metrics(params), params["program"])
+
+
+def describe_failure(params: dict[str, Any], answer: Optional[_local_http.Answer]) -> str:
+    """Return why an answer does not have the program's metrics, and what to do."""
+    program, url = params["program"].capitalize(), params["url"]
+    if answer is None:
+        return f"{program} does not answer at {url}."
+    returned = f"{url}/metrics returns status {answer.status}"
+    if answer.status == 200:
+        return f"{returned}, but not the metrics of {program}. Check which program has this port."
+    if answer.status in DENIED and params["program"] == "prometheus":
+        if params["user"]:
+            return f"{returned}: {program} rejects the login of {params['user']}. Correct {LOGIN}."
+        return f"{returned}: {program} asks for a login. Set {LOGIN}."
+    if answer.status == 404:
+        return f"{returned}. If {program} serves below a path, set {params['program']}_external_url to its URL."
+    return f"{returned}, so {program} cannot be reloaded. Check its journal, and any proxy on this port."
 
 
 def digest_files(paths: list[str]) -> str:
@@ -85,14 +122,26 @@ def write_record(unit: str, record: dict[str, Any]) -> None:
     replace_file(record_path(unit), json.dumps(record) + "\n", mode=0o600)
 
 
-def wait_for_answer(params: dict[str, Any]) -> Optional[Reload]:
-    """Wait until the program answers; return None if it does not."""
-    deadline = time.monotonic() + params["timeout"]
+def wait_for_answer(params: dict[str, Any], seconds: float) -> Optional[_local_http.Answer]:
+    """Wait until the program sends its metrics or denies access; return its last answer."""
+    deadline = time.monotonic() + seconds
     while True:
-        state = last_reload(params["url"], params["program"])
-        if state is not None or time.monotonic() >= deadline:
-            return state
+        answer = ask_metrics(params)
+        is_final = answer is not None and answer.status in (*DENIED, 404)
+        if is_final or read_reload(answer, params["program"]) is not None or time.monotonic() >= deadline:
+            return answer
         time.sleep(0.3)
+
+
+def reach_program(module: AnsibleModule) -> Optional[_local_http.Answer]:
+    """Return the program's answer. If it serves only below its path, add that to the URL in the module's arguments."""
+    params, seconds = module.params, 0 if module.check_mode else module.params["timeout"]
+    params["url"], prefix = params["url"].rstrip("/"), params["path_prefix"].strip("/")
+    answer = wait_for_answer(params, seconds)
+    if answer is not None and answer.status == 404 and prefix:
+        params["url"] += f"/{prefix}"
+        return wait_for_answer(params, seconds)
+    return answer
 
 
 class Journal:
@@ -120,23 +169,25 @@ def refuse_files(module: AnsibleModule, unit: str, reasons: list[str]) -> None:
     module.fail_json(msg=f"{program} at {url} rejected its new files and continues with the previous ones. {reason}")
 
 
-def reload_by_http(module: AnsibleModule, unit: str) -> bool:
-    """Reload over HTTP, which returns when it is done; return whether that is enabled."""
-    answer = _local_http.send_post(f"{module.params['url']}/-/reload", timeout=module.params["timeout"])
+def reload_by_http(module: AnsibleModule, unit: str) -> Optional[int]:
+    """Reload over HTTP, which returns when it is done; return the status, which is 403 if that is not enabled."""
+    params = module.params
+    answer = _local_http.send_post(f"{params['url']}/-/reload", params["timeout"], find_login(params))
     if answer is not None and answer.status == 500:
-        refuse_files(module, unit, [answer.text.strip()])
-    return answer is not None and answer.status == 200
+        refuse_files(module, unit, [f"{answer.text.strip()} (status 500)"])
+    return answer.status if answer else None
 
 
-def reload_by_systemd(module: AnsibleModule, unit: str, before: Reload) -> None:
-    """Reload the unit, and wait until the program reports a successful or failed reload."""
+def reload_by_systemd(module: AnsibleModule, unit: str, before: Reload, status: Optional[int]) -> None:
+    """Reload the unit, and wait until the program reports a successful or failed reload. `status` is that of the attempt over HTTP."""
     journal = Journal(module, unit)
     code, _out, err = module.run_command(["systemctl", "reload", unit])
     if code != 0:
-        module.fail_json(msg=f"{unit} could not be reloaded: {err.strip()}")
+        tried = f"{module.params['url']}/-/reload returns {f'status {status}' if status else 'no answer'}"
+        module.fail_json(msg=f"{tried}, and {unit} could not be reloaded: {err.strip()}")
     deadline = time.monotonic() + module.params["timeout"]
     while time.monotonic() < deadline:
-        now = last_reload(module.params["url"], module.params["program"])
+        now = last_reload(module.params)
         if now is not None and now.good and now.time != before.time:
             return
         errors = journal.errors() if now is not None and not now.good else []
@@ -150,9 +201,13 @@ def reload_by_systemd(module: AnsibleModule, unit: str, before: Reload) -> None:
 
 def reload_program(module: AnsibleModule, unit: str, before: Reload) -> Reload:
     """Reload the program and return its new state, or fail."""
-    if not reload_by_http(module, unit):
-        reload_by_systemd(module, unit, before)
-    now = last_reload(module.params["url"], module.params["program"])
+    status = reload_by_http(module, unit)
+    if status != 200:
+        reload_by_systemd(module, unit, before, status)
+    answer = ask_metrics(module.params)
+    now = read_reload(answer, module.params["program"])
+    if now is None:
+        module.fail_json(msg=f"After the reload: {describe_failure(module.params, answer)}")
     if now is None or not now.good or now.time == before.time:
         refuse_files(module, unit, [])
         return before
@@ -161,13 +216,14 @@ def reload_program(module: AnsibleModule, unit: str, before: Reload) -> Reload:
 
 def reload_files(module: AnsibleModule) -> dict[str, Any]:
     """Reload the program if its files have changed since it loaded them, and return the module's result."""
-    url = module.params["url"] = module.params["url"].rstrip("/")
     program = module.params["program"]
     unit = module.params["unit"] or f"{program}.service"
-    state = last_reload(url, program) if module.check_mode else wait_for_answer(module.params)
+    answer = reach_program(module)
+    state = read_reload(answer, program)
     if state is None:
-        if not module.check_mode:
-            module.fail_json(msg=f"{program.capitalize()} does not answer at {url}.")
+        # In check mode, earlier steps have not started or restarted the program; but none of them changes a login.
+        if not module.check_mode or (answer is not None and answer.status in DENIED):
+            module.fail_json(msg=describe_failure(module.params, answer))
         return {"changed": True, "reloaded_at": 0.0}
     # Computed before the reload, so that later changes are loaded in the next run.
     digest = digest_files(module.params["paths"])

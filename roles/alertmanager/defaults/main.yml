@@ -28,7 +28,7 @@ alertmanager_timings:
   warning: {group_wait: 1m, group_interval: 5m, repeat_interval: 12h}
   info: {group_wait: 5m, group_interval: 30m, repeat_interval: 24h}
   watchdog: {group_wait: 0s, group_interval: 1m, repeat_interval: 5m}
-# External URL for links in notifications; empty for Alertmanager's default.
+# External URL for links in notifications; empty for Alertmanager's default. If it has a path, the proxy must strip that.
 alertmanager_external_url: ""
 # Folder on the control node with inhibitions.yml (the inhibition rules); empty for the collection's own.
 alertmanager_content_dir: ""

@@ -69,7 +69,7 @@ argument_specs:
           watchdog: {group_wait: 0s, group_interval: 1m, repeat_interval: 5m}
       alertmanager_external_url:
         type: str
-        description: External URL for links in notifications; empty for Alertmanager's default.
+        description: External URL for links in notifications; empty for Alertmanager's default. If it has a path, the proxy must strip that.
         default: ""
       alertmanager_content_dir:
         type: str

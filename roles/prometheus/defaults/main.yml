@@ -26,7 +26,18 @@ prometheus_rules_dir: /etc/prometheus/rules
 prometheus_targets_dir: /etc/prometheus/targets
 # systemd unit of an existing Prometheus, to reload it when rules change; empty for no reload.
 prometheus_existing_unit: ""
-# Folder on the control node with the rules (*.yml); empty for the collection's own.
+# User of an existing Prometheus that asks for a login; empty for none. prometheus_existing_password has no default; store it in a vault.
+prometheus_existing_user: ""
+# Rules to add, such as [{alert: OrdersQuiet, expr: …, for: 10m, labels: {severity: warning}}]. Prometheus' templates in them stay text.
+prometheus_alert_rules: []
+# Rule files to add: absolute patterns on the control node.
+prometheus_alert_rules_files: []
+# Scrape jobs to add, and receivers of remote write, in Prometheus' own syntax. Store secrets in a vault.
+prometheus_scrape_configs: []
+prometheus_remote_write: []
+# External URL for links in alerts; empty for Prometheus' default. If it has a path, the proxy must strip that.
+prometheus_external_url: ""
+# Folder on the control node with rules (*.yml) that replace all of the collection's; empty for the collection's own.
 prometheus_content_dir: ""
 # Alerts to install: core has those relevant for a person on call, full has all.
 prometheus_alert_profile: core

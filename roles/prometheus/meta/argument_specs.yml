@@ -66,9 +66,46 @@ argument_specs:
         type: str
         description: systemd unit of an existing Prometheus, to reload it when rules change; empty for no reload.
         default: ""
+      prometheus_existing_user:
+        type: str
+        description: User of an existing Prometheus that asks for a login (HTTP basic authentication); empty for none.
+        default: ""
+      prometheus_existing_password:
+        type: str
+        description: Password of O(prometheus_existing_user). Store it in a vault.
+      prometheus_alert_rules:
+        type: list
+        elements: dict
+        description:
+          - "Alerts and recording rules to add to the collection's, such as C([{alert: OrdersQuiet, expr: ..., for: 10m}])."
+          - Prometheus' templates in them stay text. If your own play runs this role, mark such a text with C(!unsafe).
+        default: []
+      prometheus_alert_rules_files:
+        type: list
+        elements: str
+        description: Rule files to add to the collection's, as absolute patterns on the control node. They are copied unchanged.
+        default: []
+      prometheus_scrape_configs:
+        type: list
+        elements: dict
+        description: Scrape jobs to add to the collection's, in the syntax of Prometheus' C(scrape_configs). Store secrets in a vault.
+        default: []
+      prometheus_remote_write:
+        type: list
+        elements: dict
+        description:
+          - Receivers of remote write, in the syntax of Prometheus' C(remote_write). Store secrets in a vault.
+          - Not for an existing Prometheus.
+        default: []
+      prometheus_external_url:
+        type: str
+        description:
+          - External URL for links in alerts; empty for Prometheus' default. If it has a path, the proxy must strip that.
+          - An existing Prometheus that does not answer at C(/) is reloaded below this path.
+        default: ""
       prometheus_content_dir:
         type: str
-        description: Folder on the control node with the rules (*.yml); empty for the collection's own.
+        description: Folder on the control node with rules (*.yml) that replace all of the collection's; empty for the collection's own.
         default: ""
       prometheus_alert_profile:
         type: str

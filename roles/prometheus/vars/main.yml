@@ -22,8 +22,11 @@ __prometheus_rules: >-
      | kraftops.kafka.prometheus_rules(__kafka_model, __prometheus_settings) }}
 __prometheus_grafana: "{{ __kafka_model.monitoring_nodes[inventory_hostname] | default({}) }}"
 __prometheus_grafana_url: >-
-  {{ 'http://' ~ (__prometheus_grafana.address | kraftops.kafka.endpoint(__prometheus_grafana.grafana_port))
+  {{ __prometheus_grafana | kraftops.kafka.grafana_address(
+       grafana_root_url | default(''), grafana_settings.server | default({}) if '%(' in grafana_root_url | default('') else {})
      if __prometheus_grafana else '' }}
+# The promtool of an existing Prometheus knows what its version accepts.
+__prometheus_promtool: "{{ __prometheus_home ~ '/promtool' if prometheus_install | bool else 'promtool' }}"
 # How Prometheus connects to programs with TLS, which some still have when the inventory no longer asks for it. Paths are those of
 # module_utils/_base/monitoring_tls.py.
 __prometheus_tls_config:

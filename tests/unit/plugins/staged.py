@@ -58,3 +58,23 @@ def alertmanager(folder: Path, cluster: str = "", peer: str = "") -> Iterator[st
     finally:
         process.terminate()
         process.wait()
+
+
+@contextmanager
+def serve(program: str, config: Path, *options: str) -> Iterator[str]:
+    """Run Prometheus or Alertmanager with a configuration, and with its data beside that; its address."""
+    address = free_address()
+    storage = "--storage.tsdb.path" if program == "prometheus" else "--storage.path"
+    own = [f"--config.file={config}", f"{storage}={config}.data", f"--web.listen-address={address}"]
+    own += ["--cluster.listen-address="] if program == "alertmanager" else ["--storage.remote.flush-deadline=1s"]
+    process = subprocess.Popen([staged(program, program), *own, *options], stderr=subprocess.DEVNULL)
+    try:
+        limit = time.monotonic() + 60
+        while (answer := _local_http.get_answer(f"http://{address}/-/ready")) is None or answer.status == 503:
+            assert process.poll() is None
+            assert time.monotonic() < limit
+            time.sleep(0.1)
+        yield f"http://{address}"
+    finally:
+        process.terminate()
+        process.wait()

@@ -13,7 +13,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.log_leve
 
 ROOT = Path(__file__).resolve().parents[3]
 ROLES = sorted(path.name for path in (ROOT / "roles").iterdir() if path.is_dir())
-LIMITS = {"kafka": 40}
+LIMITS = {"prometheus": 32, "kafka": 40}
 # A host must say them, or there is a reason why no literal value can stand for "not said".
 WITHOUT_DEFAULT = {
     "grafana": {"grafana_admin_password"},
@@ -21,6 +21,7 @@ WITHOUT_DEFAULT = {
     "kafka_external": {"kafka_external_data_dirs", "kafka_external_password", "kafka_external_roles"},
     # Not said is not the same as empty: an empty dict ends the temporary levels.
     "kafka_log_levels": {"kafka_log_level_override", "kafka_log_report_file"},
+    "prometheus": {"prometheus_existing_password"},
 }
 TYPES = {"str": str, "path": str, "int": int, "float": float, "bool": bool, "list": list, "dict": dict, "raw": object}
 KEY = re.compile(r"([a-z]\w*):")

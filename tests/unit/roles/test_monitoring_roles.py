@@ -19,6 +19,7 @@ from ansible.plugins.filter.core import to_bool
 from ansible_collections.kraftops.kafka.plugins.filter.advertised_address import advertised_address
 from ansible_collections.kraftops.kafka.plugins.filter.endpoint import endpoint
 from ansible_collections.kraftops.kafka.plugins.filter.host_system import host_system
+from ansible_collections.kraftops.kafka.plugins.filter.web_options import web_options
 from ansible_collections.kraftops.kafka.plugins.filter.written_as import written_as
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.monitoring_tls import HOST_FILE, TRUST_FILE
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import Findings
@@ -70,11 +71,13 @@ def render(role: str, template: str, **variables: Any) -> str:
         comment=lambda text: f"# {text}", to_json=json.dumps, combine=combine, bool=to_bool, urlsplit=url_part
     )
     engine.filters["kraftops.kafka.endpoint"] = endpoint
+    engine.filters["kraftops.kafka.web_options"] = web_options
     engine.filters["kraftops.kafka.written_as"] = written_as
     values = {**load(ROLES / role / "defaults" / "main.yml"), "ansible_managed": "test", **variables}
     values["__kafka_model"] = {**PLAIN, **values.get("__kafka_model", {})}
     values.setdefault("__kafka_exporter_address", values.get("kafka_exporter_bind_address"))
     values.setdefault("__mtail_external", {})
+    values.setdefault("__prometheus_added", {"jobs": "", "remote_write": ""})
     return engine.get_template(template).render(values)
 
 

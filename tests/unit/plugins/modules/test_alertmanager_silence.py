@@ -183,6 +183,9 @@ def test_something_else_answers(run_module: Any, web: Any) -> None:
     web.answer = lambda _request: (404, "no such page")
     result = run_module(alertmanager_silence.main, arguments(web.url))
     assert result["note"] == f"{web.url} returned 404: no such page: no alert is silenced."
+    web.answer = lambda _request: (200, "<html>Log in</html>")
+    result = run_module(alertmanager_silence.main, arguments(web.url))
+    assert result["note"].startswith(f"{web.url} returned 200, but not from Alertmanager's API")
 
 
 @pytest.mark.parametrize(

@@ -7,6 +7,7 @@ import grp
 import json
 import os
 import pwd
+import tempfile
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any, Optional
@@ -229,12 +230,24 @@ def test_a_file_that_does_not_change_is_not_checked(folder: Path, run: Run) -> N
     assert run(entry(folder / "a", validate="/bin/false %s"))["changed"] is False
 
 
+@pytest.mark.skipif(os.geteuid() != 0, reason="only root can read as another user")
+def test_a_needed_file_must_be_readable_for_the_program(folder: Path, run: Run) -> None:
+    with tempfile.NamedTemporaryFile(dir="/tmp") as key:
+        wanted = entry(folder / "a", needs=[key.name], read_by="nobody")
+        assert f"names {key.name}, which nobody cannot read; nothing was written" in run(wanted)["msg"]
+        os.chmod(key.name, 0o644)
+        assert run(wanted)["changed_files"] == [f"{folder}/a"]
+
+
 def test_a_missing_checker(folder: Path, run: Run) -> None:
     wanted = entry(folder / "a", validate="/nowhere/checker %s")
     assert run(wanted, check=True)["changed_files"] == [f"{folder}/a"]
     result = run(wanted)
     assert result["failed"]
-    assert result["msg"] == f"{folder}/a: `/nowhere/checker %s` is not installed; nothing was written."
+    assert result["msg"] == (
+        f"{folder}/a: `/nowhere/checker %s` is not installed; nothing was written. "
+        "Install /nowhere/checker on this host, where root can run it."
+    )
     assert names(folder) == []
 
 

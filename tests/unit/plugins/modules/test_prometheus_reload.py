@@ -187,7 +187,10 @@ def test_a_refusal_without_a_journal_is_told_by_the_metrics(
     ("takes", "message"),
     [
         ("nothing", NOT_TAKEN.replace("{said}", "See `journalctl -u prometheus.service` for the reason.")),
-        ("no unit", "prometheus.service could not be reloaded: Unit prometheus.service not found."),
+        (
+            "no unit",
+            "{url}/-/reload returns status 403, and prometheus.service could not be reloaded: Unit prometheus.service not found.",
+        ),
     ],
 )
 def test_a_reload_that_did_not_take(reload: Reload, program: Program, web: Any, takes: str, message: str) -> None:
@@ -202,7 +205,7 @@ def test_a_reload_that_did_not_take(reload: Reload, program: Program, web: Any, 
 def test_a_program_that_can_be_asked_says_itself_why_not(reload: Reload, program: Program, web: Any, name: str) -> None:
     program.name, program.http, program.takes = name, True, "bad"
     result = reload()
-    said = "Its error: failed to reload config: a.yml: no such field"
+    said = "Its error: failed to reload config: a.yml: no such field (status 500)"
     assert result["msg"] == NOT_TAKEN.format(program=name.capitalize(), url=web.url, said=said)
     program.takes = "good"
     assert (reload()["changed"], reload()["changed"], program.asked) == (True, False, ["http", "http"])
@@ -212,7 +215,9 @@ def test_the_metrics_of_another_program(reload: Reload, program: Program, web: A
     """Alertmanager's have its own name, and so has its unit."""
     program.name = "alertmanager"
     assert reload()["changed"] is True
-    assert reload(program="prometheus")["msg"] == f"Prometheus does not answer at {web.url}."
+    assert reload(program="prometheus")["msg"] == (
+        f"{web.url}/metrics returns status 200, but not the metrics of Prometheus. Check which program has this port."
+    )
 
 
 def test_nobody_answers(run_module: Any, files: list[str]) -> None:
