@@ -73,7 +73,7 @@ def test_the_proxy_serves_both_paths_and_the_links_of_an_added_alert(live: Live)
 def test_a_second_prometheus_receives_the_remote_write(live: Live) -> None:
     write(live, "/run/test_receiver.yml", "global: {}\n")
     write(live, "/run/test_receiver_web.yml", json.dumps(RECEIVER_USERS))
-    program = live.run(HOST, "readlink /proc/$(systemctl show --value --property=MainPID prometheus)/exe").strip()
+    program = live.run(HOST, "ls /opt/prometheus/prometheus-*/prometheus").strip()
     options = (
         f"--config.file=/run/test_receiver.yml --web.config.file=/run/test_receiver_web.yml --web.listen-address={RECEIVER} "
         "--storage.tsdb.path=/var/lib/test_receiver --web.enable-remote-write-receiver"
