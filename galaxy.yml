@@ -8,9 +8,8 @@ authors:
 description: Turns an inventory into a running, monitored Apache Kafka cluster in KRaft mode, and keeps operating it safely.
 license_file: LICENSE
 tags: [kafka, kraft, monitoring, prometheus, grafana, database]
-repository: https://github.com/kraftops/kraftops.kafka
-documentation: https://github.com/kraftops/kraftops.kafka/blob/main/README.md
-issues: https://github.com/kraftops/kraftops.kafka/issues
+# The collection has no public address. ansible-lint wants this key, and a Galaxy server wants its value before it publishes.
+repository: ""
 dependencies: {}
 build_ignore:
   - .ansible

@@ -4,8 +4,11 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import Any
+
+from ..module_utils._monitoring.dashboard_links import link_logs
+from ..module_utils._monitoring.dashboards import write_dashboard
 
 DOCUMENTATION = r"""
 name: logs_link
@@ -40,27 +43,14 @@ _value:
   type: str
 """
 
-COUNTED = "/d/kafka-logs?"
-TITLE = "Search the logs of ${__field.labels.instance}"
-
 
 def logs_link(content: str, url: str) -> str:
     """Add a link after each one that leads to the event counts of a node."""
     if not url:
         return content
     board = json.loads(content)
-    for panel in _panels(board.get("panels", [])):
-        links = panel.get("fieldConfig", {}).get("defaults", {}).get("links", [])
-        if any(link["url"].startswith(COUNTED) for link in links):
-            links.append({"title": TITLE, "url": str(url), "targetBlank": True})
-    return json.dumps(board, indent=2, ensure_ascii=False) + "\n"
-
-
-def _panels(panels: list[dict[str, Any]]) -> Iterator[dict[str, Any]]:
-    """Yield all panels, including those in collapsed rows."""
-    for panel in panels:
-        yield panel
-        yield from _panels(panel.get("panels", []))
+    link_logs(board, str(url))
+    return write_dashboard(board)
 
 
 class FilterModule:

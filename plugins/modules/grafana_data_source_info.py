@@ -48,7 +48,7 @@ msg:
   description: The error, or the answer of a working data source.
   returned: always
   type: str
-  sample: "Kafka Prometheus at http://127.0.0.1:9090 does not answer Grafana: connect: connection refused"
+  sample: "Kafka Prometheus at http://127.0.0.1:9090 fails Grafana's test (status 400): connect: connection refused"
 """
 
 from ansible.module_utils.basic import AnsibleModule

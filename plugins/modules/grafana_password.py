@@ -27,6 +27,11 @@ options:
   password: {description: The password., type: str, required: true}
   home: {description: Folder of the installed Grafana., type: path, required: true}
   config: {description: Its configuration file., type: path, required: true}
+  record:
+    description:
+      - For a Grafana that accepts no login with a password. The module then tries none, and sets the password only if it differs from
+        the one in this file, which it writes for its own user alone.
+    type: path
   run_as: {description: The user that owns Grafana's database., type: str, default: grafana}
   timeout: {description: "Seconds that Grafana may take to start, its database included.", type: int, default: 60}
 author: The kraftops.kafka maintainers (@kraftops)

@@ -14,20 +14,17 @@
       account: {name: grafana, home: "{{ grafana_data_dir }}"}
 
     - name: Create the key that Grafana encrypts passwords with
-      when: not grafana_settings.security.secret_key | default('')
+      when: not grafana_settings.get('security', {}).get('secret_key')
       grafana_secret_key: {path: /etc/grafana/secret_key, database: "{{ grafana_data_dir }}/grafana.db"}
       register: __grafana_secret_key
 
 # An existing Grafana may run in a container, so that this host does not have its group.
 - name: Find the group of an existing Grafana
-  when: not __grafana_runs | bool and __grafana_logs_urls | length > 0
+  when: not __grafana_runs | bool and __grafana_has_secrets | bool
   group_info: {name: grafana}
   register: __grafana_group
 
 - name: Write provisioning, dashboards and configuration
-  vars:
-    __grafana_logs_link: "{{ __grafana_logs_link }}"
-    __grafana_runbooks: https://github.com/kraftops/kraftops.kafka/blob/main/docs/runbooks
   config_files:
     directories:
       - {path: "{{ grafana_provisioning_dir | dirname }}"}
@@ -41,20 +38,30 @@
           - {path: /etc/grafana}
           - {path: "{{ grafana_data_dir }}", owner: grafana, group: grafana, mode: "0750"}
     files:
-      - {path: "{{ grafana_provisioning_dir }}/datasources/kafka.yml", template: datasource.yml.j2}
+      - when: not __grafana_prometheus_user
+        path: "{{ grafana_provisioning_dir }}/datasources/kafka.yml"
+        template: datasource.yml.j2
+      # Under another name, because the diff of kafka.yml would show the password when the login is taken out.
+      - when: __grafana_prometheus_user | string | length > 0
+        vars: {__grafana_with_login: true}
+        path: "{{ grafana_provisioning_dir }}/datasources/kafka-login.yml"
+        template: datasource.yml.j2
+        group: "{{ __grafana_secrets_group }}"
+        mode: "0640"
+        sensitive: true
+      - >-
+        {{ grafana_datasources | kraftops.kafka.grafana_data_sources(grafana_provisioning_dir ~ '/datasources', __grafana_secrets_group) }}
       - {path: "{{ grafana_provisioning_dir }}/dashboards/kafka.yml", template: provider.yml.j2}
-      # Alerts on the dashboards link to the same runbooks as those that Prometheus sends.
-      - loop: "{{ query('ansible.builtin.fileglob', __grafana_content ~ '/*.json') | sort }}"
-        path: "{{ grafana_dashboards_dir }}/{{ item | basename }}"
-        content: >-
-          {{ lookup('ansible.builtin.file', item, rstrip=false)
-             | replace(__grafana_runbooks, prometheus_runbook_url | default(__grafana_runbooks, true))
-             | kraftops.kafka.logs_link(__grafana_logs_link) | string }}
+      - >-
+        {{ query('kraftops.kafka.grafana_dashboards', *grafana_dashboard_files, folder=grafana_dashboards_dir,
+                 content_dir=grafana_content_dir, datasources=grafana_datasources, alertmanager=__grafana_alertmanager_url | length > 0,
+                 logs_type=grafana_logs_datasource if __grafana_logs_urls | length > 0 else '', logs_url=__grafana_logs_link,
+                 runbook_url=prometheus_runbook_url | default('', true), root_url=grafana_root_url) }}
       # Without log_shipper_urls the file is removed, and Grafana removes the data source.
       - when: __grafana_logs_urls | length > 0
         path: "{{ grafana_provisioning_dir }}/datasources/kafka-logs.yml"
         template: logs_datasource.yml.j2
-        group: "{{ 'grafana' if __grafana_runs | bool or __grafana_group.exists else 'root' }}"
+        group: "{{ __grafana_secrets_group }}"
         mode: "0640"
         sensitive: true
       - when: __grafana_runs | bool
@@ -67,7 +74,13 @@
             group: grafana
             mode: "0640"
             sensitive: true
-    absent_globs: ["{{ grafana_dashboards_dir }}/*.json", "{{ grafana_provisioning_dir }}/datasources/kafka-logs.yml"]
+    absent_globs:
+      - "{{ grafana_dashboards_dir }}/*.json"
+      - "{{ grafana_provisioning_dir }}/datasources/kafka.yml"
+      - "{{ grafana_provisioning_dir }}/datasources/kafka-login.yml"
+      - "{{ grafana_provisioning_dir }}/datasources/kafka-logs.yml"
+      - "{{ grafana_provisioning_dir }}/datasources/kraftops-*.yml"
+      - "{{ [__grafana_password_record] if __grafana_runs | bool and __grafana_access.login else [] }}"
 
 - stage: service
   when: __grafana_runs | bool
@@ -82,15 +95,18 @@
         timeout: 180
 
     - name: Set the administrator's password
+      when: __grafana_access.administrator
       grafana_password:
         url: "{{ __grafana_url }}"
         user: "{{ __grafana_settings.security.admin_user }}"
         password: "{{ grafana_admin_password | default('') }}"
         home: "{{ __grafana_home }}"
         config: /etc/grafana/grafana.ini
+        record: "{{ '' if __grafana_access.login else __grafana_password_record }}"
 
     # Grafana also starts without its Prometheus plugin or without Prometheus, but then every panel is empty.
     - name: Check that Grafana can query Prometheus
+      when: __grafana_access.login
       grafana_data_source_info:
         url: "{{ __grafana_url }}"
         user: "{{ __grafana_settings.security.admin_user }}"

@@ -64,6 +64,27 @@ const ANSWERS = {
     );
   },
 
+  /** Where the cells of a table lead, by column, and which columns are hidden, if Grafana is served under a path. */
+  async cells({ panel, results, root }) {
+    data.locationUtil.initialize({ config: { appSubUrl: root }, getVariablesUrlParams: () => ({}), getTimeRangeForUrl: () => ({}) });
+    const made = scene([], {});
+    const [frame] = await fields(panel, results, (text, scoped, format) => scenes.sceneGraph.interpolate(made, text, scoped, format));
+    const hidden = ({ config: { custom } }) => (isLazy ? custom?.hideFrom?.viz : custom?.hidden) ?? false;
+    const links = (field) => field.values.map((_value, valueRowIndex) => field.getLinks({ valueRowIndex }).map((link) => link.href));
+    return Object.fromEntries(frame.fields.map((field) => [data.getFieldDisplayName(field, frame), { hidden: hidden(field), links: links(field) }]));
+  },
+
+  /** The words and links that text panels show: Grafana fills in variables, reads the Markdown, and removes HTML that it distrusts. */
+  text({ contents }) {
+    const made = scene([], {});
+    return contents.map((content) => {
+      const page = document.createElement('div');
+      page.innerHTML = data.renderTextPanelMarkdown(scenes.sceneGraph.interpolate(made, content, {}, 'html'));
+      const code = [...page.querySelectorAll('code')].map((part) => part.textContent);
+      return { words: page.textContent, code, links: [...page.querySelectorAll('a')].map((link) => link.getAttribute('href')) };
+    });
+  },
+
   /** Queries with the variables filled in as the data source of Prometheus does, and links as a dashboard does for a line with labels. */
   interpolate({ variables, chosen, queries, links, labels }) {
     const made = scene(variables, chosen);

@@ -4,6 +4,7 @@ import type * as bargauge from '@grafana/schema/dist/esm/raw/composable/bargauge
 import type * as stat from '@grafana/schema/dist/esm/raw/composable/stat/panelcfg/x/StatPanelCfg_types.gen';
 import type * as stateTimeline from '@grafana/schema/dist/esm/raw/composable/statetimeline/panelcfg/x/StateTimelinePanelCfg_types.gen';
 import type * as table from '@grafana/schema/dist/esm/raw/composable/table/panelcfg/x/TablePanelCfg_types.gen';
+import type * as text from '@grafana/schema/dist/esm/raw/composable/text/panelcfg/x/TextPanelCfg_types.gen';
 import type * as timeSeries from '@grafana/schema/dist/esm/raw/composable/timeseries/panelcfg/x/TimeSeriesPanelCfg_types.gen';
 
 /** A type as JSON has it: the members of an enum are their values, and everything may be left out, for Grafana fills in its defaults. */
@@ -46,6 +47,7 @@ export type Board = Omit<Json<Dashboard>, 'panels' | 'annotations' | 'templating
     | Drawn<'bargauge', bargauge.Options, {}>
     | Drawn<'state-timeline', stateTimeline.Options, stateTimeline.FieldConfig>
     | Drawn<'table', TableOptions, table.FieldConfig>
+    | Omit<Drawn<'text', text.Options, {}>, 'fieldConfig'>
     | (Omit<Json<RowPanel>, 'type'> & { type: 'row' })
   )[];
 };

@@ -10,8 +10,9 @@ from typing import Any
 
 import pytest
 
+from tests.grafana.installed import install_dashboards
+
 FOLDER = Path(__file__).parent
-DASHBOARDS = FOLDER.parents[1] / "templates" / "dashboards"
 OPTIONS = {"strict": True, "noEmit": True, "skipLibCheck": True, "module": "preserve", "target": "esnext", "types": []}
 # By default TypeScript finds the newest line under this name.
 OLDEST = {
@@ -37,8 +38,8 @@ def check(libraries: Path, folder: Path, boards: dict[str, str], program: str, p
 
 
 def read_boards() -> dict[str, str]:
-    """Return the text of every dashboard."""
-    return {path.stem: path.read_text(encoding="utf-8") for path in sorted(DASHBOARDS.glob("*.json"))}
+    """Return the text of every dashboard, as the role writes it."""
+    return {name.removesuffix(".json"): text for name, text in install_dashboards().items()}
 
 
 @pytest.mark.parametrize(("program", "paths"), [(EVERY_KEY, {}), (KNOWN_KEYS, OLDEST)], ids=["13", "11"])

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from tests.grafana.client import Grafana
+from tools.dashboards.links import RUNBOOK_LINK
 
 # What the data source itself fills in when it asks, and the groups of a regular expression in label_replace.
 LATER = re.compile(r"\$\{?__(rate_interval|interval|range)\b\}?|\$\d")
@@ -35,7 +36,8 @@ def find_links(board: dict[str, Any]) -> Iterator[str]:
         for override in panel.get("fieldConfig", {}).get("overrides", []):
             configs.append({item["id"]: item["value"] for item in override["properties"]})
         for link in [*panel.get("links", []), *(link for config in configs for link in config.get("links", []))]:
-            yield link["url"]
+            if link["url"] != RUNBOOK_LINK:  # it needs a row of its table, which test_runbooks.py has
+                yield link["url"]
 
 
 def interpolate(grafana: Grafana, board: dict[str, Any], several: Any) -> dict[str, list[str]]:

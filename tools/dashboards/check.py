@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
 from typing import Any
 
 from tools.dashboards import looks
+from tools.dashboards.links import RUNBOOK_LINK
 from tools.dashboards.queries import LABEL_VALUES, VARIABLE, panels
 
 KINDS = {"timeseries", "stat", "table", "bargauge", "state-timeline"}
@@ -212,7 +213,7 @@ def _links(board: Dashboard, offered: Mapping[str, set[str]]) -> Iterator[str]:
                 if not all(f"{{{{{label}}}}}" in legend for legend in legends):
                     yield f"{panel['title']}: link {link['title']!r} names {label}, which its legend does not"
             uid = re.match(r"/d/([\w-]+)\?", link["url"])
-            if not uid and link["url"].startswith("https://"):
+            if link["url"] == RUNBOOK_LINK:
                 continue
             if not uid or uid[1] not in offered:
                 yield f"{panel['title']}: link {link['url']} leads nowhere"

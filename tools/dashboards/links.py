@@ -3,26 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from pathlib import Path
 from typing import Any
-
-import yaml
 
 from tools.dashboards.panels import Dashboard
 
 Link = dict[str, Any]
-_PROMETHEUS = Path(__file__).resolve().parents[2] / "roles" / "prometheus" / "defaults" / "main.yml"
+# The role grafana completes this link and its hidden column (_monitoring/dashboard_links.py), or leads to prometheus_runbook_url.
+RUNBOOK_LABEL, RUNBOOK_COLUMN, RUNBOOK_INDEX = "runbook", "Runbook", "1"
+RUNBOOK_LINK = f"/d/kafka-runbooks?viewPanel=${{__data.fields.{RUNBOOK_COLUMN}.text}}"
 # By label: the dashboard with the details, the selector to set there, and the text of the link.
 OPENS = {
     "instance": ("kafka-logs", "host", "Log events of"),
     "consumergroup": ("kafka-consumers", "group", "Consumer group"),
     "topic": ("kafka-topics", "topic", "Topic"),
 }
-
-
-def runbooks() -> str:
-    """Return the default URL of the runbooks from the role prometheus."""
-    return str(yaml.safe_load(_PROMETHEUS.read_text(encoding="utf-8"))["prometheus_runbook_url"])
 
 
 class Links:
@@ -52,5 +46,5 @@ class Links:
     def of_column(self, label: str) -> Link | None:
         """Return the link for the cells in a column of a table."""
         if label == "alertname":
-            return {"title": "What to do", "url": f"{runbooks()}/${{__value.raw}}.md", "targetBlank": True}
+            return {"title": "What to do", "url": RUNBOOK_LINK, "targetBlank": True}
         return self.of_label(label, "${__value.raw}")

@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
+from tools.dashboards.links import RUNBOOK_LINK
 from tools.dashboards.may_be_empty import MAY_BE_EMPTY
 from tools.dashboards.queries import panels
 from tools.dashboards.screen import FRAME, panel_width, text_width, title_room
@@ -102,11 +103,13 @@ def _table(panel: Panel) -> Iterator[str]:
     names = _headings(panel)
     for name, heading in names.items():
         column = _column(panel, heading)
+        if column.get("custom.hidden"):
+            continue
         if not {"custom.width", "custom.minWidth"} & set(column):
             yield f"its column {heading} is as wide as all others"
         if "noValue" not in column and not column.get("mappings"):
             yield f"an empty cell in its column {heading} has the words of the empty table"
-        if name == "alertname" and "/runbooks/" not in str(column.get("links")):
+        if name == "alertname" and RUNBOOK_LINK not in str(column.get("links")):
             yield "does not lead from an alert to the page that says what to do"
     for target in panel["targets"][1:]:
         if not target["expr"].endswith("* NaN"):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from tools.dashboards.links import RUNBOOK_COLUMN, RUNBOOK_LABEL
 from tools.dashboards.panels import CLUSTER, Panel, Query, States, table
 
 # Labels that an alert may have, most important first.
@@ -32,9 +33,12 @@ def alerts(title: str, description: str, selector: str) -> Panel:
     active = f"(time() - ALERTS_FOR_STATE{{{selector}}}) * ignoring (alertstate) group_right () ALERTS{{{selector}}}"
     joined = f'label_replace(label_join({active}, "where", " ", {names}), "where", "$1", "where", " *(.*?) *")'
     labels = (("alertname", "Alert"), ("alertstate", "State"), ("severity", "Severity"), ("where", "Where"))
-    query = Query(f"max by (alertname, alertstate, severity, where) ({joined})", "Active for", "s")
+    rows = f"max by (alertname, alertstate, severity, where) ({joined})"
+    query = Query(f'label_replace({rows}, "{RUNBOOK_LABEL}", "$1", "alertname", "(.*)")', "Active for", "s")
     return replace(
-        table(title, description, labels, query), states=ALERT_STATES, sort=("State", "Severity", "Active for")
+        table(title, description, (*labels, (RUNBOOK_LABEL, RUNBOOK_COLUMN)), query),
+        states=ALERT_STATES,
+        sort=("State", "Severity", "Active for"),
     )
 
 

@@ -9,7 +9,7 @@ from grafana_foundation_sdk.builders import dashboard as build_dashboard
 from grafana_foundation_sdk.models import common as common_model
 from grafana_foundation_sdk.models import dashboard as model
 
-from tools.dashboards.links import Links
+from tools.dashboards.links import RUNBOOK_INDEX, RUNBOOK_LABEL, Links
 from tools.dashboards.panels import BELOW, CORES, PLAIN, Panel, Query, States, Steps
 from tools.dashboards.screen import text_width
 
@@ -144,6 +144,11 @@ def _table(panel: Panel, links: Links) -> table.Panel:
 
 def _label_column(label: str, panel: Panel, links: Links) -> list[model.DynamicConfigValue]:
     """Return the look of a column of names: as wide as possible, with a filter and links."""
+    if label == RUNBOOK_LABEL:
+        index = {"type": "regex", "options": {"pattern": ".*", "result": {"text": RUNBOOK_INDEX}}}
+        # Grafana 11 knows only the first way to hide a column, and 13 only the second.
+        settings = {"custom.hidden": True, "custom.hideFrom.viz": True, "mappings": [index]}
+        return [model.DynamicConfigValue(name, value) for name, value in settings.items()]
     width = ("custom.width", SHORT_WIDTH) if label in SHORT else ("custom.minWidth", NAMES)
     found = [model.DynamicConfigValue(*width), model.DynamicConfigValue("custom.filterable", True)]
     found.append(model.DynamicConfigValue("noValue", "-"))  # otherwise an empty cell shows the text of the empty table

@@ -60,7 +60,7 @@ exports.use = (data, transformV2, theme, isLazy = true) => {
     });
 
   /** Return the frames of a panel, transformed and with its configuration applied, for the results of its queries. */
-  const fields = async ({ targets, transformations, fieldConfig }, results) => {
+  const fields = async ({ targets, transformations, fieldConfig }, results, replaceVariables = asItIs) => {
     const answered = results.flatMap((result) => frames(result, targets.find((target) => target.refId === result.refId)));
     let series = transformV2({ data: answered }, { targets }, {}).data;
     if (transformations?.length && series.length) {
@@ -68,7 +68,7 @@ exports.use = (data, transformV2, theme, isLazy = true) => {
       series = await new Promise((resolve, reject) => transformed.subscribe({ next: resolve, error: reject }));
     }
     const fieldConfigRegistry = registry(fieldConfig);
-    return data.applyFieldOverrides({ data: series, fieldConfig, fieldConfigRegistry, replaceVariables: asItIs, theme, timeZone: 'utc' });
+    return data.applyFieldOverrides({ data: series, fieldConfig, fieldConfigRegistry, replaceVariables, theme, timeZone: 'utc' });
   };
 
   /** Return the numbers that a panel shows, each with its text and colour. */

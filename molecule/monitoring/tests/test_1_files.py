@@ -61,7 +61,11 @@ def test_every_rule_is_evaluated_without_an_error(prometheus: Prometheus) -> Non
 def test_grafana_gets_the_dashboards_as_they_are(live: Live) -> None:
     output = live.run(live.monitors[0], "sha256sum /etc/grafana/dashboards/kafka/*.json")
     found = {Path(line.split()[1]).name: line.split()[0] for line in output.splitlines()}
-    assert found == {path.name: hashlib.sha256(path.read_bytes()).hexdigest() for path in FOLDER.glob("*.json")}
+    shipped = {path.name: hashlib.sha256(path.read_bytes()).hexdigest() for path in FOLDER.glob("*.json")}
+    # The role derives the runbooks, and adds the ids of their panels to the tables of alerts.
+    completed = {"kafka-monitoring.json", "kafka-overview.json", "kafka-runbooks.json"}
+    assert found.keys() == shipped.keys() | completed
+    assert {name for name in found if found[name] != shipped.get(name)} == completed
 
 
 def test_stacks_that_are_there_already_get_files_and_nothing_else(live: Live) -> None:

@@ -129,7 +129,7 @@ KINDS = {
         grafana_password.ARGUMENTS,
         grafana_password.set_password,
         lambda arguments, result: [f"set the password of {arguments.get('user', 'admin')}: {result['login']}"],
-        halts=lambda result: result["login"] not in ("accepted", "refused, then set"),
+        halts=lambda result: result["login"] not in ("accepted", "refused, then set", grafana_password.NOT_TRIED),
     ),
     "grafana_secret_key": Kind(
         grafana_secret_key.ARGUMENTS,

@@ -24,6 +24,7 @@ ARGUMENTS: dict[str, Any] = {
 NOT_LOADED = ("plugin.notRegistered", "plugin.unavailable")
 # The end of each error message of the Prometheus plugin about a failed query.
 QUERY_FAILED = " - There was an error returned querying the Prometheus API."
+SEE_JOURNAL = "See `journalctl -u grafana` for the reason."
 
 
 class Health(NamedTuple):
@@ -52,14 +53,16 @@ def ask_grafana(params: dict[str, Any], path: str) -> Optional[_local_http.Answe
 def describe_health(source: dict[str, Any], answer: _local_http.Answer) -> Health:
     """Describe Grafana's answer to a health check; `source` is Grafana's definition of the data source."""
     data = read_json(answer)
-    message = str(data.get("message") or f"status {answer.status}")
+    message = str(data.get("message") or "no reason given")
     if answer.status == 200 and data.get("status") == "OK":
         return Health(True, message)
     if data.get("messageId") in NOT_LOADED:
-        plugin = f"Grafana has no working plugin {source.get('type')}, which {source.get('name')} needs ({message})"
-        return Health(False, f"{plugin}. See `journalctl -u grafana` for the reason.")
+        plugin = f"Grafana has no working plugin {source.get('type')}, which {source.get('name')} needs ({message}, status {answer.status})"
+        return Health(False, f"{plugin}. {SEE_JOURNAL}")
     reason = message.replace(QUERY_FAILED, "")
-    return Health(False, f"{source.get('name')} at {source.get('url')} does not answer Grafana: {reason}")
+    return Health(
+        False, f"{source.get('name')} at {source.get('url')} fails Grafana's test (status {answer.status}): {reason}"
+    )
 
 
 def read_health(module: AnsibleModule) -> Health:
@@ -70,9 +73,11 @@ def read_health(module: AnsibleModule) -> Health:
         return Health(False, f"Grafana at {params['url']} does not answer.")
     if source.status in (401, 403):
         module.fail_json(msg=f"Grafana at {params['url']} refuses the user {params['user']} (status {source.status}).")
-    if source.status != 200:
+    if source.status not in (200, 404):
+        return Health(False, f"Grafana at {params['url']} answers with status {source.status}. {SEE_JOURNAL}")
+    if source.status == 404:
         missing = f"Grafana at {params['url']} has no data source {params['uid']} (status {source.status})"
-        return Health(False, f"{missing}. See `journalctl -u grafana` for the reason.")
+        return Health(False, f"{missing}. {SEE_JOURNAL}")
     health = ask_grafana(params, "/health")
     if health is None:
         return Health(

@@ -12,6 +12,8 @@ from typing import Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base import local_http as _local_http
+from .._files.atomic import replace_file
+from .._files.compare import read_bytes
 
 ARGUMENTS: dict[str, Any] = {
     "url": {"type": "str", "required": True},
@@ -19,9 +21,11 @@ ARGUMENTS: dict[str, Any] = {
     "password": {"type": "str", "required": True, "no_log": True},
     "home": {"type": "path", "required": True},
     "config": {"type": "path", "required": True},
+    "record": {"type": "path"},
     "run_as": {"type": "str", "default": "grafana"},
     "timeout": {"type": "int", "default": 60},
 }
+NOT_TRIED = "no login is tried"
 COLOR = re.compile(r"\x1b\[[0-9;]*m")
 # The relevant line in the command's output: `Error: ✗ new password is too short`.
 ERROR = re.compile(r"^Error:\W*(.+)", re.MULTILINE)
@@ -58,8 +62,21 @@ def reset_password(module: AnsibleModule) -> None:
         module.fail_json(msg=f"Grafana rejected the administrator's password: {reason}")
 
 
+def set_without_login(module: AnsibleModule) -> dict[str, Any]:
+    """Set the password if it is not the one that was set last, and return the module's result."""
+    record, password = module.params["record"], module.params["password"]
+    if read_bytes(record) == password.encode():
+        return {"changed": False, "login": NOT_TRIED}
+    if not module.check_mode:
+        reset_password(module)
+        replace_file(record, password, 0o600)
+    return {"changed": True, "login": NOT_TRIED}
+
+
 def set_password(module: AnsibleModule) -> dict[str, Any]:
     """Set the password if the login is refused, and return the module's result."""
+    if module.params["record"]:
+        return set_without_login(module)
     url, user = module.params["url"], module.params["user"]
     status = log_in(module, 0 if module.check_mode else module.params["timeout"])
     if status == 200:

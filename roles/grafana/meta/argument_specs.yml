@@ -32,11 +32,33 @@ argument_specs:
         default: "/etc/grafana/provisioning"
       grafana_dashboards_dir:
         type: str
-        description: "Directory for the dashboards. This role manages it: other files named *.json in it are removed."
+        description: "Directory on the host for the dashboards. This role manages it: other files named *.json in it are removed."
         default: "/etc/grafana/dashboards/kafka"
+      grafana_dashboard_files:
+        type: list
+        elements: str
+        description: >-
+          Dashboards to add to the collection's: absolute patterns of files on the control node. One that was exported for sharing gets
+          its data sources and constants filled in.
+        default: []
+      grafana_datasources:
+        type: list
+        elements: dict
+        description: >-
+          Data sources to add to the collection's, in the form of Grafana's provisioning, such as
+          C([{name: Loki, type: loki, url: "http://loki:3100"}]). A dollar sign stays text. Store passwords in a vault.
+        default: []
       grafana_prometheus_url:
         type: str
         description: URL of Prometheus; empty for the one on this host.
+        default: ""
+      grafana_prometheus_user:
+        type: str
+        description: Account with which Grafana queries Prometheus; empty for prometheus_existing_user, if that is set.
+        default: ""
+      grafana_prometheus_password:
+        type: str
+        description: Password of grafana_prometheus_user. Store it in a vault.
         default: ""
       grafana_scrape_interval:
         type: str
@@ -65,7 +87,7 @@ argument_specs:
         default: ""
       grafana_root_url:
         type: str
-        description: External URL for links; empty for Grafana's default.
+        description: External URL for links, which may have a path; empty for Grafana's default.
         default: ""
       grafana_anonymous_viewers:
         type: bool
@@ -79,7 +101,7 @@ argument_specs:
         default: {}
       grafana_content_dir:
         type: str
-        description: Folder on the control node with the dashboards (*.json); empty for the collection's own.
+        description: Folder on the control node with dashboards (*.json) that replace the collection's. To add some, use grafana_dashboard_files.
         default: ""
       grafana_admin_password:
         type: str

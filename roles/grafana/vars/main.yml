@@ -2,9 +2,10 @@
 __grafana_home: "/opt/grafana/grafana-{{ grafana_version }}"
 # The effective grafana.ini, because users may also set the protocol, address or administrator there.
 __grafana_settings: "{{ __grafana_defaults | combine(grafana_settings, recursive=true) }}"
+__grafana_access: "{{ __grafana_settings | kraftops.kafka.grafana_access }}"
 __grafana_url: >-
   {{ 'http' if __grafana_settings.server.protocol == 'http' else 'https' }}://{{
-     __grafana_settings.server.http_addr | kraftops.kafka.endpoint(__grafana_settings.server.http_port, local=true) }}
+     __grafana_settings.server.http_addr | kraftops.kafka.endpoint(__grafana_settings.server.http_port, local=true) }}{{ __grafana_access.path }}
 __grafana_node: "{{ __kafka_model.monitoring_nodes[inventory_hostname] }}"
 __grafana_prometheus_tls: >-
   {{ __kafka_model.monitoring_tls is not none and __grafana_node.prometheus_install and not grafana_prometheus_url }}
@@ -12,6 +13,7 @@ __grafana_prometheus_url: >-
   {{ grafana_prometheus_url or (('https' if __grafana_prometheus_tls else 'http') ~ '://'
      ~ (prometheus_bind_address | default(__kafka_defaults.prometheus_bind_address)
         | kraftops.kafka.endpoint(__grafana_node.prometheus_port, local=true))) }}
+__grafana_prometheus_user: "{{ grafana_prometheus_user or prometheus_existing_user | default('', true) }}"
 # Grafana reads the certificate and its key itself, but only when it starts.
 __grafana_tls_files: >-
   {{ [__kafka_model.monitoring_tls.trust, __kafka_model.monitoring_tls.certificate] if __kafka_model.monitoring_tls else [] }}
@@ -28,9 +30,16 @@ __grafana_own_alertmanager: >-
 __grafana_alertmanager_url: >-
   {{ __grafana_own_alertmanager if __grafana_own_alertmanager in __kafka_model.alertmanagers
      else __kafka_model.alertmanagers | first | default('') }}
-__grafana_content: "{{ grafana_content_dir or (role_path | dirname | dirname ~ '/templates/dashboards') }}"
+# Grafana's first page is an error if this file is missing.
+__grafana_has_overview: "{{ not grafana_content_dir or (grafana_content_dir ~ '/kafka-overview.json') is file }}"
 # If Grafana's artifact is not available, everything except Grafana itself is set up.
 __grafana_runs: "{{ grafana_install | bool and (__grafana_artifact.available | default(false)) }}"
+__grafana_has_secrets: >-
+  {{ __grafana_logs_urls | length > 0 or grafana_datasources | length > 0 or __grafana_prometheus_user | string | length > 0 }}
+# Without the group grafana, it is root: Grafana's container image runs with that group.
+__grafana_secrets_group: "{{ 'grafana' if __grafana_runs | bool or __grafana_group.exists | default(false) else 'root' }}"
+# Without a login, only this file tells whether the administrator has the password of the inventory.
+__grafana_password_record: /etc/grafana/admin_password.applied
 # Shared with the role log_shipper.
 __grafana_logs_urls: "{{ log_shipper_urls | default([], true) }}"
 __grafana_logs_user: "{{ grafana_logs_user or log_shipper_user | default('', true) }}"
@@ -63,4 +72,4 @@ __grafana_defaults:
   news: {news_feed_enabled: false}
   snapshots: {external_enabled: false}
   log: {mode: console}
-  dashboards: {default_home_dashboard_path: "{{ grafana_dashboards_dir }}/kafka-overview.json"}
+  dashboards: {default_home_dashboard_path: "{{ grafana_dashboards_dir ~ '/kafka-overview.json' if __grafana_has_overview | bool else '' }}"}

@@ -36,15 +36,21 @@ SETTINGS: list[tuple[dict[str, Any], str]] = [
     ({"protocol": "https", "http_port": 3443}, "https://[::1]:3443"),
     ({"protocol": "h2", "http_addr": "fd00::5"}, "https://[fd00::5]:3000"),
     ({"http_addr": ""}, "http://127.0.0.1:3000"),
+    ({"root_url": "https://ops.example.com/grafana/"}, "http://[::1]:3000"),
+    ({"root_url": "https://ops.example.com/grafana/", "serve_from_sub_path": True}, "http://[::1]:3000/grafana"),
+    ({"root_url": "%(protocol)s://%(domain)s:%(http_port)s/a/b", "serve_from_sub_path": "on"}, "http://[::1]:3000/a/b"),
+    ({"serve_from_sub_path": True}, "http://[::1]:3000"),
 ]
 
 
 class Grafana(BaseHTTPRequestHandler):
-    """Answers its administrator, whose name is root."""
+    """Answers its administrator, whose name is root, under the path /grafana."""
 
     def do_GET(self) -> None:
         known = self.headers["Authorization"] == LOGIN
-        status, data = ANSWERS[self.path] if known else (401, {"message": "Invalid username or password"})
+        status, data = (
+            ANSWERS[self.path.partition("/grafana")[2]] if known else (401, {"message": "Invalid username or password"})
+        )
         self.send_response(status)
         self.end_headers()
         self.wfile.write(json.dumps(data).encode())
@@ -68,7 +74,8 @@ def play(port: int) -> list[dict[str, Any]]:
         "ansible.builtin.import_role": {"name": "kraftops.kafka.grafana", "tasks_from": "set_up.yml"},
         "when": False,
     }
-    settings = {"server": {"http_addr": "127.0.0.1", "http_port": port}, "security": {"admin_user": "root"}}
+    own = {"http_addr": "127.0.0.1", "http_port": port, "serve_from_sub_path": True}
+    settings = {"server": own, "security": {"admin_user": "root"}}
     shown = [
         {
             "ansible.builtin.debug": {"msg": "asked: {{ __grafana_url }}"},
@@ -78,6 +85,7 @@ def play(port: int) -> list[dict[str, Any]]:
     ]
     given = {
         "grafana_settings": settings,
+        "grafana_root_url": "https://ops.example.com/grafana/",
         "__grafana_data_source_timeout": 0,
         "__kafka_model": {"monitoring_tls": None},
         "__grafana_artifact": {"available": True},
@@ -110,7 +118,7 @@ def test_prometheus_does_not_answer_grafana(tmp_path: Path, port: int) -> None:
     done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False, timeout=120)
     output = done.stdout + done.stderr
     reason = json.dumps(
-        f"Check that Grafana can query Prometheus: Kafka Prometheus at http://127.0.0.1:9090 does not answer Grafana: {REFUSED}"
+        f"Check that Grafana can query Prometheus: Kafka Prometheus at http://127.0.0.1:9090 fails Grafana's test (status 400): {REFUSED}"
     )
     assert reason in output, output
     assert [line.split("asked: ")[1].strip('"') for line in output.splitlines() if '"msg": "asked: ' in line] == [

@@ -12,7 +12,8 @@ from typing import Any
 
 import pytest
 
-from tools.dashboards import check, metrics, queries, screen
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring import dashboard_links, runbook_dashboard
+from tools.dashboards import check, links, metrics, queries, screen
 from tools.dashboards.may_be_empty import MAY_BE_EMPTY, NOT_ON_3_9, NOT_ON_LARGE, STEADY
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -268,9 +269,12 @@ def test_a_click_on_a_group_opens_it() -> None:
 
 
 def test_an_alert_leads_to_its_page() -> None:
-    url = clicks("kafka-overview", "Alerts")["What to do"]
-    place = url.replace("${__value.raw}", "KafkaNodeDown").split("/blob/main/")[1]
-    assert (ROOT / place).is_file()
+    """The role finds the link and its column by these texts."""
+    assert clicks("kafka-overview", "Alerts")["What to do"] == dashboard_links.RUNBOOK_LINK
+    assert (
+        dashboard_links.RUNBOOK_COLUMN,
+        str(runbook_dashboard.INDEX_ID),
+    ) == (links.RUNBOOK_COLUMN, links.RUNBOOK_INDEX)
 
 
 @pytest.mark.parametrize(

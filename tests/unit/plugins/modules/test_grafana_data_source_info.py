@@ -74,18 +74,18 @@ def test_it_works(ask: Ask) -> None:
 @pytest.mark.parametrize(
     ("health", "message"),
     [
-        (NO_ANSWER, f"Kafka Prometheus at http://127.0.0.1:9090 does not answer Grafana: {REFUSED}"),
+        (NO_ANSWER, f"Kafka Prometheus at http://127.0.0.1:9090 fails Grafana's test (status 400): {REFUSED}"),
         (
             NO_PLUGIN,
-            "Grafana has no working plugin prometheus, which Kafka Prometheus needs (Plugin not registered). See `journalctl -u "
-            "grafana` for the reason.",
+            "Grafana has no working plugin prometheus, which Kafka Prometheus needs (Plugin not registered, status 404). "
+            "See `journalctl -u grafana` for the reason.",
         ),
         (
             DEAD_PLUGIN,
-            "Grafana has no working plugin prometheus, which Kafka Prometheus needs (Plugin unavailable). See `journalctl -u grafana` "
-            "for the reason.",
+            "Grafana has no working plugin prometheus, which Kafka Prometheus needs (Plugin unavailable, status 500). "
+            "See `journalctl -u grafana` for the reason.",
         ),
-        ((502, {}), "Kafka Prometheus at http://127.0.0.1:9090 does not answer Grafana: status 502"),
+        ((502, {}), "Kafka Prometheus at http://127.0.0.1:9090 fails Grafana's test (status 502): no reason given"),
     ],
 )
 def test_why_it_does_not(ask: Ask, health: tuple[int, dict[str, Any]], message: str) -> None:
@@ -101,6 +101,12 @@ def test_not_provisioned(ask: Ask, web: Any) -> None:
     )
     result = ask(grafana)
     assert (result["healthy"], result["msg"]) == (False, expected)
+
+
+def test_an_error_of_grafana_is_no_missing_data_source(ask: Ask, web: Any) -> None:
+    grafana = Grafana(WORKS)
+    grafana.source = (500, {})
+    assert ask(grafana)["msg"].startswith(f"Grafana at {web.url} answers with status 500.")
 
 
 def test_it_waits_until_prometheus_has_started(ask: Ask) -> None:

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import base64
+from pathlib import Path
 from typing import Any
 
 import pytest
 from ansible.module_utils import basic
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._steps.compare import KINDS
 from ansible_collections.kraftops.kafka.plugins.modules import grafana_password
 
 WANTED = "correct horse"
@@ -105,3 +107,33 @@ def test_another_answer_is_no_wrong_password(run_module: Any, web: Any, argument
 def test_nobody_answers_in_check_mode(run_module: Any, arguments: Any) -> None:
     result = run_module(grafana_password.main, {**arguments, "url": "http://127.0.0.1:1"}, check=True)
     assert (result["changed"], result["login"]) == (True, "nothing answers")
+
+
+def test_without_a_login_each_password_is_set_once(
+    run_module: Any, monkeypatch: Any, web: Any, arguments: Any, tmp_path: Path
+) -> None:
+    asked: list[Any] = []
+    web.answer = lambda request: asked.append(request) or (401, "{}")
+    grafana, record = Grafana("old"), tmp_path / "applied"
+    install(monkeypatch, grafana)
+
+    def run(password: str, check: bool = False) -> tuple[bool, int]:
+        result = run_module(
+            grafana_password.main, {**arguments, "password": password, "record": str(record)}, check=check
+        )
+        assert not KINDS["grafana_password"].halts(result)
+        return result["changed"], grafana.calls
+
+    assert [run(WANTED, check=True), run(WANTED), run(WANTED), run("next")] == [
+        (True, 0),
+        (True, 1),
+        (False, 1),
+        (True, 2),
+    ]
+    assert (grafana.password, asked, record.stat().st_mode & 0o777) == ("next", [], 0o600)
+
+
+def test_a_rejected_password_is_not_recorded(run_module: Any, monkeypatch: Any, arguments: Any, tmp_path: Path) -> None:
+    install(monkeypatch, Grafana("old", error=REFUSED))
+    assert run_module(grafana_password.main, {**arguments, "record": str(tmp_path / "applied")})["failed"]
+    assert not (tmp_path / "applied").exists()
