@@ -124,7 +124,8 @@ def filled(value: Any, values: dict[str, Any], length: int) -> str:
 
 def base_jobs(rules: list[Rule]) -> Iterator[Job]:
     """Yield the tests of the shipped rules."""
-    shipped = {rule["alert"]: rule for rule in rules if "alert" in rule}
+    # Of an alert with several severities, the first rule has its own.
+    shipped = {rule["alert"]: rule for rule in reversed(rules) if "alert" in rule}
     for alert, case in cases().items():
         yield Job(alert, needed(alert, rules), test_groups(alert, case, shipped[alert]))
 
@@ -133,11 +134,10 @@ def mutants(rules: list[Rule]) -> Iterator[Job]:
     """Yield the same tests on rules of which one number is wrong; each must be red."""
     jobs = {job.name: job for job in base_jobs(rules)}
     for job in jobs.values():
-        (own,) = (rule for rule in job.rules if "alert" in rule)
-        if "for" in own:
-            for factor in FACTORS:
-                wrong = {**own, "for": text.scale_duration(own["for"], factor)}
-                yield Job(f"{job.name} for x {factor}", replaced(job.rules, [wrong]), job.tests)
+        holding = [rule for rule in job.rules if "for" in rule]
+        for factor in FACTORS if holding else ():
+            wrong = [{**rule, "for": text.scale_duration(rule["for"], factor)} for rule in holding]
+            yield Job(f"{job.name} for x {factor}", replaced(job.rules, wrong), job.tests)
     for key, entry in rule_render.thresholds().items():
         for factor in FACTORS:
             content = rule_render.sources()[entry["file"]]

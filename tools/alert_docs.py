@@ -12,7 +12,8 @@ OUTPUT = rule_render.ROOT / "docs" / "alerts.md"
 HEAD = """# Alerts
 
 `prometheus_alert_profile: core` (the default) contains the alerts that matter to someone on call; `full` contains all of them. Each alert
-shows its value and links to its [runbook](runbooks) and to a dashboard.
+shows its value, carries the first step of its [runbook](runbooks) in the annotation `first_step`, and links to that runbook and to a
+dashboard.
 
 Severities: `critical` pages someone, `warning` can wait for working hours, `info` is for information, and `none` is the Watchdog, which
 always fires.
@@ -20,6 +21,26 @@ always fires.
 "Since" is the first Kafka release line with the metrics that an alert needs. It never fires on older ones: {late}.
 
 `python -m tools.alert_docs` generates this page from `templates/rules`.
+
+## Consumer groups
+
+A partition counts only if its lag is above `lag_ignored`, and if the group is not waiting for an open transaction there. A group pages
+as stalled about 20 minutes after its last commit, so one that commits every ten minutes is never even pending.
+
+Critical alerts are only warnings for a group that looks abandoned: one that has not advanced in three five-minute steps of the last day,
+or, if it has members, not at all. `kafka_consumer_policies` declares what the rules cannot see. The first policy that matches a group
+and topic applies:
+
+| key | effect on the alerts |
+| --- | --- |
+| `max_pause` | Lag alerts are quiet until messages have waited longer than this. The group never counts as abandoned. |
+| `severity` | `warning` or `info` is the highest severity of the group's alerts. With `critical`, it never counts as abandoned. |
+| `ignore` | The group raises no alert, and stays on the dashboards. |
+
+Alerts about lost data also fire during a pause. Prometheus must keep its data for longer than the longest `max_pause`.
+
+Share groups have alerts from Kafka 4.2 on, which reports their lag. Applications that commit no offsets, such as Spark Structured
+Streaming, have none.
 
 ## Thresholds
 
@@ -39,7 +60,8 @@ TAIL = """
    the file and write `[[ its_name ]]`. Write a duration in seconds as `[[ seconds 5m ]]`. Compare counts with `kafka:node:expected`,
    `kafka:brokers:expected`, `kafka:controllers:expected` or `kafka:cluster:expected`, never with the number of nodes that report.
 2. Add its cases to `tests/unit/rules/cases/<topic>.yml`: it fires just above the threshold and is quiet just below it.
-3. Write its runbook `docs/runbooks/<Alert>.md`: meaning, impact, look at, do.
+   For an alert about consumers, also add a healthy application and its fault to `tests/unit/rules/applications/patterns.yml`.
+3. Write its runbook `docs/runbooks/<Alert>.md`: meaning, impact, look at, do. The first item of "Look at" becomes `first_step`.
 4. Run `python -m tools.alert_docs`, then `tools/promtool-check` and `pytest tests/unit/rules`; they report what is missing.
 
 Plain Prometheus rule files are used unchanged, in every profile.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -30,8 +31,8 @@ CLUSTERS = {
 }
 
 
-def model() -> dict[str, Any]:
-    """Return the model of both clusters, as the inventory would give it."""
+def model(policies: Sequence[Mapping[str, Any]] = ()) -> dict[str, Any]:
+    """Return the model of both clusters, as an inventory with these consumer policies would give it."""
     members = [(name, *node) for name, nodes in CLUSTERS.items() for node in nodes]
     groups = {
         "kafka": [name for _cluster, name, _id, _role in members],
@@ -40,16 +41,25 @@ def model() -> dict[str, Any]:
         "monitoring": [],
     }
     hostvars = {
-        name: {"inventory_hostname": name, "kafka_cluster_name": cluster, "kafka_node_id": node_id}
+        name: {
+            "inventory_hostname": name,
+            "kafka_cluster_name": cluster,
+            "kafka_node_id": node_id,
+            "kafka_consumer_policies": list(policies),
+        }
         for cluster, name, node_id, _role in members
     }
-    found: dict[str, Any] = inventory_check(groups, hostvars)["model"]
+    checked = inventory_check(groups, hostvars)
+    wrong = [problem for problem in checked["problems"] if problem["variable"].startswith("kafka_consumer_policies")]
+    if wrong:
+        raise ValueError(wrong)
+    found: dict[str, Any] = checked["model"]
     return found
 
 
-def sources() -> dict[str, str]:
+def sources(folder: Path = RULES) -> dict[str, str]:
     """Return the text of every source."""
-    return {path.name: path.read_text(encoding="utf-8") for path in sorted(RULES.glob("*.yml"))}
+    return {path.name: path.read_text(encoding="utf-8") for path in sorted(folder.glob("*.yml"))}
 
 
 def defaults() -> dict[str, Any]:
@@ -73,9 +83,11 @@ def settings(**changes: Any) -> dict[str, Any]:
     return {**given, **changes}
 
 
-def render(files: dict[str, str] | None = None, **changes: Any) -> dict[str, Any]:
+def render(
+    files: dict[str, str] | None = None, policies: Sequence[Mapping[str, Any]] = (), **changes: Any
+) -> dict[str, Any]:
     """Return what the filter makes of the sources."""
-    return prometheus_rules(files or sources(), model(), settings(**changes))
+    return prometheus_rules(files or sources(), model(policies), settings(**changes))
 
 
 def rules(rendered: dict[str, Any]) -> list[dict[str, Any]]:

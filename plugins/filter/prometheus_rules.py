@@ -4,10 +4,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 from typing import Any
 
 from ..module_utils._base.problems import Findings, format_finding
 from ..module_utils._base.untag import untag_value
+from ..module_utils._inventory.dashboard_files import read_runbooks
 from ..module_utils._model.model import from_plain
 from ..module_utils._monitoring import rule_settings as _rule_settings
 from ..plugin_utils import _rule_files
@@ -20,7 +22,7 @@ extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Sets the thresholds from the inventory in the collection's rules, omits rules that are not in the profile, adds the nodes that the
-    inventory expects, and scales all durations.
+    inventory expects and its consumer policies, and scales all durations.
 positional: model, settings
 options:
   _input:
@@ -62,7 +64,7 @@ def prometheus_rules(
     parsed = _rule_files.parse({str(name): str.__str__(text) for name, text in sources.items()})
     chosen = _rule_settings.check_settings(given, _rule_files.thresholds(parsed), findings)
     pace = _rule_settings.scale_pace(given, chosen.scale, findings)
-    files = _rule_files.rule_files(parsed, from_plain(model), chosen, findings)
+    files = _rule_files.rule_files(parsed, from_plain(model), replace(chosen, runbooks=read_runbooks()), findings)
     messages = findings.plain()
     return {"files": files, **pace, **messages, "lines": [format_finding(problem) for problem in messages["problems"]]}
 

@@ -3,13 +3,14 @@
 
 A source is a rule file with a few keys more: `thresholds` at its top; in an alert `profile`, `severity`, `since`, `dashboard`,
 `summary` and `description` instead of labels and annotations; `each: cluster | external | node` in a rule that stands for one of each in
-the inventory, so that what should be there is known also when nothing reports. A file without them is taken as it is.
+the inventory, so that what should be there is known also when nothing reports. `each: pause` stands for each declared pause of
+consumers, and `each: severity` for each severity that policies give an alert. A file without these keys is taken as it is.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 import yaml
@@ -17,8 +18,11 @@ import yaml
 from ..module_utils._base.problems import Findings
 from ..module_utils._model.external import ExternalNode
 from ..module_utils._model.model import Model, Node
+from ..module_utils._monitoring import rule_policies
 from ..module_utils._monitoring import rule_text as text
+from ..module_utils._monitoring.rule_first_step import find_first_step
 from ..module_utils._monitoring.rule_settings import Settings
+from ..module_utils._monitoring.runbook_links import link_runbook
 from ._yaml import load_yaml
 
 CORE, FULL = "core", "full"
@@ -50,6 +54,8 @@ def thresholds(sources: list[Source]) -> dict[str, dict[str, Any]]:
 
 def rule_files(sources: list[Source], model: Model, settings: Settings, findings: Findings) -> dict[str, str]:
     """Return the text of each rule file; files that are left without a rule are left out."""
+    declared = rule_policies.write_declared(rule_policies.collect_policies(model))
+    settings = replace(settings, values={**declared, **settings.values})
     files = {}
     for source in sources:
         groups = []
@@ -80,17 +86,32 @@ def _made(
     if rule.get("needs") and not settings.values.get(rule["needs"]):
         return
     try:
-        for labels, values in _each(rule.get("each", ""), model):
+        for labels, values in _each(rule, model):
             yield _one(rule, labels, {**settings.values, **values}, settings)
     except text.UnknownNameError as name:
         where = ("", f"{source.name}: {rule.get('alert') or rule.get('record')}")
         findings.problem(where, None, f"[[ {name} ]] is no threshold", "Declare it under `thresholds` of a rule file")
 
 
-def _each(kind: str, model: Model) -> Iterator[tuple[dict[str, str], dict[str, Any]]]:
-    """Yield labels and values of every cluster or node; of nothing, once, for an ordinary rule."""
+def _each(rule: Mapping[str, Any], model: Model) -> Iterator[tuple[dict[str, str], dict[str, Any]]]:
+    """Yield labels and values of each rule that a rule stands for; of nothing, once, for an ordinary rule."""
+    kind = rule.get("each", "")
     if not kind:
         yield {}, {}
+    elif kind == "pause":
+        for values in rule_policies.list_pauses(rule_policies.collect_policies(model)):
+            yield {"max_pause": values["pause"]}, values
+    elif kind == "severity":
+        for severity, clause in rule_policies.split_by_severity(
+            rule["severity"], rule_policies.collect_policies(model)
+        ):
+            yield {"severity": severity}, {"with_this_severity": clause}
+    else:
+        yield from _each_in_inventory(kind, model)
+
+
+def _each_in_inventory(kind: str, model: Model) -> Iterator[tuple[dict[str, str], dict[str, Any]]]:
+    """Yield labels and values of every cluster or node."""
     nodes = model.monitored_nodes
     for name, cluster in model.monitored_clusters.items():
         if kind == "cluster" or (kind == "external" and name in model.external_clusters):
@@ -120,19 +141,22 @@ def _one(
         if key in fields:
             fields[key] = text.scale_duration(fields[key], settings.scale)
     severity = {"severity": rule["severity"]} if "severity" in rule else {}
-    joined = {**labels, **severity, **fields.pop("labels", {})}
+    joined = {**severity, **labels, **fields.pop("labels", {})}
     notes = {**_annotations(rule, values, settings), **fields.pop("annotations", {})}
     return {**fields, **({"labels": joined} if joined else {}), **({"annotations": notes} if notes else {})}
 
 
 def _annotations(rule: Mapping[str, Any], values: Mapping[str, Any], settings: Settings) -> dict[str, str]:
-    """Return what an alert says, where its runbook page is, and which dashboard shows it."""
+    """Return what an alert says, its first step, where its runbook is, and which dashboard shows it."""
     if "summary" not in rule:
         return {}
     notes = {
         key: text.fill_placeholders(rule[key], values, settings.scale).strip() for key in ("summary", "description")
     }
-    notes["runbook_url"] = f"{settings.runbook_url.rstrip('/')}/{rule['alert']}.md"
+    runbook = settings.runbooks.get(rule["alert"], "")
+    # Grafana has only the collection's runbooks; a folder that the user serves may have others.
+    link = link_runbook(rule["alert"], settings.runbook_url, settings.dashboard_url if runbook else "")
+    notes |= {key: value for key, value in (("first_step", find_first_step(runbook)), ("runbook_url", link)) if value}
     if settings.dashboard_url:
         base = settings.dashboard_url.rstrip("/")
         notes["dashboard"] = f"{base}/d/{rule['dashboard']}?var-cluster={{{{ $labels.cluster }}}}"

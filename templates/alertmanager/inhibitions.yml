@@ -35,7 +35,7 @@
   equal: [cluster]
   hides: [KafkaUnderReplicatedPartitions, KafkaAtMinIsrPartitions, KafkaFailedProduceRequests]
 
-# The lag of a stalled group grows.
+# The lag of a stalled group grows. Policies lower all alerts of a group in a topic alike, so this one never hides a more severe one there.
 - source: KafkaConsumerStalled
   equal: [cluster, consumergroup, topic]
   hides: [KafkaConsumerLagHigh, KafkaConsumerLagGrowing, KafkaConsumerBehind15m, KafkaConsumerPartitionStuck]

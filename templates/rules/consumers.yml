@@ -1,10 +1,21 @@
 ---
-# Groups that read too slowly, have stopped, or are about to lose messages. All but two alerts use the records of offsets.yml, so they work
-# with either lag exporter, with both at once, and with groups of the new protocol (KIP-848), whose members the exporters do not see. They
-# also work while partitions are not visible: `last_over_time(x[5m]) or x:seen`, explained there. keep_firing_for would not help: it bridges
-# gaps only for alerts that already fire, not while `for` is running.
+# Groups that read too slowly, have stopped, or are about to lose messages. The records of offsets.yml make these rules work with either lag
+# exporter, with both at once, and with share groups. No rule requires members: the exporters see none for the new protocol (KIP-848),
+# streams groups, share groups and manual assignment.
+#
+# `last_over_time(x[5m])` bridges the time in which a partition is not visible. keep_firing_for would not help: it bridges gaps only for
+# alerts that already fire, not while `for` is running.
+#
+# kafka:consumer:… has a series for each group and topic, like kafka:group_topic:…, but is for alerts: it covers the visible partitions.
+#
+# The time that a healthy group may take is in the expressions and not in `for`, so that no critical alert is pending between its commits.
+#
+# kafka_consumer_policies provides declared_pauses, declared_severities, and the rules with `each` (_monitoring/rule_policies.py).
 thresholds:
-  lag_ignored: {default: 1, unit: messages, says: "lag of one partition to ignore: manual commits never include a transaction marker at its end"}
+  lag_ignored:
+    default: 10
+    unit: messages
+    says: "lag of one partition to ignore: transaction markers and aborted records at its end are never delivered"
   lag_messages: {default: 100000, unit: messages, says: lag of a group in a topic}
   lag_growing_messages: {default: 1000, unit: messages, says: lag below which growth is ignored}
   lag_growth: {default: 1.2, unit: times, says: "current lag, as a multiple of the lag half an hour ago"}
@@ -14,17 +25,112 @@ thresholds:
 groups:
   - name: kafka_consumers
     rules:
+      # The lag that alerts count. A group that has read up to an open transaction cannot read on, and gets five minutes after its end.
+      - record: kafka:group_partition:backlog
+        expr: >-
+          last_over_time(kafka:group_partition:lag[5m]) > [[ lag_ignored ]]
+          unless (min_over_time(kafka:topic_partition:last_stable[5m])
+          - on (cluster, topic, partition) group_right () last_over_time(kafka:group_partition:committed[5m])) >= 0 <= [[ lag_ignored ]]
+      - record: kafka:consumer:backlog
+        expr: sum by (cluster, consumergroup, topic) (kafka:group_partition:backlog)
+      - record: kafka:group_partition:backlog_start
+        expr: last_over_time(kafka:group_partition:committed[5m]) and kafka:group_partition:backlog
+      # The messages that have waited for 15 minutes. The lag does not tell: it may be an old marker and a new burst. A head that was higher
+      # belongs to a topic of the same name that was deleted.
+      - record: kafka:group_partition:waiting15m
+        expr: >-
+          (last_over_time(kafka:topic_partition:head[5m] offset 15m) <= last_over_time(kafka:topic_partition:head[5m]))
+          - on (cluster, topic, partition) group_right () kafka:group_partition:backlog_start > [[ lag_ignored ]]
+
+      # Exists if the group has committed a higher offset within five minutes.
+      - record: kafka:consumer:advanced5m
+        expr: >-
+          group by (cluster, consumergroup, topic) (kafka:group_partition:committed
+          > (last_over_time(kafka:group_partition:committed[5m] offset 5m) or min_over_time(kafka:group_partition:committed[5m])))
+      # In klag-exporter's states, 0 is Unknown, 4 is Dead and 5 is Empty.
+      - record: kafka:group:has_members
+        expr: >-
+          max by (cluster, consumergroup) (last_over_time(kafka_consumergroup_members[5m]) > bool 0
+          or label_replace((last_over_time(kafka_consumergroup_group_state[5m]) > 0 != 4) != bool 5, "consumergroup", "$1", "group", "(.*)"))
+      # A group is in use if it has advanced in three five-minute steps of the last day, or at all if it has members.
+      - record: kafka:consumer:abandoned
+        expr: >-
+          group by (cluster, consumergroup, topic) (kafka:consumer:backlog)
+          unless (count_over_time(kafka:consumer:advanced5m[1d:5m]) or kafka:consumer:advanced5m)
+          >= on (cluster, consumergroup) group_left ()
+          (kafka:group:has_members == 1 or 3 * group by (cluster, consumergroup) (kafka:consumer:backlog))
+
+      - record: kafka:consumer:known
+        needs: declared_severities
+        expr: group by (cluster, consumergroup, topic) (kafka:group_partition:committed or kafka:group_partition:lag)
+      - record: kafka:consumer:max_pause_seconds
+        needs: declared_pauses
+        expr: ([[ declared_pauses ]]) > 0
+      - record: kafka:consumer:declared_severity
+        needs: declared_severities
+        expr: ([[ declared_severities ]]) >= 0
+      # The highest severity of a group's alerts in a topic, if it has a limit: 0 none, 1 info, 2 warning, 3 critical.
+      - record: kafka:consumer:severity_limit
+        expr: kafka:consumer:declared_severity or 2 * kafka:consumer:abandoned
+
+      # The messages that have waited for longer than the group may pause: 15 minutes, unless a policy says otherwise.
+      - record: kafka:group_partition:overdue
+        expr: kafka:group_partition:waiting15m unless on (cluster, consumergroup, topic) kafka:consumer:max_pause_seconds
+      - record: kafka:group_partition:overdue
+        each: pause
+        expr: >-
+          (last_over_time(kafka:topic_partition:head[15m] offset [[ pause ]]) <= last_over_time(kafka:topic_partition:head[5m]))
+          - on (cluster, topic, partition) group_right () kafka:group_partition:backlog_start > [[ lag_ignored ]]
+          [[ with_this_pause ]]
+      # Of the topics with such messages, the partitions in which the group's offset has changed within the same time.
+      - record: kafka:group_partition:moved
+        expr: >-
+          last_over_time(kafka:group_partition:committed[5m]) and on (cluster, consumergroup, topic) kafka:group_partition:overdue
+          unless last_over_time(kafka:group_partition:committed[5m]) == last_over_time(kafka:group_partition:committed[5m] offset 15m)
+          unless on (cluster, consumergroup, topic) kafka:consumer:max_pause_seconds
+      - record: kafka:group_partition:moved
+        each: pause
+        expr: >-
+          last_over_time(kafka:group_partition:committed[5m]) and on (cluster, consumergroup, topic) kafka:group_partition:overdue
+          unless last_over_time(kafka:group_partition:committed[5m])
+          == last_over_time(kafka:group_partition:committed[15m] offset [[ pause ]])
+          [[ with_this_pause ]]
+      # This includes the time in which a job works off what has come in during its pause.
+      - record: kafka:consumer:pausing
+        needs: declared_pauses
+        expr: kafka:consumer:max_pause_seconds unless on (cluster, consumergroup, topic) kafka:group_partition:overdue
+
+      # A group that keeps up can be at the oldest message too, if retention is short or records are deleted once they are read. So the
+      # distance to data loss only counts if the group has not come within two minutes of the head for 15 minutes. Kafka Streams deletes
+      # what it has read from its repartition topics, which have no retention.
+      - record: kafka:group_partition:waiting2m
+        expr: >-
+          (last_over_time(kafka:topic_partition:head[5m] offset 2m) <= last_over_time(kafka:topic_partition:head[5m]))
+          - on (cluster, topic, partition) group_right () kafka:group_partition:backlog_start > [[ lag_ignored ]]
+      - record: kafka:consumer:trailing
+        expr: >-
+          group by (cluster, consumergroup, topic) (kafka:group_partition:waiting2m)
+          or 0 * group by (cluster, consumergroup, topic) (kafka:group_partition:committed)
+      - record: kafka:consumer:backlog_headroom:ratio
+        expr: >-
+          min by (cluster, consumergroup, topic) (
+          ((kafka:group_partition:backlog_start{topic!~".*-repartition"} and kafka:group_partition:waiting2m)
+          - on (cluster, topic, partition) group_left () (last_over_time(kafka:topic_partition:oldest[5m]) > 0))
+          / on (cluster, topic, partition) group_left ()
+          (last_over_time(kafka:topic_partition:head[5m]) - last_over_time(kafka:topic_partition:oldest[5m]) > 0))
+          and min_over_time(kafka:consumer:trailing[15m]) == 1 and last_over_time(kafka:consumer:trailing[1h] offset 15m)
+
       - alert: KafkaConsumerBehind15m
         profile: core
         severity: warning
+        each: severity
         since: "3.9"
         dashboard: kafka-consumers
         expr: >-
-          (last_over_time(kafka:group_topic:lag_older_than_seconds{le="900"}[5m])
-          or kafka:group_topic:lag_older_than_seconds:seen{le="900"}) > 0
-          and on (cluster, consumergroup, topic)
-          (last_over_time(kafka:group_topic:lag_partition_max[5m]) or kafka:group_topic:lag_partition_max:seen) > [[ lag_ignored ]]
+          count by (cluster, consumergroup, topic) (kafka:group_partition:waiting15m)
+          unless kafka:consumer:pausing [[ with_this_severity ]]
         for: 5m
+        labels: {le: "900"}
         summary: "{{ $labels.consumergroup }} is more than 15 minutes behind in {{ $labels.topic }}"
         description: >-
           In {{ $value }} partitions of {{ $labels.topic }}, group {{ $labels.consumergroup }} has not yet reached the position that was the
@@ -32,9 +138,10 @@ groups:
       - alert: KafkaConsumerLagHigh
         profile: full
         severity: warning
+        each: severity
         since: "3.9"
         dashboard: kafka-consumers
-        expr: (last_over_time(kafka:group_topic:lag[5m]) or kafka:group_topic:lag:seen) > [[ lag_messages ]]
+        expr: kafka:consumer:backlog > [[ lag_messages ]] unless kafka:consumer:pausing [[ with_this_severity ]]
         for: 15m
         summary: "{{ $labels.consumergroup }} has a high lag in {{ $labels.topic }}"
         description: >-
@@ -42,13 +149,18 @@ groups:
       - alert: KafkaConsumerLagGrowing
         profile: core
         severity: warning
+        each: severity
         since: "3.9"
         dashboard: kafka-consumers
+        # The lag of the partitions that are visible (:seen) only stands in for a total that has been missing for five minutes. A group that
+        # reaches the head at each of its rare commits is not falling behind, even if more traffic has raised its lag.
         expr: >-
-          (last_over_time(kafka:group_topic:lag[5m]) or kafka:group_topic:lag:seen) > [[ lag_growing_messages ]]
+          kafka:consumer:backlog > [[ lag_growing_messages ]]
           and (last_over_time(kafka:group_topic:lag[5m]) or kafka:group_topic:lag:seen)
           > [[ lag_growth ]] * (last_over_time(kafka:group_topic:lag[5m] offset 30m) or kafka:group_topic:lag:seen offset 30m)
           and (deriv(kafka:group_topic:lag[15m]) or deriv(kafka:group_topic:lag:seen[15m])) > 0
+          unless kafka:consumer:trailing == 0
+          unless kafka:consumer:pausing [[ with_this_severity ]]
         for: 15m
         summary: "{{ $labels.consumergroup }} is falling behind in {{ $labels.topic }}"
         description: >-
@@ -57,43 +169,43 @@ groups:
       - alert: KafkaConsumerStalled
         profile: core
         severity: critical
+        each: severity
         since: "3.9"
         dashboard: kafka-consumers
-        # A group unused for a day does not page anyone; KafkaConsumerBehind15m still reports it.
         expr: >-
-          (last_over_time(kafka:group_topic:lag_partition_max[5m]) or kafka:group_topic:lag_partition_max:seen) > [[ lag_ignored ]]
-          and (last_over_time(kafka:group_topic:messages_consumed:rate5m[5m]) or kafka:group_topic:messages_consumed:rate5m:seen) == 0
-          and max_over_time(kafka:group_topic:messages_consumed:rate5m[1d:5m]) > 0
-        for: 15m
+          max by (cluster, consumergroup, topic) (kafka:group_partition:overdue)
+          unless on (cluster, consumergroup, topic) kafka:group_partition:moved [[ with_this_severity ]]
+        for: 5m
         summary: "{{ $labels.consumergroup }} has stopped reading {{ $labels.topic }}"
         description: >-
           Group {{ $labels.consumergroup }} has stopped committing in {{ $labels.topic }}. At least {{ $value | humanize }} messages are
           waiting in its worst partition.
       - alert: KafkaConsumerPartitionStuck
-        profile: full
+        profile: core
         severity: warning
+        each: severity
         since: "3.9"
         dashboard: kafka-consumers
         expr: >-
-          (last_over_time(kafka:group_partition:lag[5m]) > [[ lag_ignored ]] and changes(kafka:group_partition:committed[20m]) == 0)
-          and on (cluster, consumergroup, topic)
-          (last_over_time(kafka:group_topic:messages_consumed:rate5m[5m]) or kafka:group_topic:messages_consumed:rate5m:seen) > 0
+          max by (cluster, consumergroup, topic, partition) (kafka:group_partition:overdue)
+          unless on (cluster, consumergroup, topic, partition) kafka:group_partition:moved
+          and on (cluster, consumergroup, topic) kafka:group_partition:moved [[ with_this_severity ]]
         for: 10m
         summary: "{{ $labels.consumergroup }} is stuck in partition {{ $labels.partition }} of {{ $labels.topic }}"
         description: >-
-          Group {{ $labels.consumergroup }} has committed nothing in partition {{ $labels.partition }} of {{ $labels.topic }} for 20
-          minutes, while it advances in other partitions. {{ $value | humanize }} messages are waiting.
+          Group {{ $labels.consumergroup }} has stopped committing in partition {{ $labels.partition }} of {{ $labels.topic }}, while it
+          advances in other partitions. At least {{ $value | humanize }} messages are waiting.
       - alert: KafkaConsumerGroupEmpty
         profile: full
         severity: warning
+        each: severity
         since: "3.9"
         dashboard: kafka-consumers
-        # The exporter never sees members of a KIP-848 group, so the alert also requires that nothing is consumed.
+        # A group may read without visible members, so the alert also requires that nothing is consumed.
         expr: >-
-          sum by (cluster, consumergroup) (last_over_time(kafka:group_topic:lag[5m]) or kafka:group_topic:lag:seen) > [[ lag_ignored ]]
-          and sum by (cluster, consumergroup)
-          (last_over_time(kafka:group_topic:messages_consumed:rate5m[5m]) or kafka:group_topic:messages_consumed:rate5m:seen) == 0
-          and max by (cluster, consumergroup) (last_over_time(kafka_consumergroup_members[5m])) == 0
+          sum by (cluster, consumergroup) (kafka:consumer:backlog unless kafka:consumer:pausing [[ with_this_severity ]])
+          and kafka:group:has_members == 0
+          unless on (cluster, consumergroup) kafka:consumer:advanced5m
         for: 15m
         summary: "{{ $labels.consumergroup }} has no members"
         description: >-
@@ -101,12 +213,10 @@ groups:
       - alert: KafkaConsumerNearDataLoss
         profile: core
         severity: critical
+        each: severity
         since: "3.9"
         dashboard: kafka-consumers
-        expr: >-
-          (last_over_time(kafka:group_topic:retention_headroom:ratio[5m]) or kafka:group_topic:retention_headroom:ratio:seen)
-          < [[ retention_headroom ]]
-          and (last_over_time(kafka:group_topic:lag[5m]) or kafka:group_topic:lag:seen) > 0
+        expr: kafka:consumer:backlog_headroom:ratio < [[ retention_headroom ]] [[ with_this_severity ]]
         for: 10m
         summary: "{{ $labels.consumergroup }} is about to lose messages of {{ $labels.topic }}"
         description: >-
@@ -115,21 +225,38 @@ groups:
       - alert: KafkaConsumerLostData
         profile: full
         severity: critical
+        each: severity
         since: "3.9"
         dashboard: kafka-consumers
-        expr: >-
-          (last_over_time(kafka:group_topic:retention_headroom:ratio[5m]) or kafka:group_topic:retention_headroom:ratio:seen) < 0
+        expr: kafka:consumer:backlog_headroom:ratio < 0 [[ with_this_severity ]]
         for: 5m
         summary: "{{ $labels.consumergroup }} has lost messages of {{ $labels.topic }}"
         description: >-
           Messages that group {{ $labels.consumergroup }} has not read in {{ $labels.topic }} have been deleted (its position:
           {{ $value | humanizePercentage }}, where 0 % is the oldest message).
+      - alert: KafkaConsumerBeyondEnd
+        profile: core
+        severity: warning
+        each: severity
+        since: "3.9"
+        dashboard: kafka-consumers
+        # danielqsj's exporter reads the head before the commit, so a fast group is ahead of it at every scrape, but never of the next one.
+        expr: >-
+          count by (cluster, consumergroup, topic) (min_over_time(kafka:group_partition:committed[3m])
+          > on (cluster, topic, partition) group_left () max_over_time(kafka:topic_partition:head[3m])
+          unless on (cluster, topic, partition) kafka:topic_partition:last_stable) [[ with_this_severity ]]
+        for: 15m
+        summary: "{{ $labels.consumergroup }} has committed beyond the end of {{ $labels.topic }}"
+        description: >-
+          In {{ $value }} partitions of {{ $labels.topic }}, the offset of group {{ $labels.consumergroup }} is above the end of the log. The
+          group may skip messages, and its lag is unknown.
       - alert: KafkaConsumerUncommittedPartitions
         profile: full
         severity: info
+        each: severity
         since: "3.9"
         dashboard: kafka-consumers
-        expr: last_over_time(kafka:group_topic:uncommitted_partitions[5m]) > 0
+        expr: last_over_time(kafka:group_topic:uncommitted_partitions[5m]) > 0 [[ with_this_severity ]]
         for: 1h
         summary: "{{ $labels.consumergroup }} has never committed in some partitions of {{ $labels.topic }}"
         description: >-

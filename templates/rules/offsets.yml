@@ -39,6 +39,9 @@ groups:
           max by (cluster, topic, partition) (kafka_topic_partition_oldest_offset
           or (kafka_partition_earliest_offset unless (kafka_partition_earliest_offset >= kafka_partition_latest_offset
           and kafka_partition_earliest_offset > min_over_time(kafka_partition_earliest_offset[5m])))) >= 0
+      # Exists only while a transaction is open.
+      - record: kafka:topic_partition:last_stable
+        expr: max by (cluster, topic, partition) (kafka_partition_last_stable_offset unless on (cluster, instance) kafka:node:probe_outdated)
 
       # The number of partitions in the metadata, from the exporter, or from the probe for topics that the exporter saw within the last hour.
       # Without either, the maximum number seen within 15 minutes, unless all brokers answer and none has the topic: it was deleted.

@@ -144,13 +144,20 @@ groups:
         description: >-
           {{ $value | humanize }} records failed their checksum on {{ $labels.instance }} within 10 minutes.
       - alert: KafkaHangingTransactions
-        profile: full
+        profile: core
         severity: warning
         since: "3.9"
         dashboard: kafka-brokers
-        expr: sum by (cluster, instance) (kafka_server_replicamanager_partitionswithlatetransactionscount) > 0
-        for: 30m
-        summary: "{{ $value }} partitions on {{ $labels.instance }} have a hanging transaction"
+        # The probe names the partition: transactions that end move its last stable offset, however they overlap. Without the probe, a broker
+        # counts the partitions with a transaction that is five minutes older than transaction.max.timeout.ms.
+        expr: >-
+          count by (cluster, topic, partition)
+          (kafka:topic_partition:last_stable == last_over_time(kafka:topic_partition:last_stable[5m] offset 15m))
+          or sum by (cluster, instance) (kafka_server_replicamanager_partitionswithlatetransactionscount) > 0
+          unless on (cluster) kafka:topic_partition:last_stable == last_over_time(kafka:topic_partition:last_stable[5m] offset 15m)
+        for: 5m
+        summary: "A hanging transaction blocks consumers of {{ or $labels.topic $labels.instance }}"
         description: >-
-          {{ $value }} partitions on {{ $labels.instance }} have a transaction that is older than its timeout. It blocks consumers with
-          read_committed.
+          {{ if $labels.topic }}A transaction in partition {{ $labels.partition }} of {{ $labels.topic }} has been open for more than 15
+          minutes{{ else }}{{ $value }} partitions on {{ $labels.instance }} have a transaction that is older than its timeout{{ end }}. It
+          blocks consumers with read_committed.

@@ -8,7 +8,7 @@ thresholds:
   request_queue: {default: 250, unit: requests, says: requests waiting for a handler; Kafka's limit is 500}
   produce_latency_ms: {default: 1000, unit: milliseconds, says: "time to answer a produce request (99th percentile)"}
   request_errors: {default: 0.05, unit: ratio, says: share of requests that fail}
-  throttle_ms: {default: 100, unit: milliseconds, says: "how long a quota delays a request (99th percentile)"}
+  throttle_ms: {default: 100, unit: milliseconds, says: "how long a quota delays a request"}
   open_files: {default: 0.8, unit: ratio, says: share of the file descriptors in use}
   flush_ms: {default: 1000, unit: milliseconds, says: "time to flush a log to disk (99th percentile)"}
   heap_used: {default: 0.9, unit: ratio, says: share of the heap in use}
@@ -115,15 +115,20 @@ groups:
         description: >-
           {{ $value | humanize }} produce requests per second fail on {{ $labels.instance }}.
       - alert: KafkaClientsThrottled
-        profile: full
+        profile: core
         severity: info
         since: "3.9"
         dashboard: kafka-brokers
-        expr: kafka_network_requestmetrics_throttletimems{quantile="0.99"} > [[ throttle_ms ]]
+        # The second metric names no client. It is for brokers whose JMX rules do not export the first.
+        expr: >-
+          kafka_server_quota_throttle_time_ms > [[ throttle_ms ]]
+          or kafka_network_requestmetrics_throttletimems{quantile="0.99"} > [[ throttle_ms ]]
+          unless on (cluster, instance) kafka_server_quota_throttle_time_ms > 0
         for: 15m
-        summary: "{{ $labels.instance }} is throttling clients"
+        summary: '{{ $labels.instance }} is throttling {{ or $labels.user $labels.client_id "clients" }}'
         description: >-
-          Quotas delay {{ $labels.request }} requests on {{ $labels.instance }} by {{ $value | humanize }} ms (99th percentile).
+          Quotas delay {{ or $labels.request $labels.quota }} requests{{ with $labels.user }} of user {{ . }}{{ end }}
+          {{- with $labels.client_id }} from client {{ . }}{{ end }} on {{ $labels.instance }} by {{ $value | humanize }} ms.
       - alert: KafkaFileDescriptorsHigh
         profile: full
         severity: warning

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import difflib
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from .._base.problems import Findings
@@ -30,6 +30,8 @@ class Settings:
     scale: float
     runbook_url: str
     dashboard_url: str
+    runbooks: Mapping[str, str] = field(default_factory=dict)
+    """The text of the collection's runbooks, by alert."""
 
 
 def check_settings(given: Mapping[str, Any], declared: Mapping[str, Mapping[str, Any]], findings: Findings) -> Settings:

@@ -16,9 +16,11 @@ from .._base.units import read_milliseconds, write_milliseconds
 _ONE = r"\d+(?:ms|[smhdwy])"
 DURATION = re.compile(rf"(?:{_ONE})+")
 _PLACEHOLDER = re.compile(r"\[\[ *(?:(percent|seconds) +)?(\w+) *\]\]")
-# A range, a subquery's range and step, an offset; never the brackets of a regular expression, which contain no plain duration.
+# A range, a subquery's range and step, an offset.
 _RANGE = re.compile(rf"\[((?:{_ONE})+)(:)?((?:{_ONE})+)?\]")
 _OFFSET = re.compile(rf"\boffset ((?:{_ONE})+)")
+# The three kinds of strings, and comments, in which a quote begins no string.
+_VERBATIM = re.compile(r"""("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`|#.*)""")
 
 
 class UnknownNameError(Exception):
@@ -47,14 +49,16 @@ def format_number(value: float) -> str:
 
 
 def scale_expression(text: str, scale: float) -> str:
-    """Scale the windows and offsets of a PromQL expression."""
+    """Scale the windows and offsets of a PromQL expression, but nothing in its strings."""
 
     def window(found: re.Match[str]) -> str:
         step = found.group(3)
         return f"[{scale_duration(found.group(1), scale)}{found.group(2) or ''}{scale_duration(step, scale) if step else ''}]"
 
-    text = _RANGE.sub(window, text)
-    return _OFFSET.sub(lambda found: f"offset {scale_duration(found.group(1), scale)}", text)
+    def scale_code(code: str) -> str:
+        return _OFFSET.sub(lambda found: f"offset {scale_duration(found.group(1), scale)}", _RANGE.sub(window, code))
+
+    return "".join(part if index % 2 else scale_code(part) for index, part in enumerate(_VERBATIM.split(text)))
 
 
 def find_placeholders(text: str) -> set[str]:

@@ -98,7 +98,9 @@ tests:
             exp_annotations:
               summary: reporting has a high lag in orders
               description: Group reporting is 171.6k messages behind in orders.
-              runbook_url: https://github.com/kraftops/kraftops.kafka/blob/main/docs/runbooks/KafkaConsumerLagHigh.md
+              first_step: >-
+                Look at: Dashboard Kafka consumers: lag in seconds, time to drain.
+              runbook_url: http://grafana:3000/d/kafka-runbooks?viewPanel=795968463
               dashboard: http://grafana:3000/d/kafka-consumers?var-cluster=a
 
   - name: danielqsj's exporter skips the partition of a broker that does not come back; alerts go on with what is seen
@@ -140,6 +142,7 @@ tests:
         exp_samples:
           - {labels: '{alertname="KafkaConsumerBehind15m"}', value: 1}
           - {labels: '{alertname="KafkaConsumerLagGrowing"}', value: 1}
+          - {labels: '{alertname="KafkaConsumerStalled"}', value: 1}
           - {labels: '{alertname="KafkaConsumerLagHigh"}', value: 1}
           - {labels: '{alertname="KafkaExporterMissesPartitions"}', value: 1}
     alert_rule_test:
@@ -152,7 +155,10 @@ tests:
               description: >-
                 The lag exporter does not see 1 partitions of a, so the lag of their topics is not shown. Most affected topics:
                 orders.
-              runbook_url: https://github.com/kraftops/kraftops.kafka/blob/main/docs/runbooks/KafkaExporterMissesPartitions.md
+              first_step: >-
+                Look at: Do partitions have no leader? kafka_partition_unhealthy and ansible-playbook -i inventory kraftops.kafka.status
+                name up to 20, the worst first.
+              runbook_url: http://grafana:3000/d/kafka-runbooks?viewPanel=732945829
               dashboard: http://grafana:3000/d/kafka-consumers?var-cluster=a
 
   - name: the exporter and all controllers are away; brokers count what comes in, and what was known stays known

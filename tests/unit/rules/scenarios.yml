@@ -127,5 +127,7 @@ tests:
             exp_annotations:
               summary: 5 partitions of a are offline
               description: 5 partitions of a have no leader. Clients can neither write nor read them.
-              runbook_url: https://github.com/kraftops/kraftops.kafka/blob/main/docs/runbooks/KafkaOfflinePartitions.md
+              first_step: >-
+                Look at: ansible-playbook -i inventory kraftops.kafka.status: partitions without a leader, brokers that are down.
+              runbook_url: http://grafana:3000/d/kafka-runbooks?viewPanel=842314729
               dashboard: http://grafana:3000/d/kafka-overview?var-cluster=a

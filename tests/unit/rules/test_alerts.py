@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.runbook_links import find_panel_id
 from ansible_collections.kraftops.kafka.plugins.module_utils._run import tools as _tools
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import host_metrics
 from tools import alert_cases, alert_docs, rule_render
@@ -22,7 +23,7 @@ RENDERED = rule_render.rules(rule_render.render())
 RECORDS = {rule["record"]: rule for rule in RENDERED if "record" in rule}
 HEADINGS = ["## Meaning", "## Impact", "## Look at", "## Do"]
 SEVERITIES = {"critical", "warning", "info", "none"}
-MOST_CORE, MOST_CRITICAL = 35, 12
+MOST_CORE, MOST_CRITICAL = 39, 12
 # TLS adds these: each announces an outage that no other alert sees coming.
 CORE_WITH_TLS = {"KafkaCertificateExpiresSoon", "KafkaCertificateExpiresVerySoon", "KafkaControllerLoginFailing"}
 # Only those who switch the canary on get these.
@@ -102,11 +103,12 @@ def test_words_and_links(alert: str) -> None:
     assert len(notes["summary"]) <= 120
     assert notes["description"].endswith(".")
     assert re.search(r"\$value|\$labels\.node_id", notes["description"]), "no number"
-    assert notes["runbook_url"].endswith(f"/docs/runbooks/{alert}.md")
+    assert notes["runbook_url"] == f"http://grafana:3000/d/kafka-runbooks?viewPanel={find_panel_id(alert)}"
+    assert re.fullmatch(r"Look at: [^`\n]{10,300}[.?]", notes["first_step"])
     assert (ROOT / "templates" / "dashboards" / f"{rule['dashboard']}.json").exists()
     assert notes["dashboard"].startswith(f"http://grafana:3000/d/{rule['dashboard']}?")
     labels = CASES[alert].get("labels", {})
-    known = set(labels[0] if isinstance(labels, list) else labels)
+    known = set().union(*labels) if isinstance(labels, list) else set(labels)
     said = set(re.findall(r"\$labels\.(\w+)", notes["summary"] + notes["description"]))
     assert said <= known, "names a label that the alert does not have"
 

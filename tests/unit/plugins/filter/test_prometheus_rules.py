@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+from collections import Counter
 from typing import Any
 
 import pytest
@@ -10,6 +12,8 @@ import yaml
 from ansible_collections.kraftops.kafka.plugins.filter.prometheus_rules import prometheus_rules
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import read_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring import rule_text as text
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.rule_first_step import find_first_step
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.runbook_links import find_panel_id
 from tests.unit.plugins.module_utils.views import as_fact
 from tools import rule_render
 
@@ -63,7 +67,6 @@ def test_an_alert() -> None:
         "annotations": {
             "summary": "{{ $labels.topic }}",
             "description": "more than 100, 20 %.",
-            "runbook_url": "https://github.com/kraftops/kraftops.kafka/blob/main/docs/runbooks/Core.md",
             "dashboard": "http://grafana:3000/d/kafka-overview?var-cluster={{ $labels.cluster }}",
             "note": "mine",
         },
@@ -79,6 +82,68 @@ def test_the_profile_and_what_is_watched_choose() -> None:
 
 def test_without_grafana_there_is_no_link_to_it() -> None:
     assert "dashboard" not in rules(dashboard_url="")["Core"]["annotations"]
+
+
+@pytest.mark.parametrize(
+    ("alert", "changes", "link"),
+    [
+        ("KafkaNodeDown", {}, f"http://grafana:3000/d/kafka-runbooks?viewPanel={find_panel_id('KafkaNodeDown')}"),
+        ("KafkaNodeDown", {"dashboard_url": ""}, None),
+        ("KafkaNodeDown", {"runbook_url": "https://wiki/kafka/"}, "https://wiki/kafka/KafkaNodeDown.md"),
+        ("Mine", {}, None),
+        ("Mine", {"runbook_url": "https://wiki/kafka"}, "https://wiki/kafka/Mine.md"),
+    ],
+)
+def test_an_alert_links_only_to_a_runbook_that_can_exist(alert: str, changes: dict[str, str], link: Any) -> None:
+    found = rule_render.rules(made(SOURCE.replace("Core", alert), **changes))
+    (notes,) = (rule["annotations"] for rule in found if rule.get("alert") == alert)
+    assert notes.get("runbook_url") == link
+    assert ("first_step" in notes) == (alert != "Mine")
+
+
+@pytest.mark.parametrize(
+    ("items", "step"),
+    [
+        ("- `df -h` on the\n  [host](../hosts.md).\n- More.", "df -h on the host."),
+        ("- `grep '[a](b)'`:\n  - first", "grep '[a](b)':"),
+        ("- `docker ps --format {{.ID}}`.", 'docker ps --format {{ "{{" }}.ID}}.'),
+    ],
+)
+def test_the_first_step_is_plain_text(items: str, step: str) -> None:
+    assert find_first_step(f"## Impact\n\n- None.\n\n## Look at\n\n{items}\n\n## Do\n\n1. Act.\n") == f"Look at: {step}"
+
+
+@pytest.mark.parametrize("string", [r'"[5m] \" offset 1h"', "'[5m]\"'", "`\\[5m]\\`"])
+def test_no_string_is_scaled(string: str) -> None:
+    written = f"x{{a=~{string}}}[%s] # it's\n + y{{b='c'}} offset %s"
+    assert text.scale_expression(written % ("5m", "1h"), 2) == written % ("600s", "7200s")
+
+
+def list_consumer_rules(policies: list[dict[str, Any]], **changes: Any) -> list[dict[str, Any]]:
+    """Return the collection's rules about consumers under some policies."""
+    return rule_render.rules(rule_render.render({"c.yml": rule_render.sources()["consumers.yml"]}, policies, **changes))
+
+
+def test_without_policies_no_rule_reads_them() -> None:
+    found = list_consumer_rules([])
+    assert [rule for rule in found if "kafka:consumer:known" in f"{rule.get('record')} {rule['expr']}"] == []
+    twice = {name for name, count in Counter(rule.get("alert") for rule in found).items() if name and count > 1}
+    assert twice == {"KafkaConsumerStalled", "KafkaConsumerNearDataLoss", "KafkaConsumerLostData"}
+
+
+def test_each_pause_is_looked_up_once_and_scaled() -> None:
+    policies = [{"group": name, "max_pause": pause} for name, pause in (("a", "8d"), ("b", "26h"), ("c", "8d"))]
+    found = list_consumer_rules(policies, time_scale=0.5)
+    overdue = [rule["expr"] for rule in found if rule.get("record") == "kafka:group_partition:overdue"]
+    assert re.findall(r"offset (\w+)", " ".join(overdue)) == ["46800s", "345600s"]
+
+
+def test_a_policy_applies_only_to_its_cluster() -> None:
+    model = read_plain(rule_render.model([{"group": "g", "ignore": True}]))
+    del model["consumer_policies"]["a"]
+    found = rule_render.rules(prometheus_rules(rule_render.sources(), as_fact(model), rule_render.settings()))
+    (declared,) = (rule["expr"] for rule in found if rule.get("record") == "kafka:consumer:declared_severity")
+    assert re.findall(r'cluster="(\w+)"', declared) == ["b"]
 
 
 def test_one_rule_for_each_cluster_and_node() -> None:

@@ -1,54 +1,60 @@
 ---
-# Lag is what one exporter says; head and committed are offsets.
+# Lag is what one exporter says; head and committed are offsets. ../applications/patterns.yml has whole applications.
 KafkaConsumerBehind15m:
   labels: {cluster: a, consumergroup: g, topic: t, le: "900"}
   from: 15m
   settles: 17m
   series:
-    kafka_topic_partition_current_offset{cluster="a", topic="t", partition="0"}: 1000+10
+    kafka_topic_partition_current_offset{cluster="a", topic="t", partition="0"}: $head
     kafka_consumergroup_current_offset{cluster="a", consumergroup="g", topic="t", partition="0"}: $committed
     kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="0"}: $lag
-  # 16 and 14 minutes behind; a lag of one message, which may be a transaction's marker.
-  fires: [{committed: 840+10, lag: 160}, {committed: 840+10, lag: 2}]
-  quiet: [{committed: 860+10, lag: 140}, {committed: 840+10, lag: 1}]
+  # 16 and 14 minutes behind; 11 and 10 old messages.
+  fires: [{head: 2000+100, committed: 400+100, lag: 1600}, {head: 1000, committed: 989, lag: 11}]
+  quiet: [{head: 2000+100, committed: 600+100, lag: 1400}, {head: 1000, committed: 990, lag: 10}]
 KafkaConsumerLagHigh:
   labels: {cluster: a, consumergroup: g, topic: t}
   series:
     kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="0"}: $lag
-    kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="1"}: 50000
+    kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="1"}: $other
     kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="2"}: -1
-  fires: [{lag: 50001}]
-  quiet: [{lag: 50000}]
+  fires: [{lag: 50001, other: 50000}, {lag: 99990, other: 11}]
+  quiet: [{lag: 50000, other: 50000}, {lag: 99991, other: 10}]
 KafkaConsumerLagGrowing:
   labels: {cluster: a, consumergroup: g, topic: t}
   from: 30m
   settles: 32m
-  series: {'kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="0"}': $lag}
+  series:
+    kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="0"}: $lag
+    kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="1"}: $other
   # Half an hour apart at the time of the look (49 minutes): 1300 and 1060, and 1249 and 1060; 990 and 780 are too few; high and falling.
-  fires: [{lag: 908+8}]
-  quiet: [{lag: 940+6}, {lag: 647+7}, {lag: 3000x30 9000-10x60}]
+  # In the last case of each list, the second partition decides whether there are more than 1000.
+  fires: [{lag: 908+8, other: 0}, {lag: 500x20 990+0.1x60, other: 11}]
+  quiet: [{lag: 940+6, other: 0}, {lag: 647+7, other: 0}, {lag: 3000x30 9000-10x60, other: 0}, {lag: 500x20 991+0.1x60, other: 10}]
 KafkaConsumerStalled:
   labels: {cluster: a, consumergroup: g, topic: t}
-  # Consumes for ten minutes, then no more.
-  from: 14m
-  settles: 16m
+  # Consumes for 15 minutes, then no more.
+  from: 30m
   series:
+    kafka_topic_partition_current_offset{cluster="a", topic="t", partition="0"}: $head
     kafka_consumergroup_current_offset{cluster="a", consumergroup="g", topic="t", partition="0"}: $committed
     kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="0"}: $lag
-  fires: [{committed: 0+10x10 100x40, lag: 2}]
-  # Nothing waits; it still consumes; it never consumed since we look.
-  quiet: [{committed: 0+10x10 100x40, lag: 1}, {committed: 0+10, lag: 500}, {committed: 100, lag: 500}]
+  fires: [{head: 161, committed: 0+10x15 150x40, lag: 11}]
+  # Too little waits; it still consumes.
+  quiet: [{head: 160, committed: 0+10x15 150x40, lag: 10}, {head: 900, committed: 0+10, lag: 500}]
 KafkaConsumerPartitionStuck:
   labels: {cluster: a, consumergroup: g, topic: t, partition: "0"}
-  from: 0s
-  settles: 3m
+  from: 15m
   series:
+    kafka_topic_partition_current_offset{cluster="a", topic="t", partition="0"}: $head
     kafka_consumergroup_current_offset{cluster="a", consumergroup="g", topic="t", partition="0"}: $committed
     kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="0"}: $lag
     kafka_consumergroup_current_offset{cluster="a", consumergroup="g", topic="t", partition="1"}: $other
     kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="1"}: 5
-  fires: [{committed: 100, lag: 2, other: 0+10}]
-  quiet: [{committed: 100, lag: 1, other: 0+10}, {committed: 100+1, lag: 2, other: 0+10}, {committed: 100, lag: 2, other: 50}]
+  fires: [{head: 111, committed: 100, lag: 11, other: 0+10}]
+  quiet:
+    - {head: 110, committed: 100, lag: 10, other: 0+10}
+    - {head: 900, committed: 100+1, lag: 700, other: 0+10}
+    - {head: 111, committed: 100, lag: 11, other: 50}
 KafkaConsumerGroupEmpty:
   labels: {cluster: a, consumergroup: g}
   from: 0s
@@ -57,30 +63,47 @@ KafkaConsumerGroupEmpty:
     kafka_consumergroup_members{cluster="a", consumergroup="g"}: $members
     kafka_consumergroup_current_offset{cluster="a", consumergroup="g", topic="t", partition="0"}: $committed
     kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="0"}: $lag
-  fires: [{members: 0, committed: 100, lag: 2}]
+  fires: [{members: 0, committed: 100, lag: 11}]
   # The second is a group of the new protocol: it reads, and the exporter sees no members.
-  quiet: [{members: 1, committed: 100, lag: 2}, {members: 0, committed: 0+10, lag: 2}, {members: 0, committed: 100, lag: 1}]
+  quiet: [{members: 1, committed: 100, lag: 11}, {members: 0, committed: 0+10, lag: 11}, {members: 0, committed: 100, lag: 10}]
 KafkaConsumerNearDataLoss:
+  # The group has a member, and advances once.
   labels: {cluster: a, consumergroup: g, topic: t}
+  from: 15m
+  settles: 17m
   series:
     kafka_topic_partition_current_offset{cluster="a", topic="t", partition="0"}: $head
     kafka_topic_partition_oldest_offset{cluster="a", topic="t", partition="0"}: $oldest
     kafka_consumergroup_current_offset{cluster="a", consumergroup="g", topic="t", partition="0"}: $committed
     kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="0"}: $lag
-  fires: [{head: 2000, oldest: 1000, committed: 1090, lag: 910}]
-  # The third topic has not lost anything yet; the last group has nothing to read.
+    kafka_consumergroup_members{cluster="a", consumergroup="g"}: 1
+  fires: [{head: 2000, oldest: 1000, committed: 1089 1090x60, lag: 910}, {head: 1011, oldest: 1000, committed: 999 1000x60, lag: 11}]
+  # The second topic has not lost anything yet; the last group has too little to read.
   quiet:
-    - {head: 2000, oldest: 1000, committed: 1110, lag: 890}
-    - {head: 1000, oldest: 0, committed: 10, lag: 990}
-    - {head: 2000, oldest: 1000, committed: 1050, lag: 0}
+    - {head: 2000, oldest: 1000, committed: 1109 1110x60, lag: 890}
+    - {head: 1000, oldest: 0, committed: 9 10x60, lag: 990}
+    - {head: 1010, oldest: 1000, committed: 999 1000x60, lag: 10}
 KafkaConsumerLostData:
+  # The group has a member, and advances once.
+  labels: {cluster: a, consumergroup: g, topic: t}
+  from: 15m
+  settles: 17m
+  series:
+    kafka_topic_partition_current_offset{cluster="a", topic="t", partition="0"}: $head
+    kafka_topic_partition_oldest_offset{cluster="a", topic="t", partition="0"}: $oldest
+    kafka_consumergroup_current_offset{cluster="a", consumergroup="g", topic="t", partition="0"}: $committed
+    kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="0"}: $lag
+    kafka_consumergroup_members{cluster="a", consumergroup="g"}: 1
+  fires: [{head: 1010, oldest: 1000, committed: 998 999x60, lag: 11}]
+  quiet: [{head: 2000, oldest: 1000, committed: 999 1000x60, lag: 1000}, {head: 1009, oldest: 1000, committed: 998 999x60, lag: 10}]
+KafkaConsumerBeyondEnd:
   labels: {cluster: a, consumergroup: g, topic: t}
   series:
-    kafka_topic_partition_current_offset{cluster="a", topic="t", partition="0"}: 2000
-    kafka_topic_partition_oldest_offset{cluster="a", topic="t", partition="0"}: 1000
+    kafka_topic_partition_current_offset{cluster="a", topic="t", partition="0"}: $head
     kafka_consumergroup_current_offset{cluster="a", consumergroup="g", topic="t", partition="0"}: $committed
-  fires: [{committed: 999}]
-  quiet: [{committed: 1000}]
+  fires: [{head: 100, committed: 101}]
+  # The second group is read a moment after the head.
+  quiet: [{head: 100, committed: 100}, {head: 100+600, committed: 105+600}]
 KafkaConsumerUncommittedPartitions:
   labels: {cluster: a, consumergroup: g, topic: t}
   series:

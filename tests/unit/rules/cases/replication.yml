@@ -84,7 +84,13 @@ KafkaCorruptRecords:
   fires: [{count: 0x4 1x20}]
   quiet: [{count: 1}]
 KafkaHangingTransactions:
-  labels: {cluster: a, instance: b1}
-  series: {'kafka_server_replicamanager_partitionswithlatetransactionscount{cluster="a", instance="b1"}': $count}
-  fires: [{count: 1}]
-  quiet: [{count: 0}]
+  # The probe sees a transaction in cluster a, whose broker then adds no alert of its own. Cluster b has no probe.
+  labels: [{cluster: a, topic: t, partition: "0"}, {cluster: b, instance: n1}]
+  from: 15m
+  series:
+    kafka_partition_last_stable_offset{cluster="a", instance="b1", topic="t", partition="0"}: $stable
+    kafka_server_replicamanager_partitionswithlatetransactionscount{cluster="a", instance="b1"}: $count
+    kafka_server_replicamanager_partitionswithlatetransactionscount{cluster="b", instance="n1"}: $count
+  fires: [{stable: 100, count: 0x14 1x40}]
+  # Transactions that overlap; one that is aborted after 16 minutes.
+  quiet: [{stable: 100+1, count: 0}, {stable: 100x16 stale, count: 0}]

@@ -55,9 +55,14 @@ KafkaFailedProduceRequests:
   fires: [{count: 0+1}]
   quiet: [{count: 8}]
 KafkaClientsThrottled:
-  labels: {cluster: a, instance: b1, request: Produce, quantile: "0.99"}
+  # Only b1 names its clients.
+  labels:
+    - {cluster: a, instance: b1, quota: Produce, user: alice, client_id: app}
+    - {cluster: a, instance: b2, request: Produce, quantile: "0.99"}
   series:
+    kafka_server_quota_throttle_time_ms{cluster="a", instance="b1", quota="Produce", user="alice", client_id="app"}: $time
     kafka_network_requestmetrics_throttletimems{cluster="a", instance="b1", request="Produce", quantile="0.99"}: $time
+    kafka_network_requestmetrics_throttletimems{cluster="a", instance="b2", request="Produce", quantile="0.99"}: $time
   fires: [{time: 101}]
   quiet: [{time: 99}]
 KafkaFileDescriptorsHigh:
