@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring import jmx_rules as _jmx_rules
 from tests.unit.templates.jmx_engine import Series, beans_of, matches, series_of
-from tools.jmx_render import BEANS, beans, grown, rules
+from tools.jmx_render import BEANS, Bean, beans, grown, rules
 
 ROOT = Path(__file__).resolve().parents[3]
 METRICS = ROOT / "tests" / "fixtures" / "metrics"
@@ -21,7 +21,7 @@ NODES = sorted(path.name.removesuffix(".txt.gz") for path in BEANS.glob("*.txt.g
 PROFILES = ["small", "large"]
 LABELS = {
     "broker", "delayedOperation", "error", "listener", "log_dir", "networkProcessor", "partition", "protocol", "quantile",
-    "request", "state", "topic", "version",
+    "quota", "request", "state", "topic", "version",
 }  # fmt: skip
 # Nothing of a topic, a user, a client or a listener may become part of a name: names without end.
 IN_NO_NAME = re.compile(r"plaintext|client|user|orders|\bt1\b|_t1_|consumer_offsets|replicafetcherthread")
@@ -94,7 +94,8 @@ def test_the_engine_of_this_test_does_as_the_exporter_does(node: str) -> None:
         name: kind.upper().replace("UNKNOWN", "UNTYPED")
         for name, kind in re.findall(r"^# TYPE (kafka_\S+) (\w+)$", text, re.MULTILINE)
     }
-    own = {one.name: one.kind for one in made(node)}
+    # The series of quotas have a recording of their own.
+    own = {one.name: one.kind for one in made(node) if not one.name.startswith("kafka_server_quota_")}
     common = {name: kind for name, kind in real.items() if name in own}
     assert common == {name: own[name] for name in common}
     assert len(common) > 0.9 * len(own)
@@ -122,6 +123,28 @@ def test_series(node: str, profile: str) -> None:
     assert [value for one in found for key, value in one.labels if key == "log_dir" and not value.startswith("/")] == []
     # Names that the client library of the exporter changes (_info, _created), and sizes that are no counters.
     assert [name for name in kinds if name.endswith(("_info", "_created", "_count_total"))] == []
+
+
+@pytest.mark.parametrize("profile", PROFILES)
+def test_the_series_of_quotas_are_those_that_the_exporter_served(profile: str) -> None:
+    attributes = ("byte-rate", "throttle-time")
+    clients = [
+        Bean("kafka.server", (("type", "Produce"), ("user", "shop")), attributes),
+        Bean("kafka.server", (("type", "Fetch"), ("client-id", "reader-1")), attributes),
+        Bean(
+            "kafka.server",
+            (("type", "Produce"), ("user", "CN%3Dpay%20ments%2CO%3Dx"), ("client-id", "export")),
+            attributes,
+        ),
+        Bean("kafka.server", (("type", "Fetch"),), ("queue-size",)),
+    ]
+    served = {line.rpartition(" ")[0] for line in lines(METRICS.parent / "doctor" / "quotas.txt")}
+    own = {
+        one.name + "{" + ",".join(f'{key}="{value}"' for key, value in one.labels) + "}"
+        for one in series_of(rules(("broker",), profile), clients)
+    }
+    assert len(own) == len(clients)
+    assert own <= served
 
 
 @pytest.mark.parametrize("node", NODES)
@@ -161,9 +184,10 @@ def test_rendered_rules(roles: tuple[str, ...], profile: str) -> None:
     assert ("kafka.controller:" in included) == ("controller" in roles)
     assert ("ReplicaManager" in included) == ("broker" in roles)
     assert ("type=Log,name=Size" in included) == ("broker" in roles and profile == "small")
-    # A rule that reads the value cannot be cached, and is tried again for every attribute at every scrape: one is enough.
+    # A rule that reads the value cannot be cached, and is tried again for every attribute at every scrape: only these.
     assert [rule["name"] for rule in document["rules"] if not rule.get("cache")] == [
         *("", ""),
+        *("kafka_server_quota_throttle_time_ms", ""),
         "kafka_server_raftmetrics_current_state",
     ]
     assert not [
