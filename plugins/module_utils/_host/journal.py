@@ -20,9 +20,13 @@ PROPERTIES = (
 # systemd's own messages about a unit.
 EXITED = re.compile(r"Main process exited, code=(\w+), status=(\S+)")
 OUT_OF_MEMORY = re.compile(r"OOM killer|oom-kill")
+# The block layer names the kind of error, as in "critical medium error, dev sdb, sector 8".
 KERNEL_TROUBLE = re.compile(
-    r"Killed process \d+|I/O error|EXT4-fs error|XFS .*(Corruption|[Ss]hut(ting)? down)|Remounting filesystem read-only"
+    r"Killed process \d+|I/O error|error, dev \S+, sector|EXT4-fs error|XFS .*(Corruption|[Ss]hut(ting)? down)"
+    r"|Remounting filesystem read-only"
 )
+# Virtual machines have floppy and optical drives without a medium, and each probe of them fails.
+EMPTY_DRIVE = re.compile(r"\bdev(?:ice)? (?:fd|sr)\d+\b")
 
 
 def run_program(*words: str) -> str:
@@ -97,6 +101,9 @@ def read_last_end(name: str) -> Optional[dict[str, Any]]:
 
 def read_kernel_trouble(since: float) -> list[tuple[float, str]]:
     """Return the kernel's newest messages about memory and disks."""
-    return [
-        entry for entry in read_entries(2000, "--dmesg", f"--since=@{since:.0f}") if KERNEL_TROUBLE.search(entry[1])
-    ][-20:]
+    return [entry for entry in read_entries(2000, "--dmesg", f"--since=@{since:.0f}") if is_trouble(entry[1])][-20:]
+
+
+def is_trouble(message: str) -> bool:
+    """Return whether a message of the kernel is about a process that it has killed, or about a failing disk."""
+    return bool(KERNEL_TROUBLE.search(message)) and not EMPTY_DRIVE.search(message)
