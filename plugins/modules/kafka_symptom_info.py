@@ -34,6 +34,7 @@ RETURN = r"""
 symptoms:
   description: >-
     C(units), C(disks), C(kernel), C(connections) and C(certificates); of a node also C(process), C(answer), C(logs) and C(last_words).
+    While Kafka runs, C(metrics) has its quotas and its log cleaner, and C(pauses) its garbage collection of the last minute.
     A controller that knows no quorum adds C(metadata_log), with the voters in its copy.
     C(unread) has the error for each part that is missing.
   returned: always

@@ -6,14 +6,45 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
+from functools import cached_property
 
 from .._base.problems import list_hosts
-from . import rules_clients, rules_cluster, rules_consumers, rules_copies, rules_hosts, rules_network, rules_processes
-from .case import Case
+from .._base.text import shorten_names
+from . import (
+    rules_clients,
+    rules_cluster,
+    rules_consumers,
+    rules_copies,
+    rules_denials,
+    rules_hosts,
+    rules_network,
+    rules_processes,
+    rules_quotas,
+    rules_rebalances,
+    rules_throttles,
+    rules_transactions,
+    rules_upkeep,
+)
+from .case import Case, Host
 from .copies import list_unread
-from .rule import Finding, Rule, Stage
+from .rule import Finding, Rule, Stage, Subject
 
-FILES = (rules_hosts, rules_copies, rules_processes, rules_network, rules_cluster, rules_clients, rules_consumers)
+# Within a stage, findings come in this order.
+FILES = (
+    rules_hosts,
+    rules_copies,
+    rules_processes,
+    rules_upkeep,
+    rules_network,
+    rules_throttles,
+    rules_cluster,
+    rules_denials,
+    rules_quotas,
+    rules_rebalances,
+    rules_clients,
+    rules_transactions,
+    rules_consumers,
+)
 RULES = sorted(
     (rule for file in FILES for rule in vars(file).values() if isinstance(rule, Rule)), key=lambda rule: rule.stage
 )
@@ -29,6 +60,8 @@ PARTS = {
     "metadata_log": "the controllers' addresses in the metadata log",
     "logs": "Kafka's logs",
     "last_words": "Kafka's last error",
+    "metrics": "quotas and the log cleaner",
+    "pauses": "garbage collection",
 }
 
 
@@ -41,22 +74,32 @@ class Entry:
     stage: Stage
     finding: Finding
 
+    @cached_property
+    def is_of_hosts(self) -> bool:
+        """Whether any trouble of its hosts may be its cause. The host of a client, or a node that only reports it, is none."""
+        has_own_cause = self.finding.explains or any(subject.kind != "replica" for subject in self.finding.about)
+        return self.stage <= Stage.CLIENT and not has_own_cause
+
+    @cached_property
+    def subjects(self) -> frozenset[Subject]:
+        """What it is a trouble of. That includes its nodes, if they run and fail to do their work."""
+        hosts = self.finding.hosts if self.is_of_hosts and self.stage >= Stage.NODE else ()
+        return self.finding.about | {Subject("node", host) for host in hosts}
+
 
 def apply_rules(cases: Iterable[Case]) -> list[Entry]:
     """Return the findings of all cases in their order. Whatever is wrong with a monitoring host, Kafka works without it."""
     entries = [
-        Entry(case.name, rule, rule.stage if case.nodes else Stage.RISK, finding)
+        Entry(case.name, rule, rule.stage if case.nodes and not finding.is_minor else Stage.RISK, finding)
         for case in cases
         for rule in RULES
         for finding in merge_findings(rule.check(case))
     ]
-    return _put_causes_first(sorted(entries, key=lambda entry: entry.stage))
+    return _put_causes_first(sorted(entries, key=lambda entry: (entry.stage, not entry.finding.is_minor)))
 
 
 def _explains(cause: Entry, effect: Entry) -> bool:
-    return (
-        cause is not effect and cause.cluster == effect.cluster and bool(cause.finding.explains & effect.finding.about)
-    )
+    return cause is not effect and cause.cluster == effect.cluster and bool(cause.finding.explains & effect.subjects)
 
 
 def _put_causes_first(entries: list[Entry]) -> list[Entry]:
@@ -93,7 +136,8 @@ def merge_findings(findings: Iterable[Finding]) -> Iterator[Finding]:
         ]
         about = frozenset(subject for finding in group for subject in finding.about)
         explains = frozenset(subject for finding in group for subject in finding.explains)
-        yield group[0]._replace(hosts=hosts, evidence=evidence, about=about, explains=explains)
+        is_minor = all(finding.is_minor for finding in group)
+        yield group[0]._replace(hosts=hosts, evidence=evidence, about=about, explains=explains, is_minor=is_minor)
 
 
 def find_effects(cause: Entry, entries: Iterable[Entry]) -> list[Entry]:
@@ -104,9 +148,8 @@ def find_effects(cause: Entry, entries: Iterable[Entry]) -> list[Entry]:
 def _may_follow(cause: Entry, effect: Entry) -> bool:
     return (
         effect.cluster == cause.cluster
-        and cause.stage < effect.stage <= Stage.CLIENT
-        # The host of a consumer is no cause of its trouble.
-        and not effect.rule.name.startswith("consumer_")
+        and cause.stage < effect.stage
+        and effect.is_of_hosts
         and bool(set(effect.finding.hosts) & set(cause.finding.hosts))
     )
 
@@ -125,6 +168,7 @@ def list_unchecked(case: Case) -> list[str]:
                     host.failure,
                 )
             )
+        gaps += _list_missing_series(host)
         if host.read_part("logs", "cut"):
             gaps.append(("older events in Kafka's logs", "there are too many"))
         for gap in gaps:
@@ -133,6 +177,18 @@ def list_unchecked(case: Case) -> list[str]:
         *(f"{what} on {list_hosts(names)}: {why}" for (what, why), names in hosts.items()),
         *_list_cluster_gaps(case),
         *list_unread(case),
+    ]
+
+
+def _list_missing_series(host: Host) -> list[tuple[str, str]]:
+    """Return what a broker's exporter does not tell. A broker that is still starting has no such beans yet."""
+    metrics = host.symptoms.get("metrics")
+    if not metrics or not host.node or not host.node.is_broker or not host.follows or host.held:
+        return []
+    lacking = "the JMX exporter has no series for"
+    return [
+        *([] if metrics["held"] else [("quotas", f"{lacking} them; site.yml brings the collection's rules")]),
+        *([("the log cleaner", f"{lacking} it")] if metrics["dead_cleaners"] is None else []),
     ]
 
 
@@ -151,5 +207,7 @@ def _list_cluster_gaps(case: Case) -> Iterator[str]:
     if case.state.stale:
         [asked] = case.name_nodes([case.state.asked])
         yield f"whether the partitions of {case.name} are still as {asked} last knew them: no broker has current metadata"
+    if unread := [group for group in case.state.unread_groups if not case.policy_of(group).ignore]:
+        yield f"the lag of {shorten_names(unread)} in {case.name}: Kafka did not report it; for share groups, it does from 4.2 on"
     for node_id, why in case.state.silent.items():
         yield f"disks, throttles and groups of {case.name_nodes([node_id])[0]}: {why}"

@@ -11,6 +11,7 @@ from .._base.identity import NODE_FILE, TRUST_FILE
 from .._base.secrets import reference_of
 from .._config.listeners import CLIENT, CLIENT_TLS, PLAINTEXT
 from .._model.model import Model, Node
+from .._monitoring.consumer_policies import list_policies
 
 KAFKA = "kafka"
 CONTROLLER, BROKER, CLIENTS, METRICS = "controller", "broker", "clients'", "metrics"
@@ -68,6 +69,7 @@ def list_questions(model: Model, host: str) -> dict[str, Any]:
     return {
         "units": [*dict.fromkeys(service.unit for service in services), *(f"kafka_canary-{name}" for name in canaries)],
         "canaries": canaries,
+        "pauses": sorted({policy.max_pause for policy in list_policies(model, node.cluster)} - {0}) if node else [],
         "directories": list(dict.fromkeys([*directories, "/"])),
         "targets": [route.target for route in list_routes(model, host)],
         "certificates": certificates,
@@ -83,6 +85,8 @@ def list_questions(model: Model, host: str) -> dict[str, Any]:
             "role": node.role,
             "broker": node.broker,
             "controller": node.controller,
+            "address": node.address,
+            "jmx_port": node.jmx_exporter_port,
             "log_dir": node.app_log_dir,
             "metadata_log_dir": node.metadata_log_dir,
         },

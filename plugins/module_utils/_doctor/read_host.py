@@ -35,16 +35,19 @@ from .._logging import temporary
 from .._logging.declared_file import read_declared_levels
 from .._logging.levels import VERBOSE, plan_changes
 from .._logs import recent
+from .._logs.gc_pauses import read_pauses
 from .._logs.range import Range
+from .._logs.rebalances import count_rebalances
 from .._rolling.collect import NoViewError, Peers, check_fresh, read_quorum
 from .._rolling.summary import summarize_quorum
 from .._run.lock import read_lock
+from .read_metrics import read_metrics
 from .redaction import list_secret_values, redact_data
 
 CONNECT_SECONDS, TRIES, TIMEOUT_MS = 2.0, 2, 8000
 Questions = Mapping[str, Any]
 # Parts with text that another program has written.
-QUOTING = ("units", "kernel", "logs", "last_words")
+QUOTING = ("units", "kernel", "logs", "last_words", "metrics")
 
 
 def read_host(asked: Questions) -> dict[str, Any]:
@@ -60,6 +63,7 @@ def read_host(asked: Questions) -> dict[str, Any]:
         parts["canaries"] = read_canaries
     if asked["node"]:
         parts.update(process=read_process, answer=ask_node, logs=read_logs, last_words=read_last_words)
+        parts.update(metrics=ask_exporter, pauses=read_gc_log)
     found = {"time": time.time(), **read_parts(parts, asked)}
     # Only now, because the log may be long, and matters only without a quorum.
     if asked["node"] and asked["node"]["controller"] and not found.get("answer", {}).get("quorum"):
@@ -178,7 +182,7 @@ def read_canaries(asked: Questions) -> dict[str, Any]:
 
 def read_process(asked: Questions) -> dict[str, Any]:
     """Return the state of Kafka's process, the cluster's lock, and what waits for a restart."""
-    node, pid = asked["node"], journal.read_units(["kafka"])["kafka"]["pid"]
+    node, pid = asked["node"], _find_pid()
     limit = re.search(r"^Max open files +(\d+)", read_text(f"/proc/{pid}/limits"), re.MULTILINE)
     has_copies = bool(pid) and process_state.read_loaded(process_state.FOLDER, False)["invocation"] == read_invocation()
     return {
@@ -246,14 +250,31 @@ def read_voters(asked: Questions) -> dict[str, Any]:
 
 
 def read_logs(asked: Questions) -> dict[str, Any]:
-    """Return the errors, denials and failed logins of the last minutes."""
+    """Return the errors, denials, failed logins, rebalances and failed compactions of the last minutes."""
     events, cut = recent.read_events(asked["node"]["log_dir"], Range(time.time() - asked["seconds"], float("inf")))
     return {
         "errors": recent.count_errors(events),
         "denials": recent.count_denials(events),
         "logins": recent.count_failed_logins(events),
+        "rebalances": count_rebalances(events),
+        "uncleanable": recent.list_uncleanable(events),
         "cut": cut,
     }
+
+
+def _find_pid() -> int:
+    return int(journal.read_units(["kafka"])["kafka"]["pid"])
+
+
+def ask_exporter(asked: Questions) -> dict[str, Any]:
+    """Return what the JMX exporter says about quotas and the log cleaner; empty if Kafka does not run."""
+    return read_metrics(asked["node"]) if _find_pid() else {}
+
+
+def read_gc_log(asked: Questions) -> dict[str, Any]:
+    """Return for how long garbage collection has paused Kafka lately; empty if it does not run."""
+    uptime = uptime_seconds(pid) if (pid := _find_pid()) else None
+    return {} if uptime is None else read_pauses(asked["node"]["log_dir"], time.time(), uptime)
 
 
 def read_last_words(asked: Questions) -> str:

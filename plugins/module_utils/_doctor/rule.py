@@ -24,12 +24,13 @@ class Stage(IntEnum):
     NODE = 5
     PARTITION = 6
     CLIENT = 7
-    HARMLESS_NOW = 8
-    RISK = 9
+    UPKEEP = 8
+    HARMLESS_NOW = 9
+    RISK = 10
 
 
 class Subject(NamedTuple):
-    """Something that can be in trouble, such as a group, a topic, or the replicas of a host."""
+    """Something that can be in trouble, such as a group, a topic, a client, a node, or one replica as `orders-0:11`."""
 
     kind: str
     name: str
@@ -48,6 +49,8 @@ class Finding(NamedTuple):
     """What is in trouble, so that a cause can name this finding as its effect."""
     explains: frozenset[Subject] = frozenset()
     """Whose trouble follows from this. If one of them has a problem, this finding is a problem too, and stands before it."""
+    is_minor: bool = False
+    """Whether it is slight, or the inventory says that it matters less. Unless it explains a problem, it then leads the risks."""
 
 
 PLAYBOOK = "kraftops.kafka."

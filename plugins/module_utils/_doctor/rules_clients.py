@@ -49,34 +49,18 @@ def find_log_level_left(case: Case) -> Iterator[Finding]:
             )
 
 
-def describe_counts(case: Case, key: str, what: str, advice: str, playbook: str) -> Iterator[Finding]:
-    """Yield a finding for each node that has logged events of a kind."""
-    for host, _node in case.nodes:
-        if counts := host.read_part("logs", key):
-            evidence = [f"{count} x {text}" for text, count in counts]
-            yield Finding(
-                [host.name],
-                f"{what} in the last {format_duration(case.seconds)}",
-                evidence,
-                advice,
-                PLAYBOOK + playbook,
-            )
-
-
-@make_rule(Stage.RISK, "KafkaAuthorizationDenials")
-def find_requests_denied(case: Case) -> Iterator[Finding]:
-    """Find clients without the rights that they ask for."""
-    return describe_counts(
-        case, "denials", "requests were denied", "Grant the right in kafka_users, or stop the client", "users --check"
-    )
-
-
 @make_rule(Stage.RISK, "KafkaAuthenticationFailures")
 def find_logins_failed(case: Case) -> Iterator[Finding]:
     """Find clients with a wrong password, certificate or protocol."""
-    return describe_counts(
-        case, "logins", "logins have failed", "Correct the client's password, certificate or protocol", "logs"
-    )
+    for host, _node in case.nodes:
+        if counts := host.read_part("logs", "logins"):
+            yield Finding(
+                [host.name],
+                f"logins have failed in the last {format_duration(case.seconds)}",
+                [f"{count} x {text}" for text, count in counts],
+                "Correct the client's password, certificate or protocol",
+                f"{PLAYBOOK}logs",
+            )
 
 
 @make_rule(Stage.RISK, "KafkaLogErrors")

@@ -14,7 +14,7 @@ from .._base.text import count_things, shorten_names
 from .._config.voter_addresses import plan_return
 from .._rolling.snapshot import format_ids
 from .case import Case
-from .rule import PLAYBOOK, Finding, Stage, make_rule
+from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
 from .rules_hosts import is_gone
 from .state import State
 
@@ -114,7 +114,10 @@ def describe_partitions(
             f"{first.name} has the replicas {format_ids(first.replicas)}; in sync: {format_ids(first.isr)}",
         ]
         what = f"{count_things(len(found), 'partition')} {'is' if len(found) == 1 else 'are'} {words}"
-        yield Finding(case.name_nodes(missing), what, evidence, advice, PLAYBOOK + playbook)
+        about = frozenset(
+            Subject("replica", f"{item.name}:{replica}") for item in found for replica in state.find_missing(item)
+        )
+        yield Finding(case.name_nodes(missing), what, evidence, advice, PLAYBOOK + playbook, about)
 
 
 @make_rule(Stage.PARTITION, "KafkaOfflinePartitions")
@@ -143,24 +146,6 @@ def find_partitions_under_replicated(case: Case) -> Iterator[Finding]:
 
     advice = f"{FIRST}. If there are none, the broker is catching up, or its disk or network is too slow"
     return describe_partitions(case, applies, "under-replicated", advice, "status")
-
-
-@make_rule(Stage.RISK, "KafkaThrottleLeftOver")
-def find_throttle_left(case: Case) -> Iterator[Finding]:
-    """Find throttles without a reassignment."""
-    state = case.state
-    if state and not state.adding and not state.stale and (state.throttled_brokers or state.throttled_topics):
-        evidence = [
-            f"no partition is being moved; throttled topics: {shorten_names(sorted(state.throttled_topics)) or 'none'}"
-        ]
-        advice = "Remove it: it slows down every replica that has to catch up"
-        yield Finding(
-            case.name_nodes(state.throttled_brokers),
-            "a replication throttle was left on",
-            evidence,
-            advice,
-            f"{PLAYBOOK}balance -e kafka_balance_cancel=true",
-        )
 
 
 @make_rule(Stage.RISK, "KafkaReassignmentStuck")

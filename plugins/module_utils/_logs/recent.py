@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Count the recent errors, denials and failed logins in a node's own logs. Runs on hosts."""
+"""Count the recent errors, denials, failed logins and failed compactions in a node's own logs. Runs on hosts."""
 
 from __future__ import annotations
 
@@ -18,6 +18,8 @@ MOST_BYTES, KINDS, SHOWN, LONGEST = 4 << 20, 10, 3, 300
 DENIAL = re.compile(
     r"Principal = (.+?) is Denied operation = (\S+) from host = (\S+) on resource = (\w+):\w+:(.*?) for request"
 )
+DENIALS_OF_A_KIND = 50
+UNCLEANABLE = re.compile(r"Marking its partition \((\S+)\) as uncleanable")
 FAILED_LOGIN = re.compile(r"Failed (?:re-)?authentication with \S*/(\S+?) (?:\(channelId=\S+\) )?\((.*)\) \(")
 
 
@@ -50,11 +52,29 @@ def find_last_words(events: Iterable[Event]) -> str:
     return " / ".join(text.removeprefix("Caused by: ")[:LONGEST] for text in texts)
 
 
-def count_denials(events: Iterable[Event]) -> list[tuple[str, int]]:
-    """Return who was denied what most often."""
-    found = (DENIAL.search(event.text) for event in events if "Denied" in event.text)
-    texts = ("{} from {} may not {} {} {}".format(*match.group(1, 3, 2, 4, 5))[:LONGEST] for match in found if match)
-    return Counter(texts).most_common(SHOWN)
+def count_denials(events: Iterable[Event]) -> list[dict[str, Any]]:
+    """Return who was denied what, how often, and when last; the most frequent first.
+
+    Each kind of request has its own share of the list, so that a flood of one does not hide the others.
+    """
+    moments: dict[tuple[str, ...], list[float]] = {}
+    for event in (event for event in events if "Denied" in event.text):
+        if match := DENIAL.search(event.text):
+            moments.setdefault(tuple(part[:LONGEST] for part in match.groups()), []).append(event.time)
+    denials: list[dict[str, Any]] = []
+    kinds: Counter[tuple[str, str]] = Counter()
+    for (user, operation, address, kind, name), times in sorted(moments.items(), key=lambda item: -len(item[1])):
+        kinds[operation, kind] += 1
+        if kinds[operation, kind] <= DENIALS_OF_A_KIND:
+            request = {"user": user, "address": address, "operation": operation, "kind": kind, "name": name}
+            denials.append({**request, "count": len(times), "last": max(times)})
+    return denials
+
+
+def list_uncleanable(events: Iterable[Event]) -> list[str]:
+    """Return the partitions that the log cleaner has given up on."""
+    found = (UNCLEANABLE.search(event.text) for event in events if "uncleanable" in event.text)
+    return sorted({match.group(1) for match in found if match})
 
 
 def count_failed_logins(events: Iterable[Event]) -> list[tuple[str, int]]:

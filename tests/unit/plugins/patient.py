@@ -89,7 +89,9 @@ def make_symptoms(asked):
     of_node = {
         "process": {**process, "lock": None},
         "answer": {"error": "", "verbose": {}, "quorum": make_quorum(), "astray": ""},
-        "logs": {"errors": [], "denials": [], "logins": [], "cut": False},
+        "logs": {"errors": [], "denials": [], "logins": [], "rebalances": [], "uncleanable": [], "cut": False},
+        "metrics": {"delayed": [], "held": {"Produce": 0, "Fetch": 0}, "dead_cleaners": 0, "uncleanable": {"/data": 0}},
+        "pauses": {"seconds": 60, "paused": 0.2, "longest": 0.02, "count": 12, "live_bytes": GIB // 4},
         "last_words": "",
     }
     return {
@@ -152,6 +154,26 @@ class Patient:
             self.hosts[name]["process"]["uptime"] = None
             self.reports[name]["listeners"] = []
             self.block(name, *self.hosts)
+
+    def fall_behind(self, name, topic):
+        """Take a running broker out of the ISRs of a topic."""
+        left = [
+            (item, tuple(replica for replica in item.isr if replica != IDS[name])) for item in self.state.partitions
+        ]
+        self.change(
+            partitions=tuple(
+                item._replace(isr=isr, leader=isr[0]) if item.topic == topic else item for item, isr in left
+            )
+        )
+
+    def throttle(self, topic, side, replicas, *names, rate=1024):
+        """Set a rate for the leaders or followers on some brokers, and list replicas of a topic."""
+        self.change(
+            throttled_topics=frozenset([topic]),
+            throttled_replicas={topic: {f"{side}.replication.throttled.replicas": replicas}},
+            throttled_brokers=frozenset(IDS[name] for name in names),
+            throttle_rates={IDS[name]: {f"{side}.replication.throttled.rate": rate} for name in names},
+        )
 
     def wait_for(self, last, **offsets):
         """Let `pinned-0` wait for a stopped broker. `offsets` are the ends of the copies, None for one that is missing."""

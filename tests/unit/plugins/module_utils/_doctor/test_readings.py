@@ -74,7 +74,8 @@ def test_denials_and_failed_logins_are_counted():
     denial = "Principal = User:shop is Denied operation = WRITE from host = 10.0.0.9 on resource = Topic:LITERAL:pay for request = Produce"
     login = "[SocketServer] Failed authentication with /10.0.0.9 (channelId=10.0.0.1:9094-10.0.0.9:5-7) (invalid credentials)"
     events = list(group_events([f"{AT} INFO {text} (logger)" for text in (denial, denial, login)], 0))
-    assert recent.count_denials(events) == [("User:shop from 10.0.0.9 may not WRITE Topic pay", 2)]
+    request = {"user": "User:shop", "address": "10.0.0.9", "operation": "WRITE", "kind": "Topic", "name": "pay"}
+    assert recent.count_denials(events) == [{**request, "count": 2, "last": events[0].time}]
     assert recent.count_failed_logins(events) == [("from 10.0.0.9: invalid credentials", 1)]
 
 
@@ -184,8 +185,9 @@ def test_no_name_leads_out_of_the_archive(tmp_path):
 def test_a_controller_without_a_quorum_reads_the_voters_from_its_disk(tmp_path, monkeypatch, host, quorum, voters):
     (tmp_path / "__cluster_metadata-0").mkdir()
     (tmp_path / "__cluster_metadata-0" / FIRST).write_bytes(SEGMENT)
-    for part in ("units", "disks", "kernel", "certificates", "process", "logs", "last_words"):
+    for part in ("units", "disks", "kernel", "certificates", "process", "logs", "last_words", "gc_log"):
         monkeypatch.setattr(read_host, f"read_{part}", lambda _asked: {})
+    monkeypatch.setattr(read_host, "ask_exporter", lambda _asked: {})
     monkeypatch.setattr(read_host, "ask_node", lambda _asked: {"quorum": quorum})
     asked = {**list_questions(make_model(), host), "targets": [], "timeout": 10}
     assert asked["node"]["metadata_log_dir"] == "/var/lib/kafka/metadata"

@@ -13,6 +13,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case import
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.diagnosis import RULES
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.report import render_report
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Reading
+from tests.unit.plugins.module_utils._doctor.faults import call, delay, deny, examine, put, rebalance, stand
 from tests.unit.plugins.patient import BROKERS, END, GIB, IDS, NOW, REFUSED, Patient
 
 ROOT = Path(__file__).resolve().parents[5]
@@ -22,22 +23,6 @@ RECOVERY = {"recovering": True, "logs": 9, "recovered": 2, "directories": [DATA]
 ROUND = {"time": NOW, "probes": [{"node_id": 12, "broker": "broker-2", "state": "failed", "stage": "login"}]}
 KILLED = {**END, "how": "killed", "status": "9/KILL"}
 B1, B2, B3, C1, C2 = "broker-1", "broker-2", "broker-3", "controller-1", "controller-2"
-
-
-def put(host, *path, **values):
-    """Return a fault that changes a part of a host's symptoms, or with "report" first, of its report."""
-
-    def fault(patient):
-        found = {**patient.hosts[host], "report": patient.reports.get(host)} if path else patient.hosts[host]
-        for key in path:
-            found = found[key]
-        found.update(values)
-
-    return fault
-
-
-def call(method, *arguments, **values):
-    return lambda patient: getattr(patient, method)(*arguments, **values)
 
 
 def read(state="Stable", **values):
@@ -247,7 +232,30 @@ CASES = [
     ("consumer_lagging", [B2], "5000 messages", [read(lag=5000, waits=60)]),
     ("canary_failing", [B2], "stage login", [switch_canary, put("monitor-1", canaries={"orders": ROUND})]),
     ("log_level_left", [B1], "kafka is TRACE", [put(B1, "answer", verbose={"kafka": "TRACE"})]),
-    ("requests_denied", [B1], "3 x User:a", [put(B1, "logs", denials=[["User:a", 3]])]),
+    ("requests_denied", [B1], "3 x User:shop from 10.0.0.12 may not WRITE Topic pay", [deny("WRITE", "Topic", "pay")]),
+    (
+        "reading_denied",
+        [B1],
+        "User:shop may not READ group billing",
+        [stand(3600), deny("READ", "Group", "billing")],
+    ),
+    (
+        "replica_throttled",
+        [B3],
+        "follower.replication.throttled.rate is 1 KiB/s on broker-3",
+        [call("fall_behind", B3, "orders"), call("throttle", "orders", "follower", "*", B3)],
+    ),
+    ("quota_reached", [B1], "producer_byte_rate slows down user shop", [delay("Produce", 9000, user="shop")]),
+    ("quota_reached", [B1], "2 connections for more than 30", [put(B1, "metrics", "held", Produce=2)]),
+    ("group_rebalancing", [B1], "billing keeps rebalancing", [rebalance()]),
+    ("gc_time_high", [C1], "50% of the last 60 seconds", [put(C1, "pauses", paused=30)]),
+    ("log_cleaner_dead", [B2], "1 dead thread", [put(B2, "metrics", dead_cleaners=1)]),
+    (
+        "partitions_uncleanable",
+        [B2],
+        "lately: prices-0",
+        [put(B2, "metrics", uncleanable={DATA: 1}), put(B2, "logs", uncleanable=["prices-0"])],
+    ),
     ("logins_failed", [B1], "2 x from", [put(B1, "logs", logins=[["from 10.0.0.9: wrong", 2]])]),
     ("errors_logged", [B1], "Oops", [put(B1, "logs", errors=[{"count": 1, "text": "Oops", "last": NOW}])]),
     ("service_down", ["monitor-1"], "prometheus", [put("monitor-1", "units", "prometheus", pid=0)]),
@@ -268,13 +276,6 @@ HARMLESS = {
     "a file system without inodes": [put(B2, "disks", METADATA, inodes=0, free_inodes=0)],
     "a program that this system lacks": [put(B1, "units", "kafka_mtail", exists=False, pid=0)],
 }
-
-
-def examine(faults, limit=None):
-    patient = Patient()
-    for fault in faults:
-        fault(patient)
-    return patient.examine(limit)
 
 
 @pytest.mark.parametrize(("rule", "hosts", "words", "faults"), CASES, ids=[f"{case[0]}: {case[2]}" for case in CASES])

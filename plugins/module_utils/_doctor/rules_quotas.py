@@ -1,0 +1,108 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Rules about clients that a quota slows down."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from .._base.text import count_things
+from .._base.units import format_duration
+from .case import Case, Host
+from .rule import Finding, Stage, Subject, make_rule
+
+# By Kafka's name of a quota: its setting, and whether it can slow down a consumer.
+QUOTAS = {
+    "Produce": ("producer_byte_rate", False),
+    "Fetch": ("consumer_byte_rate", True),
+    "Request": ("request_percentage", True),
+    "ControllerMutation": ("controller_mutation_rate", False),
+}
+# A client that runs at its quota on purpose waits briefly. This many times the alert's threshold, it is far above it.
+HEAVY = 10
+# Kafka forgets a delay after 30 to 60 s, even while it lasts.
+REMEMBERED_SECONDS = 30
+DESCRIBE = "sudo kafka-configs --describe"
+
+
+def name_client(delayed: Mapping[str, Any]) -> str:
+    """Return whom a quota counts for. Kafka names only the parts that the quota has."""
+    parts = [f"{noun} {delayed[key]}" for key, noun in (("user", "user"), ("client", "client id")) if delayed[key]]
+    return " with ".join(parts) or "clients without an id"
+
+
+def find_slowed_groups(case: Case, delayed: Mapping[str, Any]) -> set[str]:
+    """Return the groups with waiting messages that a client is in: by its client id, or else by the ACLs of its user."""
+    state = case.state
+    if state is None or not QUOTAS[delayed["quota"]][1]:
+        return set()
+    waiting = {
+        reading.group: state.groups[reading.group]
+        for reading in state.readings
+        if any(position.find_wait(case.limits.lag_ignored) for position in reading.positions)
+        and not case.policy_of(reading.group, reading.topic).ignore
+    }
+    # A right to all groups says nothing about any of them.
+    rights = [right for right in delayed["rights"] if right[1] != "*"]
+    allowed = {
+        group
+        for group in waiting
+        for pattern, name in rights
+        if (group.startswith(name) if pattern == "prefixed" else group == name)
+    }
+    if not delayed["client"]:
+        return {name for name in allowed if waiting[name].has_members}
+    return {name for name in (allowed if rights else waiting) if delayed["client"] in waiting[name].clients}
+
+
+def advise_quota(setting: str) -> str:
+    """Return what to do about a quota that is reached."""
+    return (
+        f"Raise {setting} in kafka_users or kafka_quotas and run users.yml, or have the client ask for less. "
+        "This command shows the quotas, also those that were set by hand"
+    )
+
+
+def describe_delay(case: Case, host: Host, delayed: Mapping[str, Any]) -> Iterator[Finding]:
+    """Yield the finding for one client on one node, unless its delay is short and does no harm."""
+    groups, setting = find_slowed_groups(case, delayed), QUOTAS[delayed["quota"]][0]
+    if groups or delayed["ms"] > case.limits.throttle_ms:
+        kinds = ["users"] * bool(delayed["user"]) + ["clients"] * bool(delayed["client"] or not delayed["user"])
+        yield Finding(
+            [host.name],
+            f"the quota {setting} slows down {name_client(delayed)}",
+            [f"requests over the quota wait {format_duration(delayed['ms'] / 1000)} on average"],
+            advise_quota(setting),
+            DESCRIBE + "".join(f" --entity-type {kind}" for kind in kinds),
+            about=frozenset([Subject("client", name_client(delayed))]),
+            explains=frozenset(Subject("group", name) for name in groups),
+            is_minor=delayed["ms"] < HEAVY * case.limits.throttle_ms,
+        )
+
+
+def describe_held(host: Host) -> Iterator[Finding]:
+    """Yield a finding for connections that have waited for so long that Kafka no longer knows whose they are."""
+    named = {delayed["quota"] for delayed in host.read_part("metrics", "delayed") or []}
+    for quota, count in (host.read_part("metrics", "held") or {}).items():
+        if count > 0 and quota in QUOTAS and quota not in named:
+            held = count_things(count, "connection")
+            yield Finding(
+                [host.name],
+                f"the quota {QUOTAS[quota][0]} blocks a client",
+                [f"it has held {held} for more than {REMEMBERED_SECONDS} seconds; Kafka no longer reports whose"],
+                advise_quota(QUOTAS[quota][0]),
+                f"{DESCRIBE} --entity-type users; {DESCRIBE} --entity-type clients; "
+                f"{DESCRIBE} --entity-type users --entity-type clients",
+                about=frozenset([Subject("client", "")]),
+            )
+
+
+@make_rule(Stage.CLIENT, "KafkaClientsThrottled")
+def find_quota_reached(case: Case) -> Iterator[Finding]:
+    """Find clients that a quota delays, the longest delay first."""
+    delays = [(host, item) for host, _node in case.nodes for item in host.read_part("metrics", "delayed") or []]
+    for host, delayed in sorted(delays, key=lambda pair: -pair[1]["ms"]):
+        yield from describe_delay(case, host, delayed) if delayed["quota"] in QUOTAS else ()
+    for host, _node in case.nodes:
+        yield from describe_held(host)
