@@ -16,8 +16,12 @@ from typing import Any, NamedTuple
 
 import yaml
 
+# First, because it makes the collection importable.
+from tools import rule_render
+
+# isort: split
 from tests.unit.plugins.staged import staged
-from tools import alert_cases, application_series, rule_render
+from tools import alert_cases, application_series
 
 PATTERNS = rule_render.ROOT / "tests" / "unit" / "rules" / "applications" / "patterns.yml"
 WATCHED = re.compile(r"KafkaConsumer\w+|KafkaHangingTransactions|KafkaClientsThrottled")
