@@ -38,6 +38,7 @@ clusters:
   K21: {hosts: "`inventories/example` with the demo's traffic, Debian 13"}
   K22: {hosts: "`molecule/canary/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
   K24: {hosts: "`molecule/disks/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K25: {hosts: "`molecule/applications/inventory`, Debian 13, with TLS, logins and ACLs"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
 claims:
@@ -268,7 +269,8 @@ claims:
     limit: 25
     affected_by: [roles/alertmanager/*, roles/prometheus/*, roles/monitoring/*, roles/kafka_exporter/*, plugins/module_utils/_steps/systemd_units.py]
     shows: >-
-      two monitoring hosts send an alert once, also while one of them is stopped; a service that ends at every start fails every run
+      two monitoring hosts send an alert once, also while one of them is stopped; a service that ends at every start fails every run; a proxy
+      serves Prometheus and Alertmanager under a path; another Prometheus receives the remote write; a rejected rule changes nothing
   accidents:
     cluster: K15
     minutes: 22
@@ -321,6 +323,20 @@ claims:
     shows: >-
       the demo has no finding but its lagging group; for thirteen faults, two of them at once, the doctor's first finding names the cause and
       the host; no planted secret is in the bundle; what `what_if.yml` predicts for a rack is what Kafka reports when it has died
+  applications:
+    cluster: K25
+    minutes: 14
+    long_minutes: 18
+    limit: 60
+    fresh: true
+    affected_by:
+      [templates/rules/consumers.yml, templates/rules/offsets.yml, plugins/module_utils/_doctor/*, plugins/module_utils/_admin/groups.py,
+       plugins/module_utils/_admin/commit_log.py, plugins/module_utils/_admin/transactions.py, plugins/module_utils/_host/group_probe.py,
+       plugins/module_utils/_monitoring/*_policies.py, tests/lab/programs/Applications.java]
+    shows: >-
+      at twenty times the usual pace, with Kafka Streams, transactions, a compacted topic, a batch job, manual assignment, the new protocol, a
+      share group and an abandoned group: no critical alert is pending, and the doctor finds no problem; each application that stops has its
+      alert and its finding; *long:* a transaction, a denial, quotas, rebalances, garbage collection, a damaged segment and a throttle each come first
   canary:
     cluster: K22
     minutes: 8

@@ -285,6 +285,21 @@ components:
         # The server does not start without the logging implementation, which its own artifact leaves out.
         recipe: {extra_coordinates: ["org.apache.logging.log4j:log4j-core:2.21.0"]}
 
+  kafka_streams:
+    # For the applications of the tests only; Kafka as it is assembled from a registry lacks it. Nothing of the collection installs it.
+    address: null
+    file: kafka_streams-{version}.tar.gz
+    kind: tar
+    strip: 1
+    key_files: ["libs/kafka-streams-{version}.jar"]
+    verify: ["libs/*.jar"]
+    recipe:
+      type: maven
+      folder: kafka_streams-{version}/libs
+      coordinates: ["org.apache.kafka:kafka-streams:{version}"]
+    versions:
+      "4.3.2": {digests: {}}
+
 # What `make artifacts` stages from each source, and the variables that go with it; `for: tests` is left out for the demo.
 stage:
   official:
@@ -300,6 +315,7 @@ stage:
       - {component: kafka, version: "4.4.0", for: tests}
       - {component: alertmanager, version: "0.34.1"}
       - {component: opensearch, version: "2.19.3", for: tests}
+      - {component: kafka_streams, version: "4.3.2", for: tests}
     vars: {}
   registry:
     artifacts:
@@ -315,6 +331,7 @@ stage:
       - {component: kafka_exporter, version: "1.9.0"}
       - {component: grafana, version: "13.2.3"}
       - {component: opensearch, version: "2.19.3", for: tests}
+      - {component: kafka_streams, version: "4.3.2", for: tests}
     vars:
       jmx_exporter_version: "1.0.1"
       kafka_exporter_implementation: klag-exporter

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 import os
+from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -16,24 +17,28 @@ from ..module_utils._doctor.report import build_report, escape_controls, render_
 from ..module_utils._files.atomic import replace_file
 from ..module_utils._model.model import from_plain
 from ..module_utils._model.results import read_results
+from ..module_utils._monitoring.lag_filters import Filters
 from ..plugin_utils._command_line import format_program
+
+RUNBOOKS = Path(__file__).resolve().parents[2] / "docs" / "runbooks"
 
 
 class ActionModule(ActionBase):
     """Documented with the module of the same name."""
 
     _requires_connection = False
-    _VALID_ARGS = frozenset(("model", "minutes", "thresholds", "runbook_url", "path"))
+    _VALID_ARGS = frozenset(("model", "minutes", "thresholds", "time_scale", "filters", "runbook_url", "path"))
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Judge what the hosts of the play have answered."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         given, variables = self._task.args, task_vars or {}
         results = read_results(variables["hostvars"], variables["ansible_play_hosts_all"])
-        limits = choose_limits(untag_value(given.get("thresholds") or {}))
-        cases = open_cases(from_plain(given["model"]), results, limits, 60 * int(given.get("minutes", 15)))
+        limits = choose_limits(untag_value(given.get("thresholds") or {}), float(given.get("time_scale", 1)))
+        filters = Filters(**{name: str(pattern) for name, pattern in untag_value(given.get("filters") or {}).items()})
+        cases = open_cases(from_plain(given["model"]), results, limits, 60 * int(given.get("minutes", 15)), filters)
         program = format_program(next(iter(results.values())).inventories)
-        report = build_report(cases, program, str(given["runbook_url"]))
+        report = build_report(cases, program, str(given.get("runbook_url") or RUNBOOKS))
         document, path = json.dumps(report, indent=2) + "\n", os.path.abspath(os.path.expanduser(str(given["path"])))
         try:
             replace_file(path, document, mode=0o600)

@@ -45,7 +45,7 @@ def tools(model: Any, host: str, java: str, sudo_folder: str = "") -> dict[str, 
     typed = from_plain(model)
     node = typed.nodes[str(host)]
     files = tool_files(asdict(node), asdict(typed.clusters[node.cluster]), str(java))
-    files += relay_files(str(sudo_folder)) if sudo_folder else []
+    files += relay_files(str(sudo_folder), typed.clusters[node.cluster].version) if sudo_folder else []
     stale = {f"{folder}/kafka-*": MARK for folder in (FOLDER, sudo_folder) if folder}
     return {"problems": [], "warnings": [], "files": files, "stale": stale}
 

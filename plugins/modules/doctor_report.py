@@ -16,7 +16,12 @@ options:
   model: {description: The cluster model., type: dict, required: true}
   minutes: {description: How long an event counts as recent., type: int, default: 15}
   thresholds: {description: The thresholds of the alerts that differ from their defaults., type: dict, default: {}}
-  runbook_url: {description: Where the runbooks are., type: str, required: true}
+  time_scale: {description: Factor for all durations of the alerts., type: float, default: 1}
+  filters:
+    description: The lag exporter's C(group_filter), C(group_exclude), C(topic_filter) and C(topic_exclude). What it leaves out is ignored.
+    type: dict
+    default: {}
+  runbook_url: {description: Where the runbooks are; empty for those in the installed collection., type: str, default: ""}
   path: {description: The JSON file. If it cannot be written the report says so., type: path, required: true}
 author: The kraftops.kafka maintainers (@kraftops)
 """

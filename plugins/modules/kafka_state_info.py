@@ -15,9 +15,20 @@ description:
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes, kraftops.kafka.connection.nodes]
 options:
   positions:
-    description: Whether to measure how far each group is behind. Groups whose messages wait are watched for up to 12 s.
+    description:
+      - Whether to measure how far each group is behind, and to find open transactions.
+      - The past commits of groups whose messages wait are read from C(__consumer_offsets), and they are watched for up to 12 s.
     type: bool
     default: true
+  pauses:
+    description: The pauses in seconds that policies allow, to tell which messages have waited for longer.
+    type: list
+    elements: int
+    default: []
+  time_scale:
+    description: Factor for these and all other durations of the alerts.
+    type: float
+    default: 1
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -37,6 +48,7 @@ from typing import Any
 
 from ..module_utils._admin.module import NODES, KafkaModule
 from ..module_utils._admin.node import AdminError, LibraryError
+from ..module_utils._doctor.positions import Pace
 from ..module_utils._doctor.read_cluster import read_cluster
 from ..module_utils._doctor.state import write_state
 from ..module_utils._rolling.collect import NoViewError
@@ -50,15 +62,21 @@ def read_state(module: KafkaModule) -> dict[str, Any]:
     brokers = module.read_listeners("broker")
     available = [node["node_id"] for node in module.params["nodes"] if node["broker"] and node["available"]]
     asked = {node_id: brokers[node_id] for node_id in (available or list(brokers))[:MOST_ASKED]}
+    pace = Pace(module.params["time_scale"], tuple(module.params["pauses"])) if module.params["positions"] else None
     try:
-        return {"changed": False, "state": write_state(read_cluster(asked, module.params["positions"])), "reason": ""}
+        return {"changed": False, "state": write_state(read_cluster(asked, pace)), "reason": ""}
     except (AdminError, LibraryError, NoViewError) as problem:
         return {"changed": False, "state": "", "reason": str(problem)}
 
 
 def main() -> None:
     """Run the module."""
-    KafkaModule({**NODES, "positions": {"type": "bool", "default": True}}).run_action(read_state)
+    options: dict[str, dict[str, Any]] = {
+        "positions": {"type": "bool", "default": True},
+        "pauses": {"type": "list", "elements": "int", "default": []},
+        "time_scale": {"type": "float", "default": 1},
+    }
+    KafkaModule({**NODES, **options}).run_action(read_state)
 
 
 if __name__ == "__main__":

@@ -195,6 +195,24 @@ groups:
         description: >-
           Group {{ $labels.consumergroup }} has stopped committing in partition {{ $labels.partition }} of {{ $labels.topic }}, while it
           advances in other partitions. At least {{ $value | humanize }} messages are waiting.
+      - alert: KafkaConsumerBlockedByTransaction
+        profile: core
+        severity: critical
+        each: severity
+        since: "3.9"
+        dashboard: kafka-consumers
+        # The lag that no other alert counts: the group has read everything before a transaction that has been open for 15 minutes.
+        expr: >-
+          sum by (cluster, consumergroup, topic) (last_over_time(kafka:group_partition:lag[5m]) > [[ lag_ignored ]]
+          unless kafka:group_partition:backlog
+          and on (cluster, topic, partition)
+          kafka:topic_partition:last_stable == last_over_time(kafka:topic_partition:last_stable[5m] offset 15m))
+          unless kafka:consumer:pausing [[ with_this_severity ]]
+        for: 5m
+        summary: "An open transaction blocks {{ $labels.consumergroup }} in {{ $labels.topic }}"
+        description: >-
+          Group {{ $labels.consumergroup }} cannot read {{ $value | humanize }} messages of {{ $labels.topic }}, because a producer's
+          transaction has been open for more than 15 minutes.
       - alert: KafkaConsumerGroupEmpty
         profile: full
         severity: warning

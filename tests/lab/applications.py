@@ -34,7 +34,7 @@ def run_applications(client: Client, name: str) -> Iterator[None]:
     Topics, group and transactional id begin with `name`. Java and Python run on the host of a broker, which has their libraries.
     """
     live, host, flag = client.live, client.live.brokers[0].name, f"/run/{name}.applications"
-    for path, text in {**_describe_connection(client, name), flag: ""}.items():
+    for path, text in {**describe_connection(client, name), flag: ""}.items():
         write(live, path, text, host)
     for program in ("Transactions.java", "group.py"):
         write(live, f"/root/{program}", (PROGRAMS / program).read_text(encoding="utf-8"), host)
@@ -54,7 +54,7 @@ def run_applications(client: Client, name: str) -> Iterator[None]:
     figure(f"port {client.port}: messages sent: {sent}; 0 lost, 0 errors; longest gap of kcat {stream.longest_gap} ms")
 
 
-def _describe_connection(client: Client, name: str) -> dict[str, str]:
+def describe_connection(client: Client, name: str) -> dict[str, str]:
     """Return the files with the client's settings for Java and for Python."""
     java, python = {"bootstrap.servers": client.servers}, {"bootstrap_servers": client.servers}
     if client.settings:

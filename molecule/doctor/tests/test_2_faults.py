@@ -198,8 +198,8 @@ def test_two_faults_at_once_and_no_prometheus(live):
 def test_a_stalled_consumer(live):
     @look_again
     def expect_stall():
-        """Its messages must have waited for a minute."""
-        visit = ask_doctor()
+        """At this pace, its messages must have waited for 90 seconds."""
+        visit = ask_doctor("-e", "prometheus_time_scale=0.1")
         assert [item["what"] for item in visit.report["problems"]] == ["consumer group billing is stalled"]
 
     unit = "demo-traffic@group-billing"

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections import Counter
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.commit_log import find_group_partition
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.groups import GroupsNode
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.what_if import find_group_partition
 from tests.lab.accidents import wait_until_whole
 from tests.lab.doctor import ask_doctor, run_with_file
 from tests.lab.live import wait_for

@@ -28,6 +28,17 @@ EMPTY = {
     "kafka:log_dir:seconds_to_full": "only where free room shrinks",
     "kafka:request:error:ratio5m": "no request has failed",
     "kafka:log_fatal_events:increase5m": "nothing was logged as FATAL; the claim `logs` does that",
+    "kafka:cluster:offsets_unsettled": "only after a slow scrape or the loss of a broker",
+    "kafka:node:probe_outdated": "only while the probe is late",
+    "kafka:topic_partition:last_stable": "no transaction is open",
+    **dict.fromkeys(
+        (f"kafka:group_partition:{name}" for name in ("waiting2m", "waiting15m", "overdue", "moved")),
+        "only while messages wait; the scenario `applications` does that",
+    ),
+    **dict.fromkeys(
+        (f"kafka:consumer:{name}" for name in ("advanced5m", "abandoned", "severity_limit", "backlog_headroom:ratio")),
+        "only for a group in that state; the scenario `applications` does that",
+    ),
 }
 
 

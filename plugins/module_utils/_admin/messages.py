@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Requests for which kafka-python has no classes. Their fields are those of Kafka's own schemas, in the first version of each.
+"""Requests for which kafka-python has no classes. Their fields are those of Kafka's own schemas, in the earliest versions.
 
 The schemas are in Kafka's source under clients/src/main/resources/common/message.
 """
@@ -11,11 +11,39 @@ from collections.abc import Mapping
 from functools import cache
 from typing import Any, Union
 
-# The type of a field, or that of a structure with its fields. A type with a question mark may be null.
-Fields = Mapping[str, Union[str, tuple[str, Mapping[str, str]]]]
+# The type of a field, or that of a structure with its fields. A type with a question mark may be null. One that ends in @1 exists
+# from version 1 on, and is -1 before.
+Fields = Mapping[str, Union[str, tuple[str, Mapping[str, Any]]]]
 
 LISTENERS = ("[]Listener", {"Name": "string", "Host": "string", "Port": "uint16"})
 ANSWER: Fields = {"ThrottleTimeMs": "int32", "ErrorCode": "int16", "ErrorMessage": "string?"}
+ERROR = {"ErrorCode": "int16", "ErrorMessage": "string?"}
+ASSIGNED = {"TopicPartitions": ("[]AssignedTopic", {"TopicId": "uuid", "TopicName": "string", "Partitions": "[]int32"})}
+MEMBER = {
+    "MemberId": "string",
+    "InstanceId": "string?",
+    "RackId": "string?",
+    "MemberEpoch": "int32",
+    "ClientId": "string",
+    "ClientHost": "string",
+    "SubscribedTopicNames": "[]string",
+    "SubscribedTopicRegex": "string?",
+    "Assignment": ("Assignment", ASSIGNED),
+    "TargetAssignment": ("TargetAssignment", ASSIGNED),
+}
+CONSUMER_GROUP = {
+    **ERROR,
+    "GroupId": "string",
+    "GroupState": "string",
+    "GroupEpoch": "int32",
+    "AssignmentEpoch": "int32",
+    "AssignorName": "string",
+    "Members": ("[]Member", MEMBER),
+    "AuthorizedOperations": "int32",
+}
+ASKED_TOPICS = ("[]AskedTopic?", {"TopicName": "string", "Partitions": "[]int32"})
+SHARE = {"PartitionIndex": "int32", "StartOffset": "int64", "LeaderEpoch": "int32", "Lag": "int64@1", **ERROR}
+SHARED_TOPICS = ("[]SharedTopic", {"TopicName": "string", "TopicId": "uuid", "Partitions": ("[]Share", SHARE)})
 # By name: the key of the request, its fields, and those of its response.
 MESSAGES: Mapping[str, tuple[int, Fields, Fields]] = {
     "BrokerHeartbeat": (
@@ -36,6 +64,11 @@ MESSAGES: Mapping[str, tuple[int, Fields, Fields]] = {
         },
     ),
     "UnregisterBroker": (64, {"BrokerId": "int32"}, ANSWER),
+    "ConsumerGroupDescribe": (
+        69,
+        {"GroupIds": "[]string", "IncludeAuthorizedOperations": "bool"},
+        {"ThrottleTimeMs": "int32", "Groups": ("[]ConsumerGroup", CONSUMER_GROUP)},
+    ),
     "AddRaftVoter": (
         80,
         {
@@ -63,8 +96,18 @@ MESSAGES: Mapping[str, tuple[int, Fields, Fields]] = {
         },
         {"ThrottleTimeMs": "int32", "ErrorCode": "int16"},
     ),
+    "DescribeShareGroupOffsets": (
+        90,
+        {"Groups": ("[]AskedGroup", {"GroupId": "string", "Topics": ASKED_TOPICS})},
+        {
+            "ThrottleTimeMs": "int32",
+            "Groups": ("[]ShareGroup", {"GroupId": "string", "Topics": SHARED_TOPICS, **ERROR}),
+        },
+    ),
     "UnregisterController": (94, {"ControllerId": "int32"}, ANSWER),
 }
+# Of the requests that have more than version 0, by their key.
+VERSIONS = {90: "0-1"}
 
 
 @cache
@@ -95,7 +138,7 @@ def _describe_message(key: int, title: str, fields: Fields) -> dict[str, Any]:
         "apiKey": key,
         "type": "response" if title.endswith("Response") else "request",
         "name": title,
-        "validVersions": "0",
+        "validVersions": VERSIONS.get(key, "0"),
         "flexibleVersions": "0+",
         "fields": _describe_fields(fields),
     }
@@ -105,7 +148,9 @@ def _describe_fields(fields: Fields) -> list[dict[str, Any]]:
     found = []
     for name, kind in fields.items():
         kind, inner = kind if isinstance(kind, tuple) else (kind, None)
-        field: dict[str, Any] = {"name": name, "type": kind.rstrip("?"), "versions": "0+"}
+        kind, _at, since = kind.partition("@")
+        field: dict[str, Any] = {"name": name, "type": kind.rstrip("?"), "versions": f"{since or 0}+"}
+        field |= {"default": "-1"} if since else {}
         field |= {"nullableVersions": "0+"} if kind.endswith("?") else {}
         found.append({**field, "fields": _describe_fields(inner)} if inner else field)
     return found

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, fields
+from dataclasses import dataclass, field, fields, replace
 from functools import cached_property
 from typing import Any, Optional
 
@@ -14,9 +14,11 @@ from .._config.voter_addresses import Move, find_moves
 from .._model.model import Model, Node
 from .._model.results import HostResults, RunResults
 from .._model.service import Service
-from .._monitoring.consumer_policies import Policy, find_policy
+from .._monitoring.consumer_policies import Policy, find_policy, list_policies
+from .._monitoring.lag_filters import Filters
 from .._preflight.access import cause_of, join_answers
 from .._preflight.services import MONITORING
+from .positions import Pace
 from .questions import KAFKA, Route, list_routes
 from .state import State, read_state
 
@@ -28,21 +30,24 @@ class Limits:
     """The thresholds that the doctor shares with the alerts, under their names."""
 
     certificate_days: float = 30
+    gc_time: float = 0.1
     lag_growing_messages: float = 1000
     log_dir_free: float = 0.2
     log_dir_inodes: float = 0.1
     open_files: float = 0.8
+    rebalances: float = 60
     retention_headroom: float = 0.1
     skew: float = 0.3
     skew_least: float = 20
+    throttle_ms: float = 100
     lag_ignored: float = 10
     scale: float = 1
     """prometheus_time_scale, the factor for all durations."""
 
 
-def choose_limits(thresholds: Mapping[str, Any]) -> Limits:
+def choose_limits(thresholds: Mapping[str, Any], scale: float = 1) -> Limits:
     """Return the limits with the user's thresholds for alerts."""
-    given = {item.name: thresholds.get(item.name) for item in fields(Limits)}
+    given = {**{item.name: thresholds.get(item.name) for item in fields(Limits)}, "scale": scale}
     return Limits(**{name: value for name, value in given.items() if isinstance(value, (int, float))})
 
 
@@ -140,10 +145,16 @@ class Case:
     """All hosts of the inventory."""
     has_canary: bool = False
     policies: Sequence[Policy] = ()
+    filters: Filters = field(default_factory=Filters)
+
+    @property
+    def pace(self) -> Pace:
+        """The durations of the alerts."""
+        return Pace(self.limits.scale)
 
     def policy_of(self, group: str, topic: str = "") -> Policy:
         """Return what is declared about a group, in one topic or in all. What the lag exporter leaves out is ignored."""
-        return find_policy(self.policies, group, topic)
+        return find_policy(self.policies, group, topic) if self.filters.covers(group, topic) else Policy(ignore=True)
 
     @cached_property
     def canary(self) -> list[Probe]:
@@ -187,7 +198,9 @@ class Case:
         return tuple(names.get(node_id, f"node {node_id}") for node_id in sorted(set(ids)))
 
 
-def open_cases(model: Model, results: RunResults, limits: Limits, seconds: int) -> list[Case]:
+def open_cases(
+    model: Model, results: RunResults, limits: Limits, seconds: int, filters: Optional[Filters] = None
+) -> list[Case]:
     """Return a case for each cluster with a host in `results`, and one for the monitoring hosts."""
     hosts = {name: _describe_host(model, name, results.get(name)) for name in [*model.nodes, *model.monitoring]}
     groups = {name: cluster.nodes for name, cluster in sorted(model.clusters.items())}
@@ -199,9 +212,8 @@ def open_cases(model: Model, results: RunResults, limits: Limits, seconds: int) 
         if any(hosts[host].asked for host in members):
             state, why = find_state(results, members)
             has_canary = name in model.clusters and model.clusters[name].canary
-            cases.append(
-                Case(name, {host: hosts[host] for host in members}, state, why, limits, seconds, hosts, has_canary)
-            )
+            case = Case(name, {host: hosts[host] for host in members}, state, why, limits, seconds, hosts, has_canary)
+            cases.append(replace(case, policies=list_policies(model, name), filters=filters or Filters()))
     return cases
 
 

@@ -5,29 +5,33 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
-from typing import NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 
-from .._admin.groups import EARLIEST, GroupsNode
+from .._admin.commit_log import OFFSETS_TOPIC, CommitLogNode
+from .._admin.groups import EARLIEST, SHARE, GroupsNode, Listed
 from .._admin.moves import THROTTLED, Name
 from .._admin.node import AdminError, ask_all
 from .._admin.resources import TopicEntry
 from .._admin.topics import LATEST
+from .._admin.transactions import TransactionsNode, Writer
 from .._base.endpoint import Endpoint
+from .._monitoring.consumer_policies import USUAL_PAUSE
 from .._rolling.collect import NoViewError, Peers, Probe
 from .._rolling.gates import Question
 from .._rolling.snapshot import Snapshot
 from .._rolling.summary import summarize_quorum
-from .positions import AGES, NEARLY, Marks, sum_reading
-from .state import Group, Reading, State
+from . import read_groups
+from .positions import Marks, Pace
+from .read_groups import Activity, Offsets, Pair
+from .read_transactions import name_transactions
+from .state import Group, Position, State
 
 TIMEOUT_MS = 8000
-# Rates need some time between two offsets. Consumers commit every 5 s by default, so the longest watch spans two commits.
-SHORTEST_WATCH, LONGEST_WATCH = 2.0, 12.0
+# Rates need some time between two offsets.
+SHORTEST_WATCH = 2.0
 RETENTION, POLICY, UNCLEAN = "retention.ms", "cleanup.policy", "unclean.leader.election.enable"
-
-Commits = dict[str, dict[Name, int]]
 
 
 class Own(NamedTuple):
@@ -35,9 +39,15 @@ class Own(NamedTuple):
 
     sizes: dict[Name, int]
     failed: list[str]
-    throttled: bool
-    groups: dict[str, str]
-    commits: Commits
+    throttles: dict[str, int]
+    groups: dict[str, Listed]
+    starts: dict[Name, int]
+
+
+class First(NamedTuple):
+    """The offsets of one broker's groups and partitions at one moment."""
+
+    offsets: Offsets
     ends: dict[Name, int]
     moment: float
 
@@ -47,17 +57,23 @@ class Later(NamedTuple):
 
     rates: dict[Name, float]
     marks: dict[Name, Marks]
+    writers: dict[Name, Writer]
 
 
-def read_cluster(brokers: Mapping[int, Endpoint], positions: bool) -> State:
+def read_cluster(brokers: Mapping[int, Endpoint], pace: Optional[Pace]) -> State:
     """Ask the first of some brokers that answers, and then all; raise NoViewError or AdminError if none does.
 
-    With `positions`, also measure how far the groups are behind.
+    With a `pace`, also measure how far the groups are behind, and find open transactions.
     """
     snapshot, asked, stale = _look(brokers)
     with GroupsNode(brokers[asked], timeout_ms=TIMEOUT_MS) as node:
         topics = node.topic_configs(snapshot.min_isr, [RETENTION, POLICY, UNCLEAN, *THROTTLED])
     serving = snapshot.unfenced - snapshot.silent
+    throttled = {
+        topic: lists
+        for topic, configs in topics.items()
+        if (lists := {key: str(configs[key].value) for key in THROTTLED if configs[key].value})
+    }
     state = State(
         asked,
         stale,
@@ -68,12 +84,11 @@ def read_cluster(brokers: Mapping[int, Endpoint], positions: bool) -> State:
         snapshot.min_isr,
         frozenset(topic for topic, configs in topics.items() if configs[UNCLEAN].value == "true"),
         {f"{topic}-{number}": list(adding) for (topic, number), adding in snapshot.reassigning.items()},
-        frozenset(topic for topic, configs in topics.items() if any(configs[key].value for key in THROTTLED)),
+        frozenset(throttled),
+        throttled,
     )
     endpoints = {node_id: snapshot.brokers[node_id].endpoint for node_id in serving}
-    return _ask_brokers(
-        state, endpoints, {topic: _find_retention(topics[topic]) for topic in topics} if positions else None
-    )
+    return _ask_brokers(state, endpoints, {topic: _find_retention(topics[topic]) for topic in topics}, pace)
 
 
 def _look(brokers: Mapping[int, Endpoint]) -> tuple[Snapshot, int, str]:
@@ -100,110 +115,124 @@ def _find_retention(configs: Mapping[str, TopicEntry]) -> int:
     return int(configs[RETENTION].value or -1) if "delete" in (configs[POLICY].value or "") else -1
 
 
-def _ask_brokers(state: State, endpoints: Mapping[int, Endpoint], retention: Optional[Mapping[str, int]]) -> State:
-    """Add what each broker knows. Without `retention`, the groups get only their topics."""
+def _ask_brokers(
+    state: State, endpoints: Mapping[int, Endpoint], retention: Mapping[str, int], pace: Optional[Pace]
+) -> State:
+    """Add what each broker knows. Without a `pace`, the groups get only their topics."""
     led: dict[int, list[Name]] = {}
     for partition in state.partitions:
         led.setdefault(partition.leader, []).append((partition.topic, partition.number))
+    # All starts are read before any commit, or a group that purges what it has read would seem to have missed messages.
     owns, silent = ask_all(endpoints, lambda node_id, endpoint: _read_own(node_id, endpoint, led.get(node_id, [])))
-    started, answering = time.monotonic(), {node_id: endpoints[node_id] for node_id in owns}
-    commits = {group: offsets for own in owns.values() for group, offsets in own.commits.items()}
-    read = {name for offsets in commits.values() for name in offsets} if retention is not None else set()
+    firsts, gone = ask_all(owns, lambda node_id, own: _read_first(endpoints[node_id], own))
+    deadline = time.monotonic() + read_groups.LONGEST_WATCH
+    offsets = {group: found for first in firsts.values() for group, found in first.offsets.items()}
+    read = {name for found in offsets.values() for name in found}
     time.sleep(SHORTEST_WATCH)
-    later, lost = ask_all(answering, lambda node_id, place: _read_later(place, owns[node_id], read, retention or {}))
-    marks = {name: found for answer in later.values() for name, found in answer.marks.items()}
-    readings = _sum_readings(commits, marks)
-    waiting = {(reading.group, reading.topic) for reading in readings if reading.waits}
-    still, members = _watch_groups(answering, owns, waiting, started + LONGEST_WATCH)
+    later, lost = ask_all(
+        firsts, lambda node_id, first: _read_later(endpoints[node_id], owns[node_id], first, read, retention, pace)
+    )
+    places = read_groups.place_groups(offsets, _join(answer.marks for answer in later.values()))
+    partitions = sum(partition.topic == OFFSETS_TOPIC for partition in state.partitions)
+    watched, unwatched = ask_all(
+        firsts if pace else {},
+        lambda node_id, first: _read_activity(
+            endpoints[node_id], owns[node_id], first, places, partitions, pace or Pace(), deadline
+        ),
+    )
+    activity = Activity(*(_join(answer[part] for answer in watched.values()) for part in range(len(Activity._fields))))
+    # A group that was not watched would seem to stand still.
+    unknown = {group for node_id in unwatched for group in owns[node_id].groups}
     sizes: dict[str, int] = {}
     for own in owns.values():
         for (topic, number), size in own.sizes.items():
             sizes[f"{topic}-{number}"] = max(size, sizes.get(f"{topic}-{number}", 0))
     return replace(
         state,
-        throttled_brokers=frozenset(node_id for node_id, own in owns.items() if own.throttled),
+        throttled_brokers=frozenset(node_id for node_id, own in owns.items() if own.throttles),
+        throttle_rates={node_id: own.throttles for node_id, own in owns.items() if own.throttles},
         failed_directories={node_id: own.failed for node_id, own in owns.items() if own.failed},
         sizes=sizes,
         rates={f"{name[0]}-{name[1]}": rate for answer in later.values() for name, rate in answer.rates.items()},
-        groups={
-            name: Group(status, tuple(members.get(name, ())))
-            for own in owns.values()
-            for name, status in own.groups.items()
-        },
-        readings=tuple(reading._replace(commits=reading[:2] not in still) for reading in readings),
-        silent={**silent, **lost},
+        groups=_describe_groups(_join(own.groups for own in owns.values()), activity),
+        readings=tuple(
+            item for item in read_groups.sum_readings(places, offsets, activity) if item.group not in unknown
+        ),
+        unread_groups=tuple(
+            sorted(group for node_id in firsts for group in owns[node_id].groups if group not in offsets)
+        ),
+        transactions=name_transactions(_join(answer.writers for answer in later.values()), endpoints, TIMEOUT_MS),
+        silent={**silent, **gone, **lost, **unwatched},
     )
+
+
+def _join(parts: Iterable[Mapping[Any, Any]]) -> dict[Any, Any]:
+    return {key: value for part in parts for key, value in part.items()}
+
+
+def _describe_groups(groups: Mapping[str, Listed], activity: Activity) -> dict[str, Group]:
+    found = {}
+    for name, group in groups.items():
+        members = activity.members.get(name, [])
+        addresses, clients = {member.address for member in members}, {member.client_id for member in members}
+        found[name] = Group(group.state, tuple(sorted(addresses)), tuple(sorted(clients)), group.protocol)
+    return found
 
 
 def _read_own(node_id: int, endpoint: Endpoint, led: list[Name]) -> Own:
     with GroupsNode(endpoint, timeout_ms=TIMEOUT_MS) as node:
         sizes = {name: size for directory in node.stored() for name, size in directory.replicas.items()}
         failed = [directory.path for directory in node.log_dirs() if directory.error]
-        groups = node.list_groups()
-        commits, ends = node.read_commits(groups), node.find_offsets(dict.fromkeys(led, LATEST))
-        return Own(sizes, failed, bool(node.rates(node_id)), groups, commits, ends, time.monotonic())
+        throttles = {key: int(rate) for key, rate in node.rates(node_id).items()}
+        return Own(sizes, failed, throttles, node.list_groups(), node.find_offsets(dict.fromkeys(led, EARLIEST)))
 
 
-def _read_later(endpoint: Endpoint, own: Own, read: set[Name], retention: Mapping[str, int]) -> Later:
+def _read_first(endpoint: Endpoint, own: Own) -> First:
     with GroupsNode(endpoint, timeout_ms=TIMEOUT_MS) as node:
-        ends = node.find_offsets(dict.fromkeys(own.ends, LATEST))
-        seconds, now = time.monotonic() - own.moment, int(time.time() * 1000)
-        starts = node.find_offsets(dict.fromkeys(read & ends.keys(), EARLIEST))
-        since = {age: node.find_offsets(dict.fromkeys(starts, now - age * 1000)) for age in AGES}
-        limits = {name: retention.get(name[0], -1) for name in starts}
-        lasting = node.find_offsets({name: max(now - int(NEARLY * ms), 0) for name, ms in limits.items() if ms > 0})
-
-    def find_first(found: Mapping[Name, int], name: Name) -> int:
-        return ends[name] if found.get(name, 0) < 0 else found.get(name, 0)
-
-    # The lag counts up to the ends of the time of the commits, or it would include the messages of the wait.
-    return Later(
-        {name: round((end - own.ends[name]) / seconds, 2) for name, end in ends.items() if end > own.ends[name]},
-        {
-            name: Marks(
-                start, own.ends[name], {age: find_first(since[age], name) for age in AGES}, find_first(lasting, name)
-            )
-            for name, start in starts.items()
-        },
-    )
+        offsets = read_groups.read_offsets(node, own.groups)
+        return First(offsets, node.find_offsets(dict.fromkeys(own.starts, LATEST)), time.monotonic())
 
 
-def _sum_readings(commits: Commits, marks: Mapping[Name, Marks]) -> list[Reading]:
-    places: dict[tuple[str, str], list[tuple[int, Marks]]] = {}
-    for group, offsets in commits.items():
-        for name, offset in offsets.items():
-            places.setdefault((group, name[0]), []).extend([(offset, marks[name])] if name in marks else [])
-    return [sum_reading(group, topic, found) for (group, topic), found in sorted(places.items())]
+def _read_later(
+    endpoint: Endpoint, own: Own, first: First, read: set[Name], retention: Mapping[str, int], pace: Optional[Pace]
+) -> Later:
+    with TransactionsNode(endpoint, timeout_ms=TIMEOUT_MS) as node:
+        ends = node.find_offsets(dict.fromkeys(first.ends, LATEST))
+        seconds = time.monotonic() - first.moment
+        rates = {
+            name: round((end - first.ends[name]) / seconds, 2) for name, end in ends.items() if end > first.ends[name]
+        }
+        if pace is None:
+            return Later(rates, {}, {})
+        # Only transactions that were open before the wait count, which leaves out those of a healthy application.
+        held = node.find_held(first.ends)
+        writers = {name: writer for name, writer in node.find_writers(held).items() if writer.offset == held[name]}
+        # The lag counts up to the ends of the time of the commits, or it would include the messages of the wait.
+        bounds = {name: Marks(own.starts[name], first.ends[name], stable=held.get(name)) for name in read & ends.keys()}
+        return Later(rates, read_groups.read_marks(node, bounds, retention, pace), writers)
 
 
-def _watch_groups(
-    endpoints: Mapping[int, Endpoint], owns: Mapping[int, Own], waiting: set[tuple[str, str]], deadline: float
-) -> tuple[set[tuple[str, str]], dict[str, list[str]]]:
-    """Return which of some groups commit nothing in a topic until the deadline, and their members."""
-
-    def watch(node_id: int, endpoint: Endpoint) -> tuple[set[tuple[str, str]], dict[str, list[str]]]:
-        own = owns[node_id]
-        still = {(group, topic) for group, topic in waiting if group in own.commits}
-        if not still:
-            return still, {}
-        with GroupsNode(endpoint, timeout_ms=TIMEOUT_MS) as node:
-            while True:
-                still -= _find_moved(own.commits, node.read_commits({group for group, _topic in still}))
-                if time.monotonic() > deadline or all(own.groups[group] == "Empty" for group, _topic in still):
-                    return still, node.find_members({group for group, _topic in still})
-                time.sleep(1)
-
-    answers, _silent = ask_all(endpoints, watch)
-    return (
-        {pair for still, _members in answers.values() for pair in still},
-        {group: addresses for _still, members in answers.values() for group, addresses in members.items()},
-    )
-
-
-def _find_moved(before: Commits, after: Commits) -> set[tuple[str, str]]:
-    return {
-        (group, name[0])
-        for group, offsets in after.items()
-        for name, offset in offsets.items()
-        if offset != before[group].get(name)
+def _read_activity(
+    endpoint: Endpoint,
+    own: Own,
+    first: First,
+    places: Mapping[Pair, list[Position]],
+    partitions: int,
+    pace: Pace,
+    deadline: float,
+) -> Activity:
+    """Look closer at those of a broker's groups whose messages wait, or were deleted."""
+    late = {
+        pair: behind
+        for pair, behind in places.items()
+        if pair[0] in first.offsets and any(position.older or position.lost for position in behind)
     }
+    groups = {group: own.groups[group] for group, _topic in late}
+    if not groups:
+        return Activity({}, {}, {})
+    with CommitLogNode(endpoint, timeout_ms=TIMEOUT_MS) as node:
+        committing = [pair for pair in late if groups[pair[0]].protocol != SHARE]
+        progress = read_groups.read_progress(node, committing, partitions, pace)
+        waiting = read_groups.list_waiting(late, progress, pace.scale_seconds(USUAL_PAUSE))
+        offsets = read_groups.watch_groups(node, groups, first.offsets, waiting, deadline)
+        return Activity(progress, offsets, node.find_members(groups))

@@ -8,45 +8,53 @@ import shlex
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
+from .._admin.groups import SHARE
 from .._base.canary import GROUP
+from .._base.text import shorten_names
 from .._base.units import format_duration
+from . import consumers
 from .case import Case
-from .positions import DAY
 from .rule import Finding, Stage, Subject, make_rule
-from .state import Group, Reading
+from .state import Group, Position, Reading
+
+TOOLS = {SHARE: "kafka-share-groups", "streams": "kafka-streams-groups"}
 
 
 @dataclass(frozen=True)
 class Trouble:
-    """What a rule says about a group."""
+    """What a rule says about a group; `detail` continues the description of its lag."""
 
     words: str
-    evidence: Callable[[Reading], str]
     advice: str
+    detail: Callable[[Reading, list[Position]], str] = lambda _reading, _positions: ""
 
 
-def judge_reading(case: Case, reading: Reading, group: Group) -> str:
-    """Return the worst thing about a group's position in a topic, or an empty string."""
-    has_members = group.state not in ("Empty", "Dead")
-    # Like the alert, do not page for a group that has been idle for a day.
-    if not has_members and (reading.waits >= DAY or (reading.lost and not reading.waits)):
-        return "abandoned"
-    if reading.lost:
-        return "lost"
-    if reading.waits and not reading.commits:
-        return "stalled"
-    if reading.lag and reading.headroom < case.limits.retention_headroom:
-        return "near"
-    return "lagging" if reading.waits and reading.lag >= case.limits.lag_growing_messages else ""
+def describe_lag(case: Case, reading: Reading, positions: list[Position]) -> str:
+    """Return how far a group is behind in some partitions."""
+    seconds = max(position.find_wait(case.limits.lag_ignored) for position in positions)
+    waits = f", the oldest for more than {format_duration(seconds)}" if seconds else ""
+    return f"{reading.topic}: {sum(position.lag - position.lost for position in positions)} messages wait{waits}"
 
 
-def describe_lag(reading: Reading) -> str:
-    """Return how far a group is behind."""
-    waits = f", the oldest for more than {format_duration(reading.waits)}" if reading.waits else ""
-    return f"{reading.topic}: {reading.lag} messages wait{waits}"
+def describe_idle(reading: Reading, _positions: list[Position]) -> str:
+    """Return since when a group has not moved."""
+    return f", and it commits nothing{f' new for {format_duration(reading.idle)}' if reading.idle else ''}"
 
 
-def describe_groups(case: Case, verdict: str, trouble: Trouble) -> Iterator[Finding]:
+def name_partitions(_reading: Reading, positions: list[Position]) -> str:
+    """Return in which partitions."""
+    numbers = [str(position.number) for position in positions]
+    return f", in {'partition' if len(numbers) == 1 else 'partitions'} {shorten_names(numbers)}"
+
+
+def list_subjects(reading: Reading, verdict: consumers.Verdict) -> frozenset[Subject]:
+    """Return what a cause must explain to explain this finding. Behind a transaction, nothing else holds the group."""
+    if verdict.kind == consumers.HELD:
+        return frozenset(Subject("held", f"{reading.topic}-{position.number}") for position in verdict.positions)
+    return frozenset([Subject("group", reading.group), Subject("topic", reading.topic)])
+
+
+def describe_groups(case: Case, kind: str, trouble: Trouble) -> Iterator[Finding]:
     """Yield a finding for each group with a verdict. Its hosts are those of the members."""
     state = case.state
     names = {
@@ -57,52 +65,72 @@ def describe_groups(case: Case, verdict: str, trouble: Trouble) -> Iterator[Find
     }
     for reading in state.readings if state else ():
         group = state.groups[reading.group] if state else Group("")
-        if reading.group != GROUP and judge_reading(case, reading, group) == verdict:
-            hosts = [names.get(address, address) for address in group.members]
-            members = "it has no members" if group.state == "Empty" else f"its state is {group.state}"
-            command = f"sudo kafka-consumer-groups --describe --group={shlex.quote(reading.group)}"
-            what = f"consumer group {reading.group} {trouble.words}"
-            about = frozenset([Subject("group", reading.group), Subject("topic", reading.topic)])
-            yield Finding(hosts, what, [trouble.evidence(reading), members], trouble.advice, command, about)
+        verdict = consumers.judge_reading(case, reading, group) if reading.group != GROUP else None
+        if verdict and verdict.kind == kind:
+            lag = describe_lag(case, reading, verdict.positions) + trouble.detail(reading, verdict.positions)
+            yield Finding(
+                [names.get(address, address) for address in group.members],
+                f"{'share' if group.protocol == SHARE else 'consumer'} group {reading.group} {trouble.words}",
+                [lag, f"its state is {group.state}" if group.has_members else "it has no members"],
+                trouble.advice,
+                f"sudo {TOOLS.get(group.protocol, 'kafka-consumer-groups')} --describe --group={shlex.quote(reading.group)}",
+                list_subjects(reading, verdict),
+                is_minor=case.policy_of(reading.group, reading.topic).severity in ("warning", "info"),
+            )
 
 
 @make_rule(Stage.CLIENT, "KafkaConsumerLostData")
 def find_consumer_overtaken(case: Case) -> Iterator[Finding]:
     """Find groups whose next messages are deleted."""
-    advice = "Tell its owners. Lengthen the retention, or make the group faster"
     trouble = Trouble(
-        "has missed messages", lambda item: f"{item.topic}: {item.lost} were deleted before it read them", advice
+        "has missed messages",
+        "Tell its owners. Lengthen the retention, or make the group faster",
+        lambda _reading, positions: f"; {sum(item.lost for item in positions)} were deleted before it read them",
     )
-    return describe_groups(case, "lost", trouble)
+    return describe_groups(case, consumers.LOST, trouble)
 
 
 @make_rule(Stage.CLIENT, "KafkaConsumerStalled")
 def find_consumer_stalled(case: Case) -> Iterator[Finding]:
     """Find groups that commit nothing while messages wait."""
-    advice = "Start the application, or look in its log why it hangs"
-    return describe_groups(
-        case, "stalled", Trouble("is stalled", lambda item: f"{describe_lag(item)}, and it commits nothing", advice)
+    advice = (
+        "Start the application, or look in its log why it hangs. "
+        "If it pauses on purpose, give it a max_pause in kafka_consumer_policies"
     )
+    return describe_groups(case, consumers.STALLED, Trouble("is stalled", advice, describe_idle))
+
+
+@make_rule(Stage.CLIENT, "KafkaConsumerPartitionStuck")
+def find_consumer_stuck(case: Case) -> Iterator[Finding]:
+    """Find groups that move in some partitions of a topic, and not in others."""
+    advice = "Look in the log of the member that owns the partition: it may fail on one message again and again"
+    return describe_groups(case, consumers.STUCK, Trouble("is stuck in a part of its topic", advice, name_partitions))
+
+
+@make_rule(Stage.CLIENT, "KafkaConsumerBlockedByTransaction")
+def find_consumer_held(case: Case) -> Iterator[Finding]:
+    """Find groups that have read everything before an open transaction."""
+    advice = "The application is not at fault. It goes on by itself when the transaction ends"
+    return describe_groups(case, consumers.HELD, Trouble("waits for an open transaction", advice, name_partitions))
 
 
 @make_rule(Stage.RISK, "KafkaConsumerNearDataLoss")
 def find_consumer_near_retention(case: Case) -> Iterator[Finding]:
     """Find groups that read what is deleted next."""
     advice = "Lengthen the retention now, or make the group faster"
-    return describe_groups(case, "near", Trouble("is near the end of the retention", describe_lag, advice))
+    return describe_groups(case, consumers.NEAR, Trouble("is near the end of the retention", advice))
 
 
 @make_rule(Stage.RISK, "KafkaConsumerLagGrowing")
 def find_consumer_lagging(case: Case) -> Iterator[Finding]:
     """Find groups that work, and are behind."""
     return describe_groups(
-        case, "lagging", Trouble("is behind", describe_lag, "Check that the lag shrinks; if not, add consumers")
+        case, consumers.LAGGING, Trouble("is behind", "Check that the lag shrinks; if not, add consumers")
     )
 
 
 @make_rule(Stage.RISK, "KafkaConsumerGroupEmpty")
 def find_consumer_abandoned(case: Case) -> Iterator[Finding]:
-    """Find groups that have not run for a long time."""
-    return describe_groups(
-        case, "abandoned", Trouble("no longer runs", describe_lag, "Start its application, or delete the group")
-    )
+    """Find groups that have not read a topic for a day, or only ever looked at it."""
+    advice = "Start its application. If it has finished with the topic, delete its offsets there (--delete-offsets), or the group"
+    return describe_groups(case, consumers.ABANDONED, Trouble("no longer runs", advice))

@@ -11,23 +11,56 @@ from typing import Any, NamedTuple, Optional
 
 from .._admin.topics import Partition
 
-OFFSETS_TOPIC = "__consumer_offsets"
+
+class Position(NamedTuple):
+    """How far a group is behind in one partition. Counts are messages."""
+
+    number: int
+    lag: int
+    lost: int = 0
+    """Of the lag, what was deleted before the group has read it."""
+    headroom: float = 1.0
+    """0 when the next message to read is the next to be deleted, 1 at the end of the partition."""
+    older: tuple[tuple[int, int], ...] = ()
+    """Ages in seconds, each with how many of the unread messages are older."""
+    unheld: Optional[int] = None
+    """How many it can read before it reaches an open transaction; None if there is none ahead."""
+    idle: Optional[int] = None
+    """Seconds since it last moved here; None if it has not in the time that is known."""
+
+    def find_wait(self, ignored: float) -> int:
+        """Return for how many seconds, at least, more than `ignored` messages have waited."""
+        return max((age for age, count in self.older if count > ignored), default=0)
 
 
 class Reading(NamedTuple):
-    """How far a group has read one topic. Counts are messages."""
+    """How a group reads one topic."""
 
     group: str
     topic: str
-    lag: int = 0
-    lost: int = 0
-    """Deleted before the group has read them."""
-    headroom: float = 1.0
-    """In its worst partition: 0 when the next message to read is the next to be deleted."""
-    waits: int = 0
-    """For how many seconds the oldest unread message has waited, at least."""
-    commits: bool = True
-    """Whether it committed while it was watched."""
+    positions: tuple[Position, ...] = ()
+    """Only of the partitions in which it is behind."""
+    idle: Optional[int] = None
+    """Seconds since it last moved in any partition; None if it has not in the time that is known."""
+    known: int = 0
+    """For how many seconds its past commits are known."""
+    steps: Optional[int] = None
+    """In how many steps of five minutes it has moved; None unless all its commits of the last day are known."""
+
+
+class Transaction(NamedTuple):
+    """The oldest open transaction of a partition."""
+
+    topic: str
+    number: int
+    offset: int
+    producer_id: int
+    seconds: int
+    """Since its start; if its coordinator does not tell, since its last message."""
+    name: str = ""
+    timeout: int = 0
+    is_hanging: bool = False
+    """Whether its coordinator no longer knows that it is open here, so that it never ends."""
 
 
 class Group(NamedTuple):
@@ -37,6 +70,12 @@ class Group(NamedTuple):
     members: tuple[str, ...] = ()
     clients: tuple[str, ...] = ()
     """The client ids of its members."""
+    protocol: str = "classic"
+
+    @property
+    def has_members(self) -> bool:
+        """Whether it has any. Consumers that assign partitions to themselves are none."""
+        return self.state not in ("Empty", "Dead")
 
 
 @dataclass(frozen=True)
@@ -59,6 +98,8 @@ class State:
     adding: Mapping[str, list[int]] = field(default_factory=dict)
     """The partitions under reassignment by name, with the replicas that are being added."""
     throttled_topics: frozenset[str] = frozenset()
+    throttled_replicas: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    """For each of those topics, its lists of replicas by the name of the config."""
     throttled_brokers: frozenset[int] = frozenset()
     throttle_rates: Mapping[int, Mapping[str, int]] = field(default_factory=dict)
     """For each of those brokers, its throttles in bytes per second, by the name of the config."""
@@ -69,6 +110,9 @@ class State:
     """Messages a second, for the partitions that have any."""
     groups: Mapping[str, Group] = field(default_factory=dict)
     readings: tuple[Reading, ...] = ()
+    unread_groups: tuple[str, ...] = ()
+    """The groups whose lag Kafka does not report."""
+    transactions: tuple[Transaction, ...] = ()
     silent: Mapping[int, str] = field(default_factory=dict)
     """The brokers that did not report their disks and groups, and why."""
 
@@ -104,9 +148,19 @@ def read_state(text: str) -> State:
             for topic, number, leader, replicas, isr in found["partitions"]
         ),
         "groups": {
-            name: Group(state, tuple(members), tuple(clients))
-            for name, (state, members, clients) in found["groups"].items()
+            name: Group(state, tuple(members), tuple(clients), protocol)
+            for name, (state, members, clients, protocol) in found["groups"].items()
         },
-        "readings": tuple(Reading(*reading) for reading in found["readings"]),
+        "readings": tuple(
+            Reading(group, topic, tuple(map(_read_position, positions)), *rest)
+            for group, topic, positions, *rest in found["readings"]
+        ),
+        "unread_groups": tuple(found["unread_groups"]),
+        "transactions": tuple(Transaction(*transaction) for transaction in found["transactions"]),
     }
     return State(**{**found, **typed})
+
+
+def _read_position(values: list[Any]) -> Position:
+    position = Position(*values)
+    return position._replace(older=tuple((age, count) for age, count in position.older))

@@ -8,19 +8,12 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
+from .._admin.commit_log import OFFSETS_TOPIC, find_group_partition
 from .._admin.topics import Partition
 from .._model.model import Node
-from .state import OFFSETS_TOPIC, State
+from .state import State
 
 OFFLINE, UNDER_MINIMUM, UNCLEAN = "offline", "under_min_isr", "unclean"
-
-
-def find_group_partition(group: str, partitions: int) -> int:
-    """Return the partition of __consumer_offsets whose leader coordinates a group: by Java's String.hashCode."""
-    units, code = group.encode("utf-16-be", "surrogatepass"), 0
-    for at in range(0, len(units), 2):
-        code = (31 * code + int.from_bytes(units[at : at + 2], "big")) & 0xFFFFFFFF
-    return min(code, (1 << 32) - code) % (1 << 31) % partitions
 
 
 class Forecast:

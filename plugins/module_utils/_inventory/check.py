@@ -38,6 +38,7 @@ from .secret_references import with_references
 SECRETS = (
     "grafana_admin_password",
     "grafana_logs_password",
+    "grafana_prometheus_password",
     "kafka_external_password",
     "log_shipper_password",
     "prometheus_existing_password",

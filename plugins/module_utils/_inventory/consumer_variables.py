@@ -10,15 +10,13 @@ from typing import Any
 
 from .._base import values
 from .._base.units import read_seconds
-from .._monitoring.consumer_policies import SEVERITIES
+from .._monitoring.consumer_policies import SEVERITIES, USUAL_PAUSE
 from .._monitoring.patterns import find_fault
 from .value_parsers import Parse
 
 VARIABLE = "kafka_consumer_policies"
 EXAMPLE = '[{"group": "nightly-.*", "max_pause": "26h"}]'
 EFFECTS = ("max_pause", "severity", "ignore")
-# The alerts tolerate a pause of this length for every group.
-USUAL_PAUSE = 15 * 60
 # Such as orders-*, which matches "orders" and "orders--", but not "orders-eu".
 _GLOB = re.compile(r"[\w.-]*[\w-]\*")
 

@@ -9,6 +9,9 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
 from .._base.secrets import SECRET_NAME
+from .._base.untag import untag_value
+from .._monitoring.additions import JOBS, REMOTE_WRITE, RULES
+from .._monitoring.config_secrets import list_secrets
 
 # In the receivers of Alertmanager, an address is the secret.
 RECEIVER_KEY = re.compile(r"url$|_key$")
@@ -19,7 +22,11 @@ def list_secret_texts(hostvars: Mapping[str, Any], hosts: Iterable[str], names: 
     found: set[str] = set()
     for host in hosts:
         variables = hostvars[host]
-        for name in (name for name in names if name in variables):
+        # Ansible cannot evaluate alert rules: they may have Prometheus' templates.
+        for name in (name for name in names if name in variables and name != RULES):
+            if name in (JOBS, REMOTE_WRITE):
+                found.update(list_secrets(untag_value(variables[name])))
+                continue
             found.update(
                 _find_texts(
                     name, variables[name], name.startswith("alertmanager_") and name != "alertmanager_external_url"

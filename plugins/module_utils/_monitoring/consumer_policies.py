@@ -11,6 +11,8 @@ from dataclasses import dataclass
 from .._model.model import Model
 
 SEVERITIES = ("critical", "warning", "info")
+# For how many seconds every group may leave messages waiting.
+USUAL_PAUSE = 15 * 60
 
 
 @dataclass(frozen=True)

@@ -51,6 +51,8 @@ def build_tool(name: str, java_class: str, connection: str = "after", **more: An
 TOOLS = (
     build_tool("kafka-topics", "TopicCommand"),
     build_tool("kafka-consumer-groups", "consumer.group.ConsumerGroupCommand"),
+    Tool("kafka-share-groups", (((4, 1), "org.apache.kafka.tools.consumer.group.ShareGroupCommand"),)),
+    Tool("kafka-streams-groups", (((4, 1), "org.apache.kafka.tools.streams.StreamsGroupCommand"),)),
     build_tool("kafka-metadata-quorum", "MetadataQuorumCommand", "before", to_controllers=True),
     build_tool("kafka-features", "FeatureCommand", "before", to_controllers=True),
     build_tool("kafka-cluster", "ClusterTool", to_controllers=True, old_config="--config"),
@@ -164,6 +166,11 @@ log4j.appender.stderr.layout.ConversionPattern=[%d] %p %m (%c)%n
 """
 
 
+def list_tools(version: str) -> list[Tool]:
+    """Return the tools that a Kafka version has."""
+    return [item for item in TOOLS if item.classes[0][0] <= tuple(int(part) for part in version.split(".")[:2])]
+
+
 def log_file(version: Version) -> dict[str, str]:
     """Return the tools' log configuration as a file to write, and the JVM option that names it."""
     if version >= (4, 0):
@@ -185,7 +192,7 @@ def tool_files(node: dict[str, Any], cluster: dict[str, Any], java: str) -> list
     major, minor = (int(part) for part in cluster["version"].split(".")[:2])
     log, secured = log_file((major, minor)), cluster["secured"]
     files = [{"path": log["path"], "content": log["content"], "mode": "0644"}]
-    for item in TOOLS:
+    for item in list_tools(cluster["version"]):
         option = item.config_option((major, minor))
         script = SCRIPT.format(
             name=item.name,
@@ -210,7 +217,7 @@ def tool_files(node: dict[str, Any], cluster: dict[str, Any], java: str) -> list
     return files
 
 
-def relay_files(folder: str) -> list[dict[str, str]]:
+def relay_files(folder: str, version: str) -> list[dict[str, str]]:
     """Return a script in another folder for each tool, for a sudo whose path lacks FOLDER."""
     script = '#!/bin/sh\n# Ansible managed\n# {name} of this node, for sudo. {mark}\nexec {home}/{name} "$@"\n'
     return [
@@ -219,5 +226,5 @@ def relay_files(folder: str) -> list[dict[str, str]]:
             "content": script.format(name=item.name, mark=MARK, home=FOLDER),
             "mode": "0755",
         }
-        for item in TOOLS
+        for item in list_tools(version)
     ]

@@ -62,7 +62,7 @@ __kafka_host_node: >-
       'broker': __kafka_broker_address, 'controller': __kafka_controller_address} }}
 # The broker with the lowest id that accepts connections reports about the cluster.
 __kafka_probe_facts: >-
-  {{ {'role': __kafka_node.role, 'broker': __kafka_broker_address,
+  {{ {'role': __kafka_node.role, 'broker': __kafka_broker_address, 'filters': __kafka_lag_filters,
       'lower': __kafka_cluster.bootstrap[:__kafka_cluster.brokers.index(inventory_hostname)] if __kafka_broker_address else []} }}
 
 # --- A node's turn in a rolling restart. ---

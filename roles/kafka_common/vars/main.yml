@@ -36,3 +36,12 @@ __kafka_cluster_nodes: "{{ __kafka_model | kraftops.kafka.cluster_nodes(__kafka_
 # Some playbooks only restart Kafka with its new files, and set up nothing else. No other component has this tag.
 __kafka_only_restart: {tags: [restart]}
 __kafka_run_tags: "{{ ansible_run_tags if __kafka_set_up | default(true) else __kafka_only_restart.tags }}"
+
+# The doctor and the probe follow the settings of the alerts, which belong to the first monitoring host.
+__kafka_monitor: "{{ (__kafka_model.monitoring + [inventory_hostname])[0] }}"
+__kafka_time_scale: "{{ hostvars[__kafka_monitor].prometheus_time_scale | default(__kafka_defaults.prometheus_time_scale) }}"
+__kafka_lag_filters:
+  group_filter: "{{ hostvars[__kafka_monitor].kafka_exporter_group_filter | default(__kafka_defaults.kafka_exporter_group_filter) }}"
+  group_exclude: "{{ hostvars[__kafka_monitor].kafka_exporter_group_exclude | default(__kafka_defaults.kafka_exporter_group_exclude) }}"
+  topic_filter: "{{ hostvars[__kafka_monitor].kafka_exporter_topic_filter | default(__kafka_defaults.kafka_exporter_topic_filter) }}"
+  topic_exclude: "{{ hostvars[__kafka_monitor].kafka_exporter_topic_exclude | default(__kafka_defaults.kafka_exporter_topic_exclude) }}"

@@ -54,6 +54,8 @@
         nodes: >-
           {{ __kafka_model | kraftops.kafka.cluster_nodes(
                __kafka_model.nodes[inventory_hostname].cluster, unavailable=__kafka_readers[inventory_hostname]) }}
+        pauses: "{{ (__kafka_model | kraftops.kafka.doctor_questions(inventory_hostname)).pauses }}"
+        time_scale: "{{ __kafka_time_scale }}"
       register: __kafka_state
       # It may wait for several brokers in turn.
       timeout: "{{ 3 * kafka_doctor_timeout | int }}"
@@ -72,11 +74,11 @@
   kraftops.kafka.doctor_report:
     model: "{{ __kafka_model }}"
     minutes: "{{ kafka_doctor_minutes }}"
-    thresholds: "{{ __kafka_monitor.prometheus_alert_thresholds | default({}) }}"
-    runbook_url: "{{ __kafka_monitor.prometheus_runbook_url | default(__kafka_defaults.prometheus_runbook_url) }}"
+    thresholds: "{{ hostvars[__kafka_monitor].prometheus_alert_thresholds | default({}) }}"
+    time_scale: "{{ __kafka_time_scale }}"
+    filters: "{{ __kafka_lag_filters }}"
+    runbook_url: "{{ hostvars[__kafka_monitor].prometheus_runbook_url | default(__kafka_defaults.prometheus_runbook_url) }}"
     path: "{{ kafka_doctor_file or 'kafka-doctor.json' }}"
-  vars:
-    __kafka_monitor: "{{ hostvars[(__kafka_model.monitoring + [inventory_hostname])[0]] }}"
   register: __kafka_doctor
   run_once: true
 

@@ -11,12 +11,12 @@ kafka_exporter_klag_version: "0.1.29"
 kafka_exporter_port: 9308
 # Address that the metrics ports are bound to.
 kafka_exporter_bind_address: 0.0.0.0
-# Topics to include, and topics among them to exclude, with their lag. Unanchored regular expressions.
+# Topics to include, and topics among them to exclude, with their lag. Unanchored regular expressions; an empty exclusion excludes nothing.
 kafka_exporter_topic_filter: ".*"
 kafka_exporter_topic_exclude: "^__"
-# Consumer groups to include, and groups among them to exclude. Unanchored regular expressions.
+# Consumer groups to include, and groups among them to exclude, in the same form. The doctor ignores what the exporter leaves out.
 kafka_exporter_group_filter: ".*"
-kafka_exporter_group_exclude: "^console-consumer-"
+kafka_exporter_group_exclude: "^(console-consumer-|console-share-consumer$|perf-consumer-)"
 # Query every group for all partitions (danielqsj only). Disable it on large clusters, to query active groups only for the partitions that
 # they own.
 kafka_exporter_show_all: true

@@ -38,7 +38,7 @@ argument_specs:
         default: ".*"
       kafka_exporter_topic_exclude:
         type: str
-        description: Topics to exclude, with their lag, as an unanchored regular expression.
+        description: Topics to exclude, with their lag, as an unanchored regular expression; empty for none.
         default: "^__"
       kafka_exporter_group_filter:
         type: str
@@ -46,8 +46,8 @@ argument_specs:
         default: ".*"
       kafka_exporter_group_exclude:
         type: str
-        description: Consumer groups to exclude, as an unanchored regular expression.
-        default: "^console-consumer-"
+        description: Consumer groups to exclude from metrics, alerts and the doctor, as an unanchored regular expression; empty for none.
+        default: "^(console-consumer-|console-share-consumer$|perf-consumer-)"
       kafka_exporter_show_all:
         type: bool
         description: >-

@@ -121,7 +121,7 @@ def test_danielqsj_arguments() -> None:
         "--topic.filter=.*",
         "--topic.exclude=^__",
         "--group.filter=.*",
-        "--group.exclude=^console-consumer-",
+        "--group.exclude=^(console-consumer-|console-share-consumer$|perf-consumer-)",
         "--offset.show-all",
     ]
 
@@ -133,6 +133,8 @@ def test_danielqsj_arguments() -> None:
         ({"kafka_exporter_show_all": "false"}, "--no-offset.show-all"),
         ({"kafka_exporter_arguments": ["--verbosity=1"]}, "--verbosity=1"),
         ({"kafka_exporter_topic_exclude": r'^a\.b"c$'}, r'--topic.exclude=^a\.b"c$'),
+        ({"kafka_exporter_topic_exclude": ""}, "--topic.exclude=^$"),
+        ({"kafka_exporter_group_exclude": ""}, "--group.exclude=^$"),
         ({"kafka_exporter_group_filter": "100%"}, "--group.filter=100%"),
         ({"kafka_exporter_bind_address": "127.0.0.1"}, "--web.listen-address=127.0.0.1:9308"),
         ({"kafka_exporter_bind_address": ""}, "--web.listen-address=:9308"),
@@ -141,6 +143,13 @@ def test_danielqsj_arguments() -> None:
 )
 def test_danielqsj_variables(variables: dict[str, Any], expected: str) -> None:
     assert expected in arguments(**variables)
+
+
+def test_klag_exporter_gets_no_empty_exclusion() -> None:
+    names = {"__kafka_exporter_klag_host": "[::]", "__kafka_exporter_cluster": CLUSTER}
+    empty = {"kafka_exporter_topic_exclude": "", "kafka_exporter_group_exclude": ""}
+    lines = render("kafka_exporter", "klag-exporter.toml.j2", **names, **empty).splitlines()
+    assert [line for line in lines if "blacklist" in line] == ["topic_blacklist = []", "group_blacklist = []"]
 
 
 def test_klag_exporter_unit_and_configuration() -> None:
@@ -154,7 +163,7 @@ def test_klag_exporter_unit_and_configuration() -> None:
         "http_port = 9308",
         'bootstrap_servers = "b1:9092,b2:9092"',
         'topic_blacklist = ["^__"]',
-        'group_blacklist = ["^console-consumer-"]',
+        'group_blacklist = ["^(console-consumer-|console-share-consumer$|perf-consumer-)"]',
     ):
         assert line in lines
 

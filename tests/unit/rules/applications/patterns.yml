@@ -53,10 +53,10 @@ Many idle partitions without visible members:
 Transactions that take ten minutes:
   transactions_take: 10
   faults:
-    a transaction hangs: {transaction_hangs: 30.3, fires: {KafkaHangingTransactions: warning}}
+    a transaction hangs: {transaction_hangs: 30.3, fires: &blocked {KafkaHangingTransactions: warning, BlockedByTransaction: critical}}
     a transaction hangs in one partition:
       partitions: [{transaction_hangs: 30.3}, {}]
-      fires: {KafkaHangingTransactions: warning}
+      fires: *blocked
     the consumer hangs: {stops: 31, fires: *stalled}
     a consumer hangs behind a hanging transaction:
       transaction_hangs: 10.3

@@ -55,6 +55,20 @@ KafkaConsumerPartitionStuck:
     - {head: 110, committed: 100, lag: 10, other: 0+10}
     - {head: 900, committed: 100+1, lag: 700, other: 0+10}
     - {head: 111, committed: 100, lag: 11, other: 50}
+KafkaConsumerBlockedByTransaction:
+  labels: {cluster: a, consumergroup: g, topic: t}
+  from: 15m
+  series:
+    kafka_partition_last_stable_offset{cluster="a", instance="b1", topic="t", partition="0"}: $stable
+    kafka_topic_partition_current_offset{cluster="a", topic="t", partition="0"}: $head
+    kafka_consumergroup_current_offset{cluster="a", consumergroup="g", topic="t", partition="0"}: $committed
+    kafka_consumergroup_lag{cluster="a", consumergroup="g", topic="t", partition="0"}: $lag
+  fires: [{stable: 100, head: 111, committed: 100, lag: 11}]
+  # Nothing waits; the group has not reached the transaction; transactions end.
+  quiet:
+    - {stable: 100, head: 110, committed: 100, lag: 10}
+    - {stable: 100, head: 111, committed: 89, lag: 22}
+    - {stable: 100+1, head: 120+1, committed: 100+1, lag: 20}
 KafkaConsumerGroupEmpty:
   labels: {cluster: a, consumergroup: g}
   from: 0s

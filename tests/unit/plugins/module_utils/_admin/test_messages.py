@@ -58,7 +58,7 @@ def test_requests(name: str, fields: dict[str, Any], expected: bytes) -> None:
     assert message_classes(name)[0](**fields).encode(version=0, header=False) == expected
 
 
-@pytest.mark.parametrize("name", MESSAGES)
+@pytest.mark.parametrize("name", [name for name, message in MESSAGES.items() if "ErrorCode" in message[2]])
 def test_the_response_can_be_read(name: str) -> None:
     """kafka-python finds the class by the key of the request, and would wait forever without it."""
     from kafka.protocol.api_header import ResponseClassRegistry

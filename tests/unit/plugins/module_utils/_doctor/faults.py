@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Position, Reading
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Position, Reading, Transaction
 from tests.unit.plugins.patient import NOW, Patient
 
 B1 = "broker-1"
@@ -28,6 +28,19 @@ def stand(seconds):
     """Return a fault after which messages have waited for an hour, and the group has last moved some seconds ago."""
     reading = Reading("billing", "orders", (Position(0, 5000, older=((3600, 900),), idle=seconds),), seconds)
     return call("change", groups={"billing": Group("Stable", ("10.0.0.12",))}, readings=(reading,))
+
+
+def read(state="Stable", waits=0, topic="orders", topic_idle=None, known=0, steps=None, **position):
+    """Return a fault after which billing is behind in one partition, where all its messages have waited for some seconds."""
+    lag = position.pop("lag", 50)
+    place = Position(0, lag, **{"older": ((waits, lag),) if waits else (), **position})
+    reading = Reading("billing", topic, (place,), place.idle if topic_idle is None else topic_idle, known, steps)
+    return call("change", groups={"billing": Group(state, ("10.0.0.12",))}, readings=(reading,))
+
+
+def hold(seconds, **values):
+    transaction = Transaction("orders", 0, 4711, 7, seconds, **{"name": "import", "timeout": 900, **values})
+    return call("change", transactions=(transaction,))
 
 
 def deny(operation, kind, name, **values):

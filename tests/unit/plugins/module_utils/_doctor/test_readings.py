@@ -1,4 +1,4 @@
-"""What the doctor makes of offsets, logs and secrets."""
+"""What the doctor makes of logs and secrets."""
 
 from __future__ import annotations
 
@@ -15,7 +15,6 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.bundle_file
     collect_files,
     keep_end,
 )
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.positions import Marks, sum_reading
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.questions import list_questions
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.read_host import read_parts, try_connections
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.redaction import list_secret_values, redact_text
@@ -26,22 +25,6 @@ from tests.unit.plugins.module_utils._host.test_metadata_log import FIRST, SEGME
 from tests.unit.plugins.patient import make_model
 
 AT = "[2026-12-26T05:00:00,000Z]"
-
-
-@pytest.mark.parametrize(
-    ("offset", "marks", "expected"),
-    [
-        (100, Marks(0, 100, {60: 100}), (0, 0, 1.0, 0)),
-        (99, Marks(0, 100, {60: 100}), (1, 0, 1.0, 0)),  # the marker of a transaction
-        (0, Marks(0, 100, {60: 50, 900: 0}), (100, 0, 1.0, 60)),  # nothing was ever deleted
-        (55, Marks(50, 150, {60: 150, 900: 60}), (95, 0, 0.05, 900)),
-        (20, Marks(50, 150), (100, 30, 0.0, 0)),
-        (20, Marks(0, 150, {}, 21), (130, 0, 0.0, 0)),
-    ],
-)
-def test_the_position_of_a_group(offset, marks, expected):
-    found = sum_reading("group", "topic", [(offset, marks)])
-    assert (found.lag, found.lost, found.headroom, found.waits) == expected
 
 
 def test_the_last_words_are_the_first_fatal_error_with_its_root():
@@ -148,6 +131,11 @@ def test_the_secrets_of_an_inventory():
         "grafana_root_url": "https://grafana",
     }
     assert list_secret_texts({"a": variables, "b": {}}, "ab", list(variables)) == {"one", "two", "three"}
+    added = {
+        "prometheus_remote_write": [{"url": "https://store/push", "headers": {"X-Id": "four"}}],
+        "prometheus_alert_rules": [{"labels": {"token": "not read"}}],
+    }
+    assert list_secret_texts({"a": added}, "a", list(added)) == {"four"}
 
 
 def test_only_whole_lines_are_kept():

@@ -12,8 +12,8 @@ import yaml
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case import Limits, choose_limits, choose_readers
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.diagnosis import RULES
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.report import render_report
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Reading
-from tests.unit.plugins.module_utils._doctor.faults import call, delay, deny, examine, put, rebalance, stand
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Position, Reading
+from tests.unit.plugins.module_utils._doctor.faults import call, delay, deny, examine, hold, put, read, rebalance, stand
 from tests.unit.plugins.patient import BROKERS, END, GIB, IDS, NOW, REFUSED, Patient
 
 ROOT = Path(__file__).resolve().parents[5]
@@ -23,12 +23,6 @@ RECOVERY = {"recovering": True, "logs": 9, "recovered": 2, "directories": [DATA]
 ROUND = {"time": NOW, "probes": [{"node_id": 12, "broker": "broker-2", "state": "failed", "stage": "login"}]}
 KILLED = {**END, "how": "killed", "status": "9/KILL"}
 B1, B2, B3, C1, C2 = "broker-1", "broker-2", "broker-3", "controller-1", "controller-2"
-
-
-def read(state="Stable", **values):
-    return call(
-        "change", groups={"billing": Group(state, ("10.0.0.12",))}, readings=(Reading("billing", "orders", **values),)
-    )
 
 
 def shift_clock(host, seconds):
@@ -224,12 +218,16 @@ CASES = [
     ),
     ("skew", BROKERS, "broker-1 has 72", [call("add_topic", "hot", *[(11, 12, 13)] * 70)]),
     ("node_unknown", ["node 14"], "kafka_remove=14", [call("change", racks={11: "a", 12: "b", 13: "c", 14: "a"})]),
-    ("consumer_stalled", [B2], "commits nothing", [read(lag=50, waits=60, commits=False)]),
-    ("consumer_stalled", [B2], "no members", [read("Empty", lag=50, waits=3600, commits=False)]),
-    ("consumer_abandoned", [B2], "1 day", [read("Empty", lag=50, waits=86400, commits=False)]),
-    ("consumer_overtaken", [B2], "7 were deleted", [read(lag=50, lost=7)]),
-    ("consumer_near_retention", [B2], "retention", [read(lag=50, headroom=0.05)]),
+    ("consumer_stalled", [B2], "commits nothing", [read(waits=900)]),
+    ("consumer_stalled", [B2], "no members", [read("Empty", waits=3600)]),
+    ("consumer_stuck", [B2], "in partition 0", [read(waits=900, topic_idle=3)]),
+    ("consumer_held", [B2], "waits for an open transaction", [read(waits=900, unheld=0)]),
+    ("consumer_abandoned", [B2], "1 day", [read("Empty", waits=86400)]),
+    ("consumer_overtaken", [B2], "7 were deleted", [read(lost=7)]),
+    ("consumer_near_retention", [B2], "retention", [read(waits=120, headroom=0.05)]),
     ("consumer_lagging", [B2], "5000 messages", [read(lag=5000, waits=60)]),
+    ("transaction_hanging", [], "transaction import does not end", [hold(900)]),
+    ("transaction_open", [], "open for 2 minutes", [hold(120)]),
     ("canary_failing", [B2], "stage login", [switch_canary, put("monitor-1", canaries={"orders": ROUND})]),
     ("log_level_left", [B1], "kafka is TRACE", [put(B1, "answer", verbose={"kafka": "TRACE"})]),
     ("requests_denied", [B1], "3 x User:shop from 10.0.0.12 may not WRITE Topic pay", [deny("WRITE", "Topic", "pay")]),
@@ -338,7 +336,7 @@ def test_a_playbook_starts_kafka(faults, command):
 
 
 def test_a_failure_that_is_over_comes_after_a_present_one():
-    report = examine([put(B3, "units", "kafka", end=KILLED, restarts=1), read(lag=50, waits=60, commits=False)])
+    report = examine([put(B3, "units", "kafka", end=KILLED, restarts=1), read(waits=900)])
     assert [item["rule"] for item in report["problems"]] == ["consumer_stalled", "kafka_restarted"]
 
 
@@ -371,7 +369,7 @@ def test_what_was_not_read_is_listed():
 
 def test_a_name_of_a_client_stays_text():
     name = "a'; rm -rf /\x1b[2J\n{{ 1 }}"
-    stalled = Reading(name, "orders", 9, waits=60, commits=False)
+    stalled = Reading(name, "orders", (Position(0, 50, older=((900, 50),)),))
     report = examine([call("change", groups={name: Group("Stable")}, readings=(stalled,))])
     assert report["problems"][0]["command"].endswith("--group='a'\"'\"'; rm -rf /\x1b[2J\n{{ 1 }}'")
     assert "\x1b" not in "".join(render_report(report))
@@ -393,5 +391,8 @@ def test_the_cluster_is_read_by_a_broker_that_follows():
 def test_the_limits_are_those_of_the_alerts():
     files = [yaml.safe_load(path.read_text(encoding="utf-8")) for path in (ROOT / "templates/rules").glob("*.yml")]
     declared = {name: item["default"] for file in files for name, item in file.get("thresholds", {}).items()}
+    declared["scale"] = yaml.safe_load((ROOT / "roles/prometheus/defaults/main.yml").read_bytes())[
+        "prometheus_time_scale"
+    ]
     assert vars(Limits()) == {item.name: declared[item.name] for item in fields(Limits)}
     assert choose_limits({"skew": 0.5, "lag_messages": 1}) == Limits(skew=0.5)

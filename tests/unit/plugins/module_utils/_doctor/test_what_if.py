@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.commit_log import find_group_partition
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.options import check_question
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import (
     Group,
@@ -11,7 +12,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state impor
     read_state,
     write_state,
 )
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.what_if import answer_cluster, find_group_partition
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.what_if import answer_cluster
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.what_if_text import (
     render_answer,
     render_present,

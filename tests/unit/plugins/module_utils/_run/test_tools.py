@@ -254,7 +254,8 @@ def test_what_the_server_s_unit_says_holds_for_the_tools(cluster: dict[str, Any]
 def test_every_script_is_correct_shell(cluster: dict[str, Any], version: str) -> None:
     files = tool_files({"role": "controller"}, {**cluster, "version": version}, "/usr/bin/java")
     scripts = [item for item in files if item["path"].startswith("/usr/local/bin/")]
-    assert len(scripts) == len(TOOLS)
+    missing = {item.name for item in TOOLS} - {item["path"].rpartition("/")[2] for item in scripts}
+    assert missing == ({"kafka-share-groups", "kafka-streams-groups"} if version < "4.1" else set())
     assert {item["mode"] for item in scripts} == {"0755"}
     for item in scripts:
         assert item["content"].startswith("#!/bin/sh\n# Ansible managed\n")
