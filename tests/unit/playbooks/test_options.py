@@ -45,6 +45,8 @@ LEFT = {
 }
 # For people's own playbooks, as README.md says; the run uses the same code.
 FOR_PEOPLE = {"placement", "quorum"}
+# No role needs these, but a release has offered them.
+RELEASED = {"logs_link"}
 
 
 def tasks(value: Any, prefix: str) -> Iterator[tuple[str, Any]]:
@@ -119,4 +121,4 @@ def sources() -> bytes:
 
 @pytest.mark.parametrize("name", FILTERS)
 def test_every_filter_and_lookup_is_used(name: str) -> None:
-    assert (f"{PREFIX}{name}".encode() in sources()) != (name in FOR_PEOPLE)
+    assert (f"{PREFIX}{name}".encode() in sources()) != (name in FOR_PEOPLE | RELEASED)

@@ -128,7 +128,7 @@ def test_without_policies_no_rule_reads_them() -> None:
     found = list_consumer_rules([])
     assert [rule for rule in found if "kafka:consumer:known" in f"{rule.get('record')} {rule['expr']}"] == []
     twice = {name for name, count in Counter(rule.get("alert") for rule in found).items() if name and count > 1}
-    assert twice == {"KafkaConsumerStalled", "KafkaConsumerNearDataLoss", "KafkaConsumerLostData"}
+    assert twice == {f"KafkaConsumer{name}" for name in ("Stalled", "NearDataLoss", "LostData", "BlockedByTransaction")}
 
 
 def test_each_pause_is_looked_up_once_and_scaled() -> None:
