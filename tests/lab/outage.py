@@ -95,10 +95,13 @@ class Truth(threading.Thread):
 
     def list_values(self, graph: str, moment: float) -> list[float]:
         """Return what was true for a graph within the last seconds before a moment."""
-        recent = [sample for sample in self.samples if moment - FRESH <= sample.moment <= moment]
+        return [value for at, value in self.list_points(graph) if moment - FRESH <= at <= moment]
+
+    def list_points(self, graph: str) -> list[tuple[float, float]]:
+        """Return what was true for a graph at each reading."""
         if graph == "messages in":
-            return [rate for sample in recent if (rate := self._find_rate(sample)) is not None]
-        return [float(sample.lag if graph == "lag" else sample.partitions) for sample in recent]
+            return [(sample.moment, rate) for sample in self.samples if (rate := self._find_rate(sample)) is not None]
+        return [(sample.moment, float(sample.lag if graph == "lag" else sample.partitions)) for sample in self.samples]
 
     def _find_rate(self, last: Sample) -> Optional[float]:
         first = next((sample for sample in reversed(self.samples) if sample.moment <= last.moment - WINDOW), None)

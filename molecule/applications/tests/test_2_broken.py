@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import time
+
 from tests.lab.doctor import ask_doctor
 from tests.lab.live import figure, wait_for
+from tests.lab.recording import save_recording
 from tests.lab.wire import Wire
 
 testinfra_hosts = ["ansible://node-1"]
@@ -14,12 +17,14 @@ STALLED = "KafkaConsumerStalled"
 
 def test_applications_that_stop(company):
     """All stop at once. Then, as on call, the first finding is mended until none is left."""
+    stopped = time.time()
     with company.switched(off=[*STOPPED, "minor", "mirrored-eu"], on=["modern-poisoned"]):
         company.wait_for_alerts(
             *((STALLED, "critical", group) for group in STOPPED),
             (STALLED, "warning", "minor"),
             ("KafkaConsumerPartitionStuck", "warning", "modern"),
         )
+        save_recording("applications", company.prometheus, company.started, 3, moments={"stopped": stopped})
         alerts = company.list_alerts("ALERTS")
         assert [alert for alert in alerts if alert[2] == "mirrored-eu" or alert[1:] == ("critical", "minor")] == []
         for group in STOPPED:

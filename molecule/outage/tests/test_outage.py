@@ -14,7 +14,8 @@ import pytest
 from tests.lab.change import wait_until_whole
 from tests.lab.live import Live, figure, wait_for
 from tests.lab.metrics import Prometheus
-from tests.lab.outage import GRAPHS, OUTAGES, STEP, WINDOW, Truth, compare_graphs
+from tests.lab.outage import GRAPHS, OUTAGES, READ_SECONDS, STEP, TOPIC, WINDOW, Truth, compare_graphs
+from tests.lab.recording import save_recording
 from tests.lab.rehearsal import Demo, start_again
 
 AWAY, AFTER = 90.0, 60.0
@@ -32,8 +33,12 @@ def truth(live: Live, prometheus: Prometheus, demo: Demo) -> Iterator[Truth]:
     time.sleep(WINDOW + 2 * STEP)
     for graph, query in GRAPHS.items():
         wait_for(graph, 120, partial(prometheus.query, query))
+    ready = time.time()
     yield reader
     reader.stop()
+    true = {f'true{{graph="{graph}"}}': reader.list_points(graph) for graph in GRAPHS}
+    begin = reader.samples[0].moment
+    save_recording("outage", prometheus, begin, int(READ_SECONDS), topics=TOPIC, truth=true, moments={"ready": ready})
     start_again(live)
 
 

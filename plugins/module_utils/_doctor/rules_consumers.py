@@ -17,7 +17,8 @@ from .case import Case
 from .rule import Finding, Stage, Subject, make_rule
 from .state import Group, Position, Reading
 
-TOOLS = {SHARE: "kafka-share-groups", "streams": "kafka-streams-groups"}
+# Without --state, the tool for streams groups prints nothing about a group that has no members.
+TOOLS = {SHARE: "kafka-share-groups --describe", "streams": "kafka-streams-groups --describe --state"}
 
 
 @dataclass(frozen=True)
@@ -73,7 +74,7 @@ def describe_groups(case: Case, kind: str, trouble: Trouble) -> Iterator[Finding
                 f"{'share' if group.protocol == SHARE else 'consumer'} group {reading.group} {trouble.words}",
                 [lag, f"its state is {group.state}" if group.has_members else "it has no members"],
                 trouble.advice,
-                f"sudo {TOOLS.get(group.protocol, 'kafka-consumer-groups')} --describe --group={shlex.quote(reading.group)}",
+                f"sudo {TOOLS.get(group.protocol, 'kafka-consumer-groups --describe')} --group={shlex.quote(reading.group)}",
                 list_subjects(reading, verdict),
                 is_minor=case.policy_of(reading.group, reading.topic).severity in ("warning", "info"),
             )
