@@ -89,7 +89,10 @@ def test_a_broker_in_garbage_collection(company):
     """A histogram of the heap begins with a full collection."""
     java = "java -m jdk.jcmd/sun.tools.jcmd.JCmd $(systemctl show --value --property=MainPID kafka) -f /run/collect"
     loop = shlex.quote(f"while true; do {java} > /dev/null; done")
-    collect = f"yes GC.class_histogram | head -n 5 > /run/collect; systemd-run --collect --unit=collect sh -c {loop.replace('$', '$$')}"
+    # The JVM's socket is in the private /tmp of Kafka's unit.
+    unit = "systemd-run --collect --unit=collect --uid=kafka -p PrivateTmp=true -p JoinsNamespaceOf=kafka.service"
+    commands = "yes GC.class_histogram | head -n 20 > /run/collect; chmod 644 /run/collect"
+    collect = f"{commands}; {unit} sh -c {loop.replace('$', '$$')}"
     with plant(company.live, "node-3", collect, "systemctl stop collect"):
         company.wait_for_alerts(("KafkaJvmGcTimeHigh", "warning", "node-3"))
         first = ask_first("garbage collection")

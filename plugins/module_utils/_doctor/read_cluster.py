@@ -86,6 +86,7 @@ def read_cluster(brokers: Mapping[int, Endpoint], pace: Optional[Pace]) -> State
         {f"{topic}-{number}": list(adding) for (topic, number), adding in snapshot.reassigning.items()},
         frozenset(throttled),
         throttled,
+        compacted=frozenset(topic for topic, configs in topics.items() if "compact" in (configs[POLICY].value or "")),
     )
     endpoints = {node_id: snapshot.brokers[node_id].endpoint for node_id in serving}
     return _ask_brokers(state, endpoints, {topic: _find_retention(topics[topic]) for topic in topics}, pace)

@@ -33,7 +33,9 @@ class Trouble:
 def describe_lag(case: Case, reading: Reading, positions: list[Position]) -> str:
     """Return how far a group is behind in some partitions."""
     seconds = max(position.find_wait(case.limits.lag_ignored) for position in positions)
-    waits = f", the oldest for more than {format_duration(seconds)}" if seconds else ""
+    # Messages that compaction has removed look older than any that are left, however young they were.
+    is_known = seconds and case.state and reading.topic not in case.state.compacted
+    waits = f", the oldest for more than {format_duration(seconds)}" if is_known else ""
     return f"{reading.topic}: {sum(position.lag - position.lost for position in positions)} messages wait{waits}"
 
 

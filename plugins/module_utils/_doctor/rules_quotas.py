@@ -53,7 +53,8 @@ def find_slowed_groups(case: Case, delayed: Mapping[str, Any]) -> set[str]:
     }
     if not delayed["client"]:
         return {name for name in allowed if waiting[name].has_members}
-    return {name for name in (allowed if rights else waiting) if delayed["client"] in waiting[name].clients}
+    is_limited = bool(rights) and len(rights) == len(delayed["rights"])
+    return {name for name in (allowed if is_limited else waiting) if delayed["client"] in waiting[name].clients}
 
 
 def advise_quota(setting: str) -> str:

@@ -115,6 +115,7 @@ class State:
     transactions: tuple[Transaction, ...] = ()
     silent: Mapping[int, str] = field(default_factory=dict)
     """The brokers that did not report their disks and groups, and why."""
+    compacted: frozenset[str] = frozenset()
 
     def find_minimum(self, partition: Partition) -> int:
         """Return how many replicas must be in sync for acks=all. Kafka never asks for more than a partition has."""
@@ -138,10 +139,10 @@ def write_state(state: State) -> str:
 def read_state(text: str) -> State:
     """Return the state that write_state has written."""
     found = json.loads(text)
-    sets = ("serving", "unclean", "throttled_topics", "throttled_brokers")
+    sets = ("serving", "unclean", "throttled_topics", "throttled_brokers", "compacted")
     by_id = ("racks", "throttle_rates", "failed_directories", "silent")
     typed: dict[str, Any] = {
-        **{name: frozenset(found[name]) for name in sets},
+        **{name: frozenset(found.get(name, ())) for name in sets},
         **{name: {int(key): value for key, value in found[name].items()} for name in by_id},
         "partitions": tuple(
             Partition(topic, number, leader, tuple(replicas), tuple(isr))

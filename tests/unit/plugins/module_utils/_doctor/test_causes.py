@@ -109,7 +109,11 @@ QUOTAS = {
         ["quota_reached"],
     ),
     "such a user with a member's id": (
-        [STALLED, MEMBER, delay("Fetch", 400, user="shop", client="reader-1", rights=[["literal", "*"]])],
+        [
+            STALLED,
+            MEMBER,
+            delay("Fetch", 400, user="shop", client="reader-1", rights=[["literal", "*"], ["prefixed", "x"]]),
+        ],
         ["quota_reached", STALL],
         [],
     ),

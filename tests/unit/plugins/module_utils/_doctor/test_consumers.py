@@ -20,7 +20,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.positions i
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.report import build_report
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Position
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.lag_filters import Filters
-from tests.unit.plugins.module_utils._doctor.faults import call, examine, hold, read
+from tests.unit.plugins.module_utils._doctor.faults import call, examine, hold, read, stand
 from tests.unit.plugins.patient import Patient
 
 HOUR, DAY = 3600, 86400
@@ -128,6 +128,12 @@ def test_a_transaction_does_not_excuse_a_group_that_has_not_reached_it():
 )
 def test_only_a_forgotten_transaction_is_to_be_aborted(values, command):
     assert examine([hold(900, **values)])["problems"][0]["command"].startswith(f"sudo kafka-transactions {command}")
+
+
+@pytest.mark.parametrize(("compacted", "has_age"), [("other", True), ("orders", False)])
+def test_no_age_is_claimed_in_a_compacted_topic(compacted, has_age):
+    [finding] = examine([stand(3600), call("change", compacted=frozenset([compacted]))])["problems"]
+    assert ("the oldest for more than" in finding["evidence"][0]) == has_age
 
 
 def test_a_group_without_a_reported_lag_is_named():
