@@ -325,8 +325,8 @@ claims:
       the host; no planted secret is in the bundle; what `what_if.yml` predicts for a rack is what Kafka reports when it has died
   applications:
     cluster: K25
-    minutes: 14
-    long_minutes: 18
+    minutes: 17
+    long_minutes: 23
     limit: 60
     fresh: true
     affected_by:

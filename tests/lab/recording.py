@@ -1,7 +1,7 @@
 """Save what Prometheus has scraped during a test, as input series for promtool.
 
-The tests do not have the default lag exporter. tests/unit/rules/test_recorded.py replays recordings that were made with it;
-docs/testing.md says how to make new ones.
+The tests do not have the default lag exporter, so a run with it is worth keeping. The scenarios `applications` and `outage` save one if
+KRAFTOPS_RECORDINGS names a folder.
 """
 
 from __future__ import annotations
