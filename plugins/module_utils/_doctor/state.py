@@ -142,7 +142,7 @@ def read_state(text: str) -> State:
     sets = ("serving", "unclean", "throttled_topics", "throttled_brokers", "compacted")
     by_id = ("racks", "throttle_rates", "failed_directories", "silent")
     typed: dict[str, Any] = {
-        **{name: frozenset(found.get(name, ())) for name in sets},
+        **{name: frozenset(found[name]) for name in sets},
         **{name: {int(key): value for key, value in found[name].items()} for name in by_id},
         "partitions": tuple(
             Partition(topic, number, leader, tuple(replicas), tuple(isr))

@@ -109,6 +109,11 @@ QUOTAS = {
         ["quota_reached"],
     ),
     "such a user with a member's id": (
+        [STALLED, MEMBER, delay("Fetch", 400, user="shop", client="reader-1", rights=[["literal", "*"]])],
+        ["quota_reached", STALL],
+        [],
+    ),
+    "the same user with a narrower right too": (
         [
             STALLED,
             MEMBER,
