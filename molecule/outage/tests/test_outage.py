@@ -36,10 +36,12 @@ def truth(live: Live, prometheus: Prometheus, demo: Demo) -> Iterator[Truth]:
     ready = time.time()
     yield reader
     reader.stop()
-    true = {f'true{{graph="{graph}"}}': reader.list_points(graph) for graph in GRAPHS}
-    begin = reader.samples[0].moment
-    save_recording("outage", prometheus, begin, int(READ_SECONDS), topics=TOPIC, truth=true, moments={"ready": ready})
-    start_again(live)
+    try:
+        true = {f'true{{graph="{graph}"}}': reader.list_points(graph) for graph in GRAPHS}
+        begin, step = reader.samples[0].moment, int(READ_SECONDS)
+        save_recording("outage", prometheus, begin, step, topics=TOPIC, truth=true, moments={"ready": ready})
+    finally:
+        start_again(live)
 
 
 def check(what: str, prometheus: Prometheus, truth: Truth, begin: float) -> None:
