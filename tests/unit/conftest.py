@@ -6,13 +6,17 @@ Tests call modules and filters in their own process. In production, each of them
 from __future__ import annotations
 
 import hashlib
+import json
 import locale
 import os
 import secrets
 import signal
 import sys
+from collections.abc import Callable
+from typing import Any
 
 import pytest
+from ansible.module_utils import basic
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin import tls
 from ansible_collections.kraftops.kafka.plugins.module_utils._base import secrets as digests
@@ -60,3 +64,27 @@ def restore_process():
         signal.signal(number, handler)
     for cached in CACHES:
         cached.cache_clear()
+
+
+@pytest.fixture
+def run_module(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], tmp_path: Any
+) -> Callable[..., dict[str, Any]]:
+    """Return a function that runs a module's main() with arguments and returns its result."""
+
+    def run(main: Callable[[], None], arguments: dict[str, Any], check: bool = False) -> dict[str, Any]:
+        internal = {
+            "_ansible_check_mode": check,
+            "_ansible_remote_tmp": str(tmp_path),
+            "_ansible_keep_remote_files": False,
+        }
+        text = json.dumps({"ANSIBLE_MODULE_ARGS": {**arguments, **internal}})
+        monkeypatch.setattr(basic, "_ANSIBLE_ARGS", text.encode())
+        monkeypatch.setattr(basic, "_ANSIBLE_PROFILE", "legacy", raising=False)
+        capsys.readouterr()
+        with pytest.raises(SystemExit):
+            main()
+        result: dict[str, Any] = json.loads(capsys.readouterr().out)
+        return result
+
+    return run

@@ -20,7 +20,6 @@ from ansible_collections.kraftops.kafka.plugins.modules import component_info, c
 from tests.lab.live import wait_for
 from tests.unit.playbooks.conftest import ROOT
 from tests.unit.playbooks.steps import read_files, read_steps
-from tests.unit.plugins.modules.conftest import run_module  # noqa: F401 (a fixture)
 from tests.unit.plugins.staged import CONFIG, free_address, serve, staged
 
 SECRET = "Zq8vN2xLr7Tk"
@@ -85,7 +84,7 @@ class Host:
 
 
 @pytest.fixture
-def host(tmp_path: Path, validate: Any, run_module: Any) -> Host:  # noqa: F811
+def host(tmp_path: Path, validate: Any, run_module: Any) -> Host:
     return Host(tmp_path, validate, run_module)
 
 

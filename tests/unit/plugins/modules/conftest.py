@@ -2,38 +2,12 @@
 
 from __future__ import annotations
 
-import json
 import threading
 from collections.abc import Callable, Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
 import pytest
-from ansible.module_utils import basic
-
-
-@pytest.fixture
-def run_module(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], tmp_path: Any
-) -> Callable[..., dict[str, Any]]:
-    """Return a function that runs a module's main() with arguments and returns its result."""
-
-    def run(main: Callable[[], None], arguments: dict[str, Any], check: bool = False) -> dict[str, Any]:
-        internal = {
-            "_ansible_check_mode": check,
-            "_ansible_remote_tmp": str(tmp_path),
-            "_ansible_keep_remote_files": False,
-        }
-        text = json.dumps({"ANSIBLE_MODULE_ARGS": {**arguments, **internal}})
-        monkeypatch.setattr(basic, "_ANSIBLE_ARGS", text.encode())
-        monkeypatch.setattr(basic, "_ANSIBLE_PROFILE", "legacy", raising=False)
-        capsys.readouterr()
-        with pytest.raises(SystemExit):
-            main()
-        result: dict[str, Any] = json.loads(capsys.readouterr().out)
-        return result
-
-    return run
 
 
 class Web:
