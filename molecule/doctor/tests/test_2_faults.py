@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import shlex
 import subprocess
 from datetime import datetime, timedelta, timezone
@@ -196,10 +197,13 @@ def test_two_faults_at_once_and_no_prometheus(live):
 
 
 def test_a_stalled_consumer(live):
+    # The demo's group `reporting` is slow on purpose. After a rebalance, it spends minutes on one partition while the others wait.
+    policies = json.dumps({"kafka_consumer_policies": [{"group": "reporting", "max_pause": "6h"}]})
+
     @look_again
     def expect_stall():
         """At this pace, its messages must have waited for 90 seconds."""
-        visit = ask_doctor("-e", "prometheus_time_scale=0.1")
+        visit = ask_doctor("-e", "prometheus_time_scale=0.1", "-e", policies)
         assert [item["what"] for item in visit.report["problems"]] == ["consumer group billing is stalled"]
 
     unit = "demo-traffic@group-billing"

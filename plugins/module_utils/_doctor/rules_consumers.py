@@ -106,7 +106,10 @@ def find_consumer_stalled(case: Case) -> Iterator[Finding]:
 @make_rule(Stage.CLIENT, "KafkaConsumerPartitionStuck")
 def find_consumer_stuck(case: Case) -> Iterator[Finding]:
     """Find groups that move in some partitions of a topic, and not in others."""
-    advice = "Look in the log of the member that owns the partition: it may fail on one message again and again"
+    advice = (
+        "Look in the log of the member that owns the partition: it may fail on one message again and again. "
+        "If it is busy with its other partitions instead, add consumers"
+    )
     return describe_groups(case, consumers.STUCK, Trouble("is stuck in a part of its topic", advice, name_partitions))
 
 
