@@ -18,6 +18,7 @@ from types import TracebackType
 from typing import Any, Optional, TypeVar
 
 from .._base.endpoint import SSL, Endpoint
+from .._base.majority import count_majority
 from .tls import explain_failure, make_context
 
 LIBRARY = "/opt/kafka_python/kafka_python-3.0.12"
@@ -127,7 +128,7 @@ class QuorumView:
             return False
         others = (voter.last_fetch_ms for voter in self.voters.values() if voter.node_id != self.leader_id)
         following = 1 + sum(fetched >= 0 and leader.last_caught_up_ms - fetched < limit_ms for fetched in others)
-        return following > len(self.voters) // 2
+        return following >= count_majority(len(self.voters))
 
 
 class AdminNode:

@@ -14,7 +14,6 @@ ON_TOPIC = 1
 SET, DELETE = 0, 1
 # The controller allows 10,000 records per request (ReplicationControlManager): one for each partition and each config.
 PARTITIONS_AT_ONCE = 2000
-TOPIC_ALREADY_EXISTS = 36
 
 Item = TypeVar("Item")
 # {key: value}; no value removes the key

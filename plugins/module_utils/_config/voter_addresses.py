@@ -18,7 +18,7 @@ from .._base.problems import Problem
 from .._model.model import Node
 from .listeners import PORTS, listener_ports
 
-ADDRESS, PAGE = "kafka_address", "docs/operations.md, Addresses"
+ADDRESS, PAGE = "kafka_address", "docs/addresses.md"
 
 
 @dataclass(frozen=True)

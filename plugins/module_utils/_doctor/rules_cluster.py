@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from .._admin.topics import Partition
 from .._balance.cluster import Broker, Layout, Placed, Wishes, crowded_racks, rack_rule
 from .._base.internal_topics import INTERNAL_TOPICS
+from .._base.majority import count_majority
 from .._base.text import count_things, shorten_names
 from .._config.voter_addresses import plan_return
 from .._rolling.snapshot import format_ids
@@ -62,7 +63,7 @@ def find_quorum_lost(case: Case) -> Iterator[Finding]:
             if name not in lost and (why := case.hosts[name].read_part("answer", "astray"))
         ]
         evidence = [
-            f"{len(controllers) - len(lost)} of {len(controllers)} controllers run, and {len(controllers) // 2 + 1} must agree",
+            f"{len(controllers) - len(lost)} of {len(controllers)} controllers run, and {count_majority(len(controllers))} must agree",
             *quotes,
         ]
         advice = "Bring the controllers back; until then no leader is elected. Only if their disks are lost, use recover_quorum.yml"
@@ -77,7 +78,7 @@ def find_voter_behind(case: Case) -> Iterator[Finding]:
         return
     good = {voter["node_id"] for view in case.quorums for voter in view["voters"] if voter["caught_up"]}
     voters = {voter["node_id"]: voter for voter in case.quorums[-1]["voters"]}
-    spare = f"{len(good)} of {len(voters)} voters are caught up, and {len(voters) // 2 + 1} must be"
+    spare = f"{len(good)} of {len(voters)} voters are caught up, and {count_majority(len(voters))} must be"
     for node_id in voters.keys() - good:
         advice = f"{FIRST}. Restart no other controller until then"
         yield Finding(case.name_nodes([node_id]), "the quorum misses a voter", [spare], advice, f"{PLAYBOOK}status")

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from .._base.errors import InputError
+from .._base.majority import count_majority
 from .._base.next_step import AGAIN, NextStep, Refusal
 from .._base.text import count_things, shorten_names
 from .actions import (
@@ -93,7 +94,7 @@ def _judge_empty_voters(action: Format, known: Known) -> Iterator[Refusal]:
         yield Refusal(f"{head}: no active controller could be asked{known.why_unread}", RECOVER_QUORUM)
     elif known.voters and action.controllers & known.voters.keys():
         healthy = [node for node, keeps_up in known.voters.items() if keeps_up and node not in action.controllers]
-        needed = len(known.voters) // 2 + 1
+        needed = count_majority(len(known.voters))
         if len(healthy) < needed:
             yield Refusal(
                 f"{head}: {needed} other voters must keep up with the quorum, and {len(healthy)} do", RECOVER_QUORUM
@@ -130,7 +131,7 @@ def _judge_unregister(action: Unregister, known: Known) -> Iterator[Refusal]:
 def _judge_voters(action: RemoveVoters, known: Known) -> Iterator[Refusal]:
     """Yield why the quorum cannot lose these voters. Kafka itself would remove even the last healthy one."""
     staying = {node: keeps_up for node, keeps_up in (known.voters or {}).items() if node not in action.controllers}
-    needed, healthy = len(staying) // 2 + 1, sum(staying.values())
+    needed, healthy = count_majority(len(staying)), sum(staying.values())
     if action.controllers and healthy < needed:
         reason = (
             f"{known.list_nodes(action.controllers)} cannot be removed: of the {count_things(len(staying), 'controller')} that stay, "

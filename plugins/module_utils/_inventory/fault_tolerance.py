@@ -3,9 +3,9 @@
 
 from __future__ import annotations
 
+from .._base.majority import count_majority
 from .._model.model import Cluster, Model, Node
 from .placement import racks_of, worst_share
-from .quorum import count_majority
 
 
 def describe_tolerance(model: Model, name: str) -> list[str]:

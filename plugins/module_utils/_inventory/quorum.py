@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 from .._base.endpoint import Endpoint
+from .._base.majority import count_majority
 from .._base.problems import Findings, list_hosts
 from .._config.handover import find_combined, is_between_steps
 from .._config.listeners import CONTROLLER
@@ -26,11 +27,6 @@ def check_quorum(model: Model) -> tuple[dict[str, dict[str, int]], Findings]:
     return sizes, findings
 
 
-def count_majority(voters: int) -> int:
-    """Return how many of the voters must agree."""
-    return voters // 2 + 1
-
-
 def _check_static(model: Model, cluster: Cluster, findings: Findings) -> None:
     """Report controllers that are not those of a static quorum: the nodes would not find them there."""
     if not cluster.quorum_voters:
@@ -40,7 +36,7 @@ def _check_static(model: Model, cluster: Cluster, findings: Findings) -> None:
     if declared != {int(node_id): Endpoint.parse(place).port for node_id, _at, place in pairs}:
         listed = ", ".join(f"{node_id} (port {port})" for node_id, port in declared.items())
         why = f"a static quorum cannot change its controllers, but the inventory has {listed}"
-        fix = "Restore the ids and ports. From Kafka 4.1 on, the quorum can become dynamic (docs/lifecycle.md)"
+        fix = "Restore the ids and ports. From Kafka 4.1 on, the quorum can become dynamic (docs/kafka_upgrade.md)"
         findings.problem((cluster.name, "kafka_quorum_voters"), cluster.quorum_voters, why, fix)
 
 
@@ -51,11 +47,11 @@ def _check(cluster: Cluster, voters: int, findings: Findings) -> None:
         findings.problem(where, None, "no controllers", f"Add {wanted} hosts of this cluster to kafka_controllers")
     elif is_between_steps(cluster) and cluster.quorum_voters:
         why = f"{voters} controllers, but a static quorum cannot replace its combined nodes with dedicated controllers"
-        findings.problem(where, None, why, "From Kafka 4.1 on, make the quorum dynamic first (docs/lifecycle.md)")
+        findings.problem(where, None, why, "From Kafka 4.1 on, make the quorum dynamic first (docs/kafka_upgrade.md)")
     elif is_between_steps(cluster):
         why = f"{voters} controllers are allowed only on the way from combined nodes to dedicated controllers"
         fix = f"After site.yml has added them, take {list_hosts(find_combined(cluster))} out of kafka_controllers, and run it again"
-        findings.warning(where, None, why, f"{fix} (docs/lifecycle.md)")
+        findings.warning(where, None, why, f"{fix} (docs/kafka_upgrade.md)")
     elif voters % 2 == 0:
         why = f"{voters} controllers tolerate no more losses than {voters - 1}"
         findings.problem(where, None, why, f"Use an odd number: {wanted}")

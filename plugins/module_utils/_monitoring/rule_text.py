@@ -61,11 +61,6 @@ def scale_expression(text: str, scale: float) -> str:
     return "".join(part if index % 2 else scale_code(part) for index, part in enumerate(_VERBATIM.split(text)))
 
 
-def find_placeholders(text: str) -> set[str]:
-    """Return the names of a text's placeholders."""
-    return {name for kind, name in _PLACEHOLDER.findall(text) if kind != "seconds"}
-
-
 def fill_placeholders(text: str, values: Mapping[str, Any], scale: float) -> str:
     """Replace the placeholders of a text."""
 

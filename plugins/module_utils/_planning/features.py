@@ -154,7 +154,9 @@ def _advise_strangers(model: Model, cluster: Cluster, found: Mapping[str, Any]) 
     steps = [NextStep(gone, "remove", {"kafka_remove": str(node_id)}) for node_id in brokers]
     if controllers:
         steps.append(
-            NextStep("If Kafka names a controller that is gone, register it once more, as docs/lifecycle.md describes")
+            NextStep(
+                "If Kafka names a controller that is gone, register it once more, as docs/kafka_upgrade.md describes"
+            )
         )
     return [*steps, NextStep("Remove the cause that Kafka names above, then run again", AGAIN)]
 
@@ -165,5 +167,5 @@ def _list_strangers(model: Model, cluster: Cluster, found: Mapping[str, Any]) ->
         for node_id in sorted(set(ids) - known):
             yield (
                 f"{cluster.name}: {kind[:-1]} {node_id} is registered but not in the inventory. If Kafka refuses because of it, "
-                "see docs/lifecycle.md."
+                "see docs/kafka_upgrade.md."
             )

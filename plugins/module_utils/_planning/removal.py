@@ -83,7 +83,7 @@ class Removal:
                 if node.host and not node.takes_part
             ],
             "later": [
-                "Controllers stay registered until Kafka 4.4 is finalized. That can prevent finalize.yml; see docs/lifecycle.md."
+                "Controllers stay registered until Kafka 4.4 is finalized. That can prevent finalize.yml; see docs/kafka_upgrade.md."
             ],
         }
 

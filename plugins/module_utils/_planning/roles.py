@@ -32,7 +32,7 @@ from .restart_only import DIRECTORIES, ROLES
 CONFIRM = "kafka_change_roles"
 BROKER, CONTROLLER = "broker", "controller"
 AT_ITS_TURN = "written with the new roles at its turn"
-STAYS_REGISTERED = "Kafka keeps it registered as a controller, which can prevent finalize.yml (docs/lifecycle.md)"
+STAYS_REGISTERED = "Kafka keeps it registered as a controller, which can prevent finalize.yml (docs/kafka_upgrade.md)"
 
 
 @dataclass(frozen=True)

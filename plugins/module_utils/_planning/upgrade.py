@@ -174,7 +174,7 @@ def _describe_upgrade(model: Model, name: str, before: list[str], found: Mapping
     known = {node.node_id for node in model.nodes_of(name)}
     ghosts = sorted(set(found.get("registered", {}).get("controllers", [])) - known)
     lines += [
-        f"{name}: controller {ghost} is registered but not in the inventory; it will block finalize.yml (docs/lifecycle.md)."
+        f"{name}: controller {ghost} is registered but not in the inventory; it will block finalize.yml (docs/kafka_upgrade.md)."
         for ghost in ghosts
     ]
     return lines

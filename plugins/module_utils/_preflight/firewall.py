@@ -137,7 +137,7 @@ def _advise(managed: bool, opens: bool) -> str:
         return "A rule or zone of the administrator does that, and the run leaves it unchanged. Change it, unless that is intended"
     if managed:
         return "This run does not open ports on this host. Run site.yml with --tags firewall,monitoring and without --limit first"
-    return f"Open them, or set {SWITCH}: true to have the run do it (docs/firewall.md)"
+    return f"Open them, or set {SWITCH}: true to have the run do it (docs/systems.md)"
 
 
 def _check_silent(host: str, error: str, opens: bool) -> tuple[list[Problem], list[Problem]]:

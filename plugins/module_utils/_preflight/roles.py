@@ -36,7 +36,9 @@ def _check_successors(name: str, members: Sequence[Member]) -> list[Problem]:
         return []
     why = f"no longer has {list_hosts(old)}, but {list_hosts(new)} must join the quorum before the old controllers leave it"
     step = advise_first_step(old)
-    fix = "Add the new controllers first, as in step 1 of 'From combined nodes to dedicated controllers' in docs/lifecycle.md"
+    fix = (
+        "Add the new controllers first, as in step 1 of 'From combined nodes to dedicated controllers' in docs/nodes.md"
+    )
     return [Obstacle(name, "kafka_controllers", "", why, fix, step)]
 
 

@@ -116,7 +116,7 @@ def check_course(
         return [], _advise(cluster, course)
     if cluster.quorum_voters:
         why = "the quorum is static, so its controllers cannot get other listeners"
-        fix = "Keep plaintext. From Kafka 4.1 on, make the quorum dynamic first (docs/lifecycle.md)"
+        fix = "Keep plaintext. From Kafka 4.1 on, make the quorum dynamic first (docs/kafka_upgrade.md)"
         return [Problem(cluster.name, VARIABLE, cluster.security, why, fix)], []
     after = next(iter(course.after.values()))
     missing = [host for host in cluster.nodes if host not in course.before or host in outside]

@@ -110,7 +110,7 @@ def check_quorum(cluster: Cluster, node: Node, report: Report) -> list[Problem]:
         return [Problem(node.name, "kafka_quorum_voters", "", why, fix)]
     if cluster.quorum_voters and node.is_controller and not metadata["meta"]:
         why = "is a blank controller, and a static quorum cannot get new ones"
-        fix = "From Kafka 4.1 on, make it dynamic first (docs/lifecycle.md)"
+        fix = "From Kafka 4.1 on, make it dynamic first (docs/adopt.md)"
         # This check stops finalize.yml too, for as long as the host is in the inventory.
         text = (
             f"If {node.name} was a controller before, mount its disk. If it is new, take it out of the inventory and of "

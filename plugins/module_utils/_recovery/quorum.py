@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from dataclasses import asdict, dataclass, field
 from typing import Any, Optional
 
+from .._base.majority import count_majority
 from .._base.next_step import AGAIN, NextStep, Refusal, merge_steps
 from .._base.text import shorten_names
 from .._config.voter_addresses import refuse_moves
@@ -141,7 +142,7 @@ class Quorum:
     @property
     def has_majority(self) -> bool:
         """Whether the controllers that are left can elect a leader."""
-        return len(self.kept) > len(self.directory_ids) // 2
+        return len(self.kept) >= count_majority(len(self.directory_ids))
 
     @property
     def needs_restore(self) -> bool:

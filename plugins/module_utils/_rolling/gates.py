@@ -15,6 +15,7 @@ from typing import Optional
 
 from .._admin.node import QuorumView
 from .._admin.topics import Partition
+from .._base.majority import count_majority
 from .snapshot import CAUGHT_UP_MS, Snapshot, behind_ms, format_ids, is_caught_up
 
 # Reasons that the operator is never advised to pass by stopping the node.
@@ -236,7 +237,7 @@ def quorum_gate(snapshot: Snapshot, question: Question) -> Verdict:
     late = tuple(behind_voters(quorum, set(quorum.voters) - targets - left, question))
     if not taken:
         return Verdict(late if question.strict else (), () if question.strict else late)
-    majority = total // 2 + 1 if total >= 3 else total - 1
+    majority = count_majority(total) if total >= 3 else total - 1
     needed = len(set(quorum.voters) - targets) if question.strict else majority
     if len(left) < needed:
         text = f"voters {format_ids(quorum.voters)}: {needed} must stay caught up, but without {format_ids(taken)}"

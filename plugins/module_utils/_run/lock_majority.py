@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from .._base.majority import count_majority
 from .._base.next_step import AGAIN, NextStep
 
 Result = Mapping[str, Any]
@@ -35,7 +36,7 @@ def judge_answers(
     held = [host for host in controllers if results.get(host, {}).get("held")]
     refused = [host for host in controllers if results.get(host, {}).get("refused")]
     silent = [host for host in controllers if host not in held and host not in refused]
-    needed = len(controllers) // 2 + 1
+    needed = count_majority(len(controllers))
     others = [f"{text} ({', '.join(hosts)})" for text, hosts in _by_text(refused, results).items()]
     mute = [f"{host} ({_why(results.get(host, {}))})" for host in silent]
     if len(held) >= needed or (not majority and not refused):
