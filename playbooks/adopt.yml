@@ -1,6 +1,6 @@
 ---
 # Describe a running cluster that another installation has set up as an inventory of this collection: -e kafka_adopt_hosts=<pattern>, and
-# -e kafka_adopt_inventory=<new folder> to write it. Changes nothing on the hosts. See docs/lifecycle.md.
+# -e kafka_adopt_inventory=<new folder> to write it. Changes nothing on the hosts. See docs/adopt.md.
 - name: Check the options
   hosts: all:localhost
   gather_facts: false

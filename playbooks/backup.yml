@@ -1,6 +1,6 @@
 ---
 # Save what the Kafka nodes consist of, except their messages, on their hosts, and on this machine with -e kafka_backup_dir=<folder>. See
-# docs/lifecycle.md.
+# docs/backup.md.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
 

@@ -1,6 +1,6 @@
 ---
 # Set up only the monitoring hosts: the same as site.yml --tags monitoring, plus the exporters on them. The only playbook
-# that contacts the group kafka_external, which gets its exporters (docs/own_kafka.md).
+# that contacts the group kafka_external, which gets its exporters (docs/monitor_existing_cluster.md).
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
   vars:

@@ -1,6 +1,6 @@
 ---
 # Reboot every Kafka host (or those of --limit), one at a time and with the same gates as a rolling restart; -e kafka_reboot_upgrade=true
-# upgrades the packages before. Run it again to resume. See docs/lifecycle.md.
+# upgrades the packages before. Run it again to resume. See docs/nodes.md.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
 

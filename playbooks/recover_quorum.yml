@@ -1,7 +1,7 @@
 ---
 # When a majority of the controllers has lost its disks for good: show which copy of the metadata log is the best, and what a recovery loses.
 # Recovers the quorum only with -e kafka_recover_from=<host>. Run it again to resume: each step depends on what the hosts say now. See
-# docs/lifecycle.md.
+# docs/backup.md.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
 

@@ -1,6 +1,6 @@
 ---
 # Remove nodes from their cluster, with their replicas moved to the others: -e kafka_remove=<host>,<host>. Run it again to resume; with
-# --check it only shows the steps. See docs/lifecycle.md.
+# --check it only shows the steps. See docs/nodes.md.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
 

@@ -1,6 +1,6 @@
 ---
 # Start nodes with new disks, or on new hosts, under their old ids: -e kafka_replace=<host>,<host>. Run it again to resume. See
-# docs/lifecycle.md.
+# docs/nodes.md.
 - name: Check which node is replaced
   hosts: all:localhost
   gather_facts: false

@@ -1,6 +1,6 @@
 ---
 # Remove Kafka and its exporters from all hosts of a cluster: -e kafka_uninstall=<cluster>. Keeps the data, unless -e
-# kafka_uninstall_data=<cluster> is given too. See docs/lifecycle.md.
+# kafka_uninstall_data=<cluster> is given too. See docs/nodes.md.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
 

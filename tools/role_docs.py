@@ -31,7 +31,7 @@ PLAY = """\
     - kraftops.kafka.{role}
 ```
 
-Set variables in the inventory. See [Roles in your own plays](../../docs/own_plays.md).
+Set variables in the inventory. See [Roles in your own plays](../../docs/using_roles.md).
 """
 
 

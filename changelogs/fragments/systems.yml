@@ -6,4 +6,4 @@ minor_changes:
   - The preflight asks the package manager for every missing package, and stops the run before any change if one cannot be installed.
   - The preflight reports ``noexec`` where programs must run, fapolicyd, FIPS mode, and Cockpit on the port of Prometheus.
   - The preflight says which ports a running firewalld or ufw closes, and to whom. With ``kafka_firewall_enabled``, a run opens them to the
-    hosts and networks that need them, and removes its rules when a node leaves (docs/firewall.md).
+    hosts and networks that need them, and removes its rules when a node leaves (docs/systems.md).

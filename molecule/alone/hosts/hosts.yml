@@ -1,5 +1,5 @@
 ---
-# Only the names. The tests take the inventory from docs/own_kafka.md.
+# Only the names. The tests take the inventory from docs/monitor_existing_cluster.md.
 machines:
   hosts:
     bus-1:

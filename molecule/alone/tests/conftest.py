@@ -57,7 +57,7 @@ def folder(tmp_path_factory):
 
 @pytest.fixture(scope="session")
 def page():
-    return read_page("docs/own_kafka.md")
+    return read_page("docs/monitor_existing_cluster.md")
 
 
 @pytest.fixture(scope="session")

@@ -1,4 +1,4 @@
-"""docs/own_kafka.md, word for word, on a Kafka with TLS, logins and ACLs. The tests are its steps, in order."""
+"""docs/monitor_existing_cluster.md, word for word, on a Kafka with TLS, logins and ACLs. The tests are its steps, in order."""
 
 from __future__ import annotations
 
@@ -88,7 +88,9 @@ def test_a_wrong_inventory_and_check_mode_install_nothing(folder, commands, on):
 
 def test_the_first_run_installs_the_exporters(folder, commands, on):
     [line] = re.findall(r"^-javaagent:\S+$", folder.run(commands[0]), re.MULTILINE)
-    assert re.sub(r"-[\d.]+/", "-1.6.0/", line) in (ROOT / "docs/own_kafka.md").read_text(encoding="utf-8")
+    assert re.sub(r"-[\d.]+/", "-1.6.0/", line) in (ROOT / "docs/monitor_existing_cluster.md").read_text(
+        encoding="utf-8"
+    )
     assert on("monitor-1", "ls /opt") == ""
     (folder.path / "line").write_text(line)
 

@@ -1,5 +1,5 @@
 ---
-# For hosts of the group kafka_external, whose Kafka is only monitored (docs/own_kafka.md). Each also needs kafka_cluster_name, kafka_node_id,
+# For hosts of the group kafka_external, whose Kafka is only monitored (docs/monitor_existing_cluster.md). Each also needs kafka_cluster_name, kafka_node_id,
 # and these two, which have no default:
 #   kafka_external_roles: broker,controller
 #   kafka_external_data_dirs: [/srv/kafka/data]

@@ -1,5 +1,5 @@
 ---
-# Open the collection's ports in a running firewalld or ufw (docs/firewall.md). If false, no playbook touches the firewall, and its rules stay.
+# Open the collection's ports in a running firewalld or ufw (docs/systems.md). If false, no playbook touches the firewall, and its rules stay.
 kafka_firewall_enabled: false
 # Networks of the applications, which may reach the brokers' ports for clients.
 kafka_firewall_clients: []

@@ -9,7 +9,7 @@ argument_specs:
     options:
       kafka_firewall_enabled:
         description: >-
-          Open the collection's ports in a running firewalld or ufw (docs/firewall.md). If false, no playbook touches the firewall,
+          Open the collection's ports in a running firewalld or ufw (docs/systems.md). If false, no playbook touches the firewall,
           and its rules stay.
         type: bool
         default: false

@@ -22,7 +22,7 @@ def read_sources() -> str:
 
 def find_quoted() -> list[str]:
     """Return the messages in the first column of the table "When a run stops", and those that runbooks say a command prints."""
-    guide = (ROOT / "docs" / "operations.md").read_text(encoding="utf-8")
+    guide = (ROOT / "docs" / "troubleshooting.md").read_text(encoding="utf-8")
     table = guide.split("## When a run stops")[1].split("\n## ")[0]
     rows = [line.split(" | ")[0] for line in table.splitlines() if line.startswith("| ")][1:]
     runbooks = [path.read_text(encoding="utf-8") for path in (ROOT / "docs" / "runbooks").glob("*.md")]

@@ -109,7 +109,7 @@ def test_the_lock_of_another_run_stops_all_hosts(replay, tmp_path, role):
 
 
 def test_only_two_playbooks_take_an_inventory_without_a_cluster_of_ours(validate, tmp_path):
-    page = read_blocks((ROOT / "docs/own_kafka.md").read_text(encoding="utf-8"))
+    page = read_blocks((ROOT / "docs/monitor_existing_cluster.md").read_text(encoding="utf-8"))
     (tmp_path / "hosts.yml").write_text(page[0].text, encoding="utf-8")
     assert "The inventory is valid." in validate(tmp_path / "hosts.yml").output
     for name in ("site", "rolling_restart", "uninstall"):
@@ -119,7 +119,7 @@ def test_only_two_playbooks_take_an_inventory_without_a_cluster_of_ours(validate
 
 
 def test_site_monitors_an_external_cluster_without_contacting_it(replay, tmp_path):
-    page = read_blocks((ROOT / "docs/own_kafka.md").read_text(encoding="utf-8"))
+    page = read_blocks((ROOT / "docs/monitor_existing_cluster.md").read_text(encoding="utf-8"))
     external = yaml.safe_load(page[0].text)["kafka_external"]
     external["vars"]["kafka_exporter_port"] = 9309
     (tmp_path / "external.yml").write_text(yaml.safe_dump({"kafka_external": external}))

@@ -20,7 +20,9 @@ def test_the_page_lists_the_alerts_that_are_off():
     causes = {name: rendered(name)["expr"].partition("unless")[0] for name in ALERTS}
     used = {name: {item for item in needs(cause) if item.startswith("kafka_")} for name, cause in causes.items()}
     off = {name for name, metrics in used.items() if metrics & missing and not metrics & present}
-    page = (ROOT / "docs/own_kafka.md").read_text(encoding="utf-8").partition("## Alerts that are off")[2]
+    page = (
+        (ROOT / "docs/monitor_existing_cluster.md").read_text(encoding="utf-8").partition("## Alerts that are off")[2]
+    )
     table = "".join(line for line in page.splitlines() if line.startswith("|"))
     assert set(re.findall(r"`(\w+)`", table)) == off
 
