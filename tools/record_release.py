@@ -16,7 +16,7 @@ import time
 from pathlib import Path
 
 from tools.docker_cli import CACHE
-from tools.releases import FIXTURES, ROOT, read_names, start_playbook, unpack_release
+from tools.releases import FIXTURES, NAMES_FILE, ROOT, add_names, read_public_names, start_playbook, unpack_release
 
 NAME = "record"
 HOSTS = {"hosts": {"node-1": {"kafka_node_id": 1}}}
@@ -59,7 +59,7 @@ def run_release(work: Path, *arguments: str) -> bytes:
 
 
 def collect_files(work: Path, release: Path) -> dict[str, bytes]:
-    """Let the release work, and return what it has stored."""
+    """Run the playbooks of the release, and return the files that they have stored."""
     run_release(work, "kraftops.kafka.site")
     change = {
         "kafka_properties": {"log.retention.ms": 864000000},
@@ -87,7 +87,7 @@ def record_files(work: Path, release: Path, target: Path) -> None:
     subprocess.run([containers, "down", f"--name={NAME}"], check=True)
     shutil.rmtree(target, ignore_errors=True)
     own = {str(work): "/srv/ansible", str(CACHE): "/srv/cache"}
-    # With the quote, because a short name may be a part of other words.
+    # The quotes are part of the match, because a short host name may also occur inside other words.
     own.update({f'"{socket.gethostname()}{end}': f'"control-1{end}' for end in '":'})
     for name, content in files.items():
         for text, neutral in own.items() if name.endswith((".json", ".yml")) else ():
@@ -97,14 +97,13 @@ def record_files(work: Path, release: Path, target: Path) -> None:
 
 
 def main() -> None:
-    """Record the names of a release, one in each line, and its files."""
+    """Record the public names of a release, and its files."""
     [commit] = sys.argv[1:]
     subprocess.run([ROOT / "tools/prepare"], check=True)
     with tempfile.TemporaryDirectory() as folder:
         release = unpack_release(commit, Path(folder))
-        lines = [f"{json.dumps(name)}: {json.dumps(parts)}" for name, parts in read_names(Path(folder)).items()]
+        add_names(NAMES_FILE, read_public_names(Path(folder)))
         record_files(Path(folder), release, FIXTURES / commit / "stored")
-    (FIXTURES / commit / "names.json").write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""The releases of the collection, and the names that each offered. `python -m tools.releases site` runs a playbook of the last one."""
+"""The releases of the collection, and the names that they offered. `python -m tools.releases site` runs a playbook of the last one."""
 
 from __future__ import annotations
 
@@ -14,14 +14,20 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
+import yaml
+
 ROOT = Path(__file__).resolve().parents[1]
 FIXTURES = ROOT / "tests/fixtures/releases"
+# Every name that must keep working. It includes the internal roles and plugins from the time when those were promised too.
+NAMES_FILE = FIXTURES / "names.json"
 # Oldest first.
-RELEASES = ("66ae3f4", "99717142", "ada10789", "83f46d82")
+RELEASES = ("66ae3f4", "99717142", "ada10789", "83f46d82", "7d460eab")
 PREFIX = "kraftops.kafka."
 IN_COLLECTIONS = "ansible_collections/kraftops/kafka"
 
-Names = dict[str, dict[str, list[str]]]
+# The lists `takes`, `requires`, `positional` and `returns` of one name. An empty list is left out.
+Signature = dict[str, list[str]]
+Names = dict[str, Signature]
 
 
 def has_release(commit: str) -> bool:
@@ -53,7 +59,7 @@ def flatten(options: Mapping[str, Any] | None, parent: str = "") -> Iterator[tup
         )
 
 
-def describe_options(options: Mapping[str, Any] | None) -> dict[str, list[str]]:
+def describe_options(options: Mapping[str, Any] | None) -> Signature:
     """Return the names that a caller may use, with their choices, and those that it must use."""
     found = dict(flatten(options))
     choices = [f"{name}={choice}" for name, option in found.items() for choice in option.get("choices") or ()]
@@ -94,6 +100,40 @@ def read_names(collections: Path) -> Names:
     ]
     found = {**read_documented(collections), **{name: {} for name in bare}}
     return {name: {key: words for key, words in found[name].items() if words} for name in sorted(found)}
+
+
+def read_public_names(collections: Path) -> Names:
+    """Return the names without the internal roles and plugins. Variables are set in the inventory, so those of all roles are public."""
+    surface = collections / IN_COLLECTIONS / "meta/surface.yml"
+    listed = yaml.safe_load(surface.read_text(encoding="utf-8"))["internal"] if surface.exists() else {}
+    internal = {f"{kind} {name}" for kind, names in listed.items() for name in names}
+    return {name: parts for name, parts in read_names(collections).items() if name.partition("/")[0] not in internal}
+
+
+def find_newly_required(then: Signature, now: Signature) -> set[str]:
+    """Return the options that are required now, and that a call could leave out then."""
+    # An old call does not use a new option, so that option may have required suboptions.
+    known = {"", *then.get("takes", [])}
+    added = set(now.get("requires", [])) - set(then.get("requires", []))
+    return {option for option in added if option.rpartition(".")[0] in known}
+
+
+def merge_signatures(old: Signature, new: Signature) -> Signature:
+    """Return what must hold for the calls of two releases to work. If their positional arguments conflict, the old order stays."""
+    merged = {key: sorted({*old.get(key, []), *new.get(key, [])}) for key in ("takes", "requires", "returns")}
+    optional = find_newly_required(old, new) | find_newly_required(new, old)
+    merged["requires"] = [option for option in merged["requires"] if option not in optional]
+    old_order, new_order = old.get("positional", []), new.get("positional", [])
+    merged["positional"] = new_order if new_order[: len(old_order)] == old_order else old_order
+    return {key: words for key, words in merged.items() if words}
+
+
+def add_names(path: Path, names: Names) -> None:
+    """Add the names of a release to a file, which has one name in each line."""
+    known = json.loads(path.read_text(encoding="utf-8"))
+    known.update({name: merge_signatures(known.get(name, parts), parts) for name, parts in names.items()})
+    lines = [f"{json.dumps(name)}: {json.dumps(known[name])}" for name in sorted(known)]
+    path.write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")
 
 
 def start_playbook(collections: Path, *arguments: str) -> subprocess.Popen[bytes]:

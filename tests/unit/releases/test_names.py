@@ -3,16 +3,26 @@
 from __future__ import annotations
 
 import json
+import shutil
 
 import pytest
 import yaml
 
-from tools.releases import FIXTURES, PREFIX, RELEASES, ROOT, read_names
+from tools.releases import (
+    IN_COLLECTIONS,
+    NAMES_FILE,
+    PREFIX,
+    ROOT,
+    add_names,
+    find_newly_required,
+    read_names,
+    read_public_names,
+)
 
 ROUTES = yaml.safe_load((ROOT / "meta/runtime.yml").read_text(encoding="utf-8"))["plugin_routing"]["modules"]
-# Parts of other playbooks, which could not run alone and which no page named.
+# In the first release, these were parts of other playbooks. They could not run alone, and no page named them.
 STAGES = "answered change cluster levels levels_after_restart lock plan_changes preflight report settle shipping unlock"
-# Two releases differ here, and a page can show only one order. test_old_filters.py calls them in the other.
+# The releases differ in the order of these filters' arguments, and a page can show only one order. test_old_filters.py uses the other.
 TWO_ORDERS = {"filter lock_hosts", "filter log_levels_report"}
 
 
@@ -29,24 +39,52 @@ def find_losses(name, then, now):
     lost = [
         f"{key} {word}" for key in ("takes", "returns") for word in then.get(key, []) if word not in now.get(key, [])
     ]
-    # A required part of a new option asks nothing of an old call.
-    known = {"", *then.get("takes", [])}
-    required = set(now.get("requires", [])) - set(then.get("requires", []))
+    required = find_newly_required(then, now)
     if name in TWO_ORDERS:
         required -= set(now["positional"])
-    lost += [f"newly requires {word}" for word in sorted(required) if word.rpartition(".")[0] in known]
+    lost += [f"newly requires {word}" for word in sorted(required)]
     order = then.get("positional", [])
     if now.get("positional", [])[: len(order)] != order and name not in TWO_ORDERS:
         lost.append(f"order {order}")
     return [f"{name}: {text}" for text in lost]
 
 
-@pytest.mark.parametrize("release", RELEASES)
-def test_nothing_is_lost(today, release):
-    recorded = json.loads((FIXTURES / release / "names.json").read_text(encoding="utf-8"))
+def test_nothing_is_lost(today):
+    recorded = json.loads(NAMES_FILE.read_text(encoding="utf-8"))
     kinds = {"alert", "dashboard", "filter", "module", "playbook", "record", "role", "variable"}
     assert kinds <= {name.split()[0] for name in recorded}
-    stages = {f"playbook {name}" for name in STAGES.split()} if release == RELEASES[0] else set()
-    lost = sorted(recorded.keys() - today.keys() - stages)
+    lost = sorted(recorded.keys() - today.keys() - {f"playbook {name}" for name in STAGES.split()})
     lost += [text for name in recorded if name in today for text in find_losses(name, recorded[name], today[name])]
     assert lost == []
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "merged"),
+    [
+        ({"takes": ["a"], "returns": ["x"]}, {"takes": ["b"]}, {"takes": ["a", "b"], "returns": ["x"]}),
+        ({"takes": ["a"], "requires": ["a"]}, {"takes": ["a"]}, {"takes": ["a"]}),
+        ({"takes": ["a"]}, {"takes": ["a"], "requires": ["a"]}, {"takes": ["a"]}),
+        ({}, {"takes": ["a", "a.b"], "requires": ["a.b"]}, {"takes": ["a", "a.b"], "requires": ["a.b"]}),
+        ({"positional": ["a"]}, {"positional": ["a", "b"]}, {"positional": ["a", "b"]}),
+        ({"positional": ["a"]}, {"positional": ["b", "a"]}, {"positional": ["a"]}),
+    ],
+)
+def test_recording_a_release_keeps_the_earlier_promises(tmp_path, first, second, merged):
+    path = tmp_path / "names.json"
+    path.write_text(json.dumps({"filter both": first, "filter earlier": {}}))
+    add_names(path, {"filter both": second, "filter later": second})
+    assert json.loads(path.read_text()) == {"filter both": merged, "filter earlier": {}, "filter later": second}
+
+
+def test_recording_a_release_leaves_out_its_internal_roles_and_plugins(tmp_path):
+    root = tmp_path / IN_COLLECTIONS
+    shutil.copytree(ROOT / "plugins/doc_fragments", root / "plugins/doc_fragments")
+    copied = ["galaxy.yml", "meta/surface.yml", "playbooks/site.yml"]
+    copied += [f"plugins/modules/{module}.py" for module in ("kafka_configs", "alertmanager_silence")]
+    copied += [f"roles/{role}/meta/argument_specs.yml" for role in ("kafka", "mtail")]
+    for name in copied:
+        (root / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(ROOT / name, root / name)
+    public = read_public_names(tmp_path).keys()
+    assert {"module alertmanager_silence", "role mtail/main", "playbook site", "variable kafka_version"} <= public
+    assert read_names(tmp_path).keys() - public == {"module kafka_configs", "role kafka/main"}
