@@ -48,12 +48,12 @@ notes: {description: "What was not checked, and failures that do not stop the ru
 """
 
 import sys
-import time
 from typing import Any
 
 from ..module_utils._admin.module import KafkaModule
 from ..module_utils._admin.node import LIBRARY
 from ..module_utils._base.errors import InputError
+from ..module_utils._base.waiting import Wait
 from ..module_utils._canary.probe import PAUSE, Canary
 from ..module_utils._canary.result import NOT_PROBED, Probe, Round
 from ..module_utils._canary.settings import Settings, read_password, read_settings
@@ -77,16 +77,16 @@ def wait_for_round(params: dict[str, Any], settings: Settings) -> tuple[Round, l
     except OSError as problem:
         raise InputError(f"The canary cannot use its files for TLS: {problem}. Run site.yml.") from problem
     visit = target if gate != BEFORE and any(broker.node_id == target for broker in settings.brokers) else None
-    deadline = time.monotonic() + SECONDS
     # Clients learn a moment after the election that the broker leads again.
-    patience = time.monotonic() + (5 * PAUSE if gate == AFTER else 0)
-    while True:
+    patience = 5 * PAUSE if gate == AFTER else 0
+    wait = Wait(SECONDS, pause=PAUSE)
+    for _attempt in wait:
         found = canary.run_round(visit)
         failures = judge_round(found, gate, target, params["failed_before"])
-        is_early = time.monotonic() < patience and bool(find_unprobed(found, target))
-        if not (failures or is_early) or time.monotonic() > deadline:
-            return found, failures
-        time.sleep(PAUSE)
+        is_early = wait.elapsed < patience and bool(find_unprobed(found, target))
+        if not (failures or is_early):
+            break
+    return found, failures
 
 
 def find_unprobed(found: Round, target: int) -> list[Probe]:

@@ -51,12 +51,14 @@ from typing import Any
 
 from ..module_utils._admin.configs import ConfigsNode, RefusedError
 from ..module_utils._admin.module import NODES, KafkaModule
+from ..module_utils._admin.node import POLL_SECONDS
 from ..module_utils._admin.tls import make_context
 from ..module_utils._admin.voters import find_active
 from ..module_utils._base.endpoint import Endpoint
 from ..module_utils._base.errors import InputError
 from ..module_utils._base.identity import NODE_FILE, TRUST_FILE
 from ..module_utils._base.units import format_duration
+from ..module_utils._base.waiting import Wait
 from ..module_utils._config.listeners import parse_ports
 from ..module_utils._config.synonyms import FROM_NODE
 from ..module_utils._config.update_mode import node_scope_works
@@ -64,7 +66,6 @@ from ..module_utils._host.certificate import Certificate, find_reload_obstacle, 
 from ..module_utils._host.process_state import find_changed, kafka_version, read_network
 from ..module_utils._host.served import read_loaded_expiry, read_served
 
-POLL_SECONDS = 0.3
 # For each answer, and for each change to apply. A broker tests a key store with a handshake for each of its threads.
 TIMEOUT_MS = 60_000
 # A broker tests a key store only if the path differs from the present one, so this is another spelling of it.
@@ -125,15 +126,11 @@ class Listeners:
         Each network thread reloads by itself, so one handshake says nothing about the others. But a node applies changes in order: once
         the values are gone again, all threads are done.
         """
-        limit = time.monotonic() + TIMEOUT_MS / 1000
-        while time.monotonic() < limit:
+        for _attempt in Wait(TIMEOUT_MS / 1000, pause=POLL_SECONDS):
             with ConfigsNode(self.endpoint, timeout_ms=TIMEOUT_MS) as node:
-                if (
-                    any(entry["source"] == FROM_NODE for entry in node.configs(str(self.node_id), keys).values())
-                    == dynamic
-                ):
-                    return
-            time.sleep(POLL_SECONDS)
+                entries = node.configs(str(self.node_id), keys).values()
+            if any(entry["source"] == FROM_NODE for entry in entries) == dynamic:
+                return
 
 
 def find_behind(names: Collection[str], served: Mapping[str, Certificate], new: Certificate) -> list[str]:

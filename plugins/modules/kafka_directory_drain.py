@@ -56,7 +56,6 @@ next_steps: {description: "The way out, for M(kraftops.kafka.refuse).", returned
 """
 
 import os
-import time
 from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any, Optional
@@ -65,11 +64,11 @@ from ..module_utils._admin.configs import Configs, ConfigsNode
 from ..module_utils._admin.module import ADDRESS, KafkaModule
 from ..module_utils._admin.moves import DISK_RATE, MovesNode, Name, Stored
 from ..module_utils._admin.node import STALL_SECONDS, AdminError
-from ..module_utils._balance.execute import POLL_SECONDS
 from ..module_utils._base.errors import InputError
 from ..module_utils._base.next_step import AGAIN, NextStep, Refusal, list_steps
 from ..module_utils._base.text import shorten_names
 from ..module_utils._base.units import format_duration, read_throttle
+from ..module_utils._base.waiting import Wait
 from ..module_utils._planning.directory_drain import (
     CORDON,
     LOG_DIRS,
@@ -112,14 +111,12 @@ class Broker:
             # While a cordon is invalid, the broker does not show a stored throttle.
             operations = list(values.items())
         self.settings.alter(self.name, operations, validate_only=False)
-        deadline = time.monotonic() + STALL_SECONDS
-        self.configs = self._read()
-        while self._differing(values):
-            if time.monotonic() > deadline:
-                keys = ", ".join(key for key, _value in operations)
-                raise AdminError(f"the change of {keys} has not arrived after {format_duration(STALL_SECONDS)}")
-            time.sleep(POLL_SECONDS)
+        for _attempt in Wait(STALL_SECONDS):
             self.configs = self._read()
+            if not self._differing(values):
+                return
+        keys = ", ".join(key for key, _value in operations)
+        raise AdminError(f"the change of {keys} has not arrived after {format_duration(STALL_SECONDS)}")
 
     def send_replicas(self, wanted: Mapping[str, list[Name]]) -> str:
         """Send replicas to directories; return those that Kafka rejected, as text."""
@@ -144,10 +141,9 @@ def describe_refusal(refusal: Refusal) -> dict[str, Any]:
 
 def move_replicas(broker: Broker, throttle: int, seconds: float) -> dict[str, Any]:
     """Keep replicas moving for some seconds, and clean up when none is left. Each round decides anew from what the broker has."""
-    deadline = time.monotonic() + seconds
     sizes: dict[str, int] = {}
     healthy: set[str] = set()
-    while True:
+    for _attempt in Wait(seconds):
         stored = broker.moves.stored()
         drain = plan_drain(stored, broker.leaving, list_cordoned(broker.configs), find_devices(stored))
         if drain.refusal:
@@ -162,9 +158,8 @@ def move_replicas(broker: Broker, throttle: int, seconds: float) -> dict[str, An
         if rejected:
             step = NextStep("Look for the cause in the broker's server.log, and correct it", AGAIN)
             return describe_refusal(Refusal(f"Kafka does not move {rejected}", step))
-        if broker.check_mode or time.monotonic() >= deadline:
+        if broker.check_mode:
             break
-        time.sleep(POLL_SECONDS)
     left = {} if broker.check_mode else {shift.label: shift.remaining for shift in drain.shifts}
     return {"sizes": sizes, "left": left, "healthy": sorted(healthy), "emptied": drain.healthy}
 

@@ -35,12 +35,12 @@ RETURN = r"""
 fenced: {description: Whether none of the brokers is in sync with a leader any more., returned: success, type: bool}
 """
 
-import time
 from typing import Any
 
 from ..module_utils._admin.module import KafkaModule
 from ..module_utils._admin.node import AdminError
 from ..module_utils._admin.voters import find_active
+from ..module_utils._base.waiting import Wait
 from ..module_utils._guard.actions import Known
 from ..module_utils._guard.starts import is_noticed
 from ..module_utils._host.recorded_partitions import read_broker_epochs, read_recorded
@@ -75,13 +75,11 @@ def await_fencing(module: KafkaModule) -> dict[str, Any]:
         return {"changed": False, "fenced": True}
     if module.check_mode:
         return {"changed": True, "fenced": False}
-    deadline = time.monotonic() + WAIT_SECONDS
+    wait = Wait(WAIT_SECONDS, pause=1)
     try:
         send_heartbeat(module)
-        while not are_fenced(module):
-            if time.monotonic() > deadline:
-                raise AdminError(f"they are still in sync after {WAIT_SECONDS} s")
-            time.sleep(1)
+        if not wait.poll(lambda: are_fenced(module)):
+            raise AdminError(f"they are still in sync after {WAIT_SECONDS} s")
     except AdminError as problem:
         module.warn(f"The brokers {', '.join(map(str, module.params['brokers']))} were not fenced: {problem}.")
         return {"changed": False, "fenced": False}

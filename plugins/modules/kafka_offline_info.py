@@ -48,12 +48,12 @@ holders: {description: Ids of the brokers that have replicas., returned: always,
 end: {description: The epoch and the offset at which the log ends., returned: if a log was read, type: list, elements: int}
 """
 
-import time
 from typing import Any
 
 from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ..module_utils._admin.node import AdminError, LibraryError, first_current
 from ..module_utils._admin.topics import BrokerNode
+from ..module_utils._base.waiting import Wait
 from ..module_utils._guard.actions import Known
 from ..module_utils._guard.known import describe_known, read_known
 from ..module_utils._guard.starts import is_noticed, select_exposed
@@ -95,12 +95,11 @@ def look_once(module: KafkaModule) -> tuple[Known, dict[str, Any]]:
 def read_offline(module: KafkaModule) -> dict[str, Any]:
     """Ask a broker, or read the log."""
     starting, restarting = module.params["starting"], module.params["restarting"]
-    deadline = time.monotonic() + module.params["timeout"]
-    known, more = look_once(module)
-    # No wait mends a blank or damaged log.
-    while not (known.is_recorded and known.reason) and not is_noticed(known, starting) and time.monotonic() < deadline:
-        time.sleep(1)
+    for _attempt in Wait(module.params["timeout"], pause=1):
         known, more = look_once(module)
+        # Waiting does not help if the metadata log is empty or damaged.
+        if (known.is_recorded and known.reason) or is_noticed(known, starting):
+            break
     exposed = {item for node in (*starting, *restarting) for item in select_exposed(known, node, node in restarting)}
     chosen = [
         item for item in known.partitions or () if (item in exposed if starting or restarting else item.leader < 0)

@@ -31,13 +31,13 @@ RETURN = r"""
 remaining: {description: Ids of controllers that stay registered., returned: always, type: list, elements: int}
 """
 
-import time
 from typing import Any
 
 from ..module_utils._admin.module import NODES, KafkaModule
 from ..module_utils._admin.node import first_current
 from ..module_utils._admin.registration import UNREGISTERS_CONTROLLERS, RegistrationNode
 from ..module_utils._base.versions import METADATA
+from ..module_utils._base.waiting import Wait
 from ..module_utils._guard.actions import Known, Unregister
 from ..module_utils._guard.known import read_known
 from ..module_utils._guard.verdict import require_safe
@@ -65,9 +65,7 @@ def unregister_nodes(module: KafkaModule) -> dict[str, Any]:
 
 def wait_until_fenced(node: RegistrationNode, brokers: list[int], names: dict[int, str]) -> Known:
     """Return what the cluster knows once it has noticed that the brokers are stopped, or should have."""
-    deadline = time.monotonic() + FENCE_SECONDS
-    while node.metadata().brokers.keys() & set(brokers) and time.monotonic() < deadline:
-        time.sleep(1)
+    Wait(FENCE_SECONDS, pause=1).poll(lambda: node.metadata().brokers.keys().isdisjoint(brokers))
     return read_known(node, names)
 
 

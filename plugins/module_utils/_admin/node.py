@@ -19,6 +19,7 @@ from typing import Any, Optional, TypeVar
 
 from .._base.endpoint import SSL, Endpoint
 from .._base.majority import count_majority
+from .._base.waiting import Wait
 from .tls import explain_failure, make_context
 
 LIBRARY = "/opt/kafka_python/kafka_python-3.0.12"
@@ -36,8 +37,8 @@ Listeners = Mapping[str, tuple[str, int]]
 LONGEST_ANSWER = 100_000_000
 # controller.quorum.fetch.timeout.ms: a voter that cannot fetch for this long starts an election.
 FETCH_TIMEOUT_MS = 2000
-# How often to poll a broker that applies metadata, and how long without progress. Under load, one batch has taken half a
-# minute.
+# How often to ask whether a node has applied a change, and how long to wait without progress. Under load, a broker has
+# taken half a minute to apply one batch of metadata.
 POLL_SECONDS, STALL_SECONDS = 0.2, 60.0
 # Number of nodes to query in parallel.
 AT_ONCE = 32
@@ -299,17 +300,14 @@ class AdminNode:
 
     def wait_current(self) -> None:
         """Wait until this broker has applied everything committed so far; raise BehindError if it makes no progress."""
-        committed, best, moved = None, None, time.monotonic()
-        while True:
+        committed, wait = None, Wait(stall=STALL_SECONDS, pause=POLL_SECONDS)
+        for _attempt in wait:
             try:
                 return self.check_current(self.quorum(), committed)
             except BehindError as problem:
-                committed = problem.committed if committed is None else committed
-                if problem.records is not None and (best is None or problem.records < best):
-                    best, moved = problem.records, time.monotonic()
-                if time.monotonic() - moved > STALL_SECONDS:
-                    raise
-            time.sleep(POLL_SECONDS)
+                late, committed = problem, problem.committed if committed is None else committed
+                wait.note_remaining(problem.records)
+        raise late
 
     def log_levels(self, node_id: int) -> dict[str, str]:
         """Return the effective level of every logger of the connected node (KIP-412)."""
@@ -355,8 +353,8 @@ def first_current(kind: type[Node], bootstrap: Iterable[Endpoint]) -> Node:
     broker if none is current.
     """
     waiting, dead = list(bootstrap), dict[Endpoint, AdminError]()
-    committed, best, moved = None, None, time.monotonic()
-    while True:
+    committed, wait = None, Wait(stall=STALL_SECONDS, pause=POLL_SECONDS)
+    for _attempt in wait:
         late: dict[Endpoint, BehindError] = {}
         for endpoint in waiting:
             node = kind(endpoint)
@@ -370,13 +368,11 @@ def first_current(kind: type[Node], bootstrap: Iterable[Endpoint]) -> Node:
                 dead[endpoint] = problem
             node.close()
         waiting = list(late)
-        least = min((behind.records for behind in late.values() if behind.records is not None), default=None)
-        if least is not None and (best is None or least < best):
-            best, moved = least, time.monotonic()
-        if not waiting or time.monotonic() - moved > STALL_SECONDS:
-            what = "no broker has applied all committed metadata" if late else "no broker answered"
-            raise AdminError(f"{what}: " + "; ".join(map(str, [*dead.values(), *late.values()])))
-        time.sleep(POLL_SECONDS)
+        if not waiting:
+            break
+        wait.note_remaining(min((view.records for view in late.values() if view.records is not None), default=None))
+    what = "no broker has applied all committed metadata" if late else "no broker answered"
+    raise AdminError(f"{what}: " + "; ".join(map(str, [*dead.values(), *late.values()])))
 
 
 def ask_all(

@@ -8,7 +8,6 @@ A voter is a node id with the id of its metadata directory: with an empty disk, 
 from __future__ import annotations
 
 import base64
-import time
 import uuid
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -17,6 +16,7 @@ from typing import Optional
 
 from .._base.addresses import normalize_host
 from .._base.endpoint import Endpoint
+from .._base.waiting import Wait
 from .messages import message_classes
 from .node import (
     CONTROLLERS,
@@ -120,12 +120,8 @@ class VoterNode(AdminNode):
             "listeners": [(name, *place) for name, place in listeners.items()],
             "k_raft_version_feature": KRAFT_VERSIONS,
         }
-        limit = time.monotonic() + STALL_SECONDS
-        request = message_classes("UpdateRaftVoter")[0]
-        while (code := self._ask(request(**fields)).error_code) == UNCOMMITTED:
-            if time.monotonic() > limit:
-                break
-            time.sleep(POLL_SECONDS)
+        request, wait = message_classes("UpdateRaftVoter")[0], Wait(STALL_SECONDS, pause=POLL_SECONDS)
+        code = wait.poll(lambda: self._ask(request(**fields)).error_code, lambda code: code != UNCOMMITTED)
         self._check(code, None)
 
 

@@ -28,12 +28,12 @@ from .._admin.node import AdminError, ask_all
 from .._admin.topics import BROKER, TOPIC, Partition
 from .._base.endpoint import Endpoint
 from .._base.units import format_size
+from .._base.waiting import Wait
 from .._guard.actions import Known, Reassign
 from .._guard.verdict import require_safe
 from .plan import DiskMove, Move
 
 RATE_SECONDS = 5.0
-POLL_SECONDS = 0.5
 NAMED = 5
 # Kafka's error for a partition whose move has just ended.
 ENDED = re.compile(r"no.?reassignment|in.?progress", re.IGNORECASE)
@@ -234,8 +234,7 @@ def _choose_directories(crew: Crew, batch: Batch) -> list[str]:
 
 def watch_moves(crew: Crew, batch: Batch, seconds: float) -> dict[str, Any]:
     """Wait for the given time or until the batch is done; return its progress."""
-    deadline = time.monotonic() + seconds
-    while True:
+    for _attempt in Wait(seconds):
         moving = crew.node.moving()
         coming = crew.coming(batch.disk_moves)
         left = [move for move in batch.moves if (move.topic, move.number) in moving]
@@ -244,9 +243,8 @@ def watch_moves(crew: Crew, batch: Batch, seconds: float) -> dict[str, Any]:
             for disk_move in batch.disk_moves
             if (disk_move.topic, disk_move.number, disk_move.broker) in coming
         ]
-        if not (left or shifting) or time.monotonic() >= deadline:
+        if not (left or shifting):
             break
-        time.sleep(POLL_SECONDS)
     wanted = {(move.topic, move.number) for move in left}
     there = crew.stored(wanted, {broker for move in left for broker in move.adding}) if left else {}
     parts = [

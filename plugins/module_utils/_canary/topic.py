@@ -4,14 +4,13 @@
 
 from __future__ import annotations
 
-import time
-
 from .._admin.moves import MovesNode
 from .._admin.node import POLL_SECONDS, AdminError
 from .._admin.resources import NewTopic
 from .._admin.topics import Metadata, Partition
 from .._base.canary import TOPIC
 from .._base.text import shorten_names
+from .._base.waiting import Wait
 from .placement import Replicas, place_partitions
 
 # The canary's messages have no key, and it has no library for compression. All else is the cluster's default, as for applications.
@@ -104,13 +103,11 @@ def _check_refusals(reasons: list[str]) -> None:
 
 def _wait_for_leaders(node: MovesNode, wanted: dict[int, Replicas]) -> None:
     """Wait until the partitions have their replicas, and elect the first one where a move has left another leader."""
-    deadline = time.monotonic() + SETTLE_SECONDS
-    while True:
+    others: list[Partition] = []
+    for _attempt in Wait(SETTLE_SECONDS, pause=POLL_SECONDS):
+        node.elect_preferred(others)
         found = [item for item in _find_partitions(node.metadata()) if wanted.get(item.number) == item.replicas]
         others = [item for item in found if item.leader != item.replicas[0]]
         if len(found) == len(wanted) and not others:
             return
-        if time.monotonic() > deadline:
-            raise AdminError(f"{TOPIC} does not have its leaders after {SETTLE_SECONDS:.0f} s. Run status.yml")
-        node.elect_preferred(others)
-        time.sleep(POLL_SECONDS)
+    raise AdminError(f"{TOPIC} does not have its leaders after {SETTLE_SECONDS:.0f} s. Run status.yml")

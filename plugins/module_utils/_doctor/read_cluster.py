@@ -17,6 +17,7 @@ from .._admin.resources import TopicEntry
 from .._admin.topics import LATEST
 from .._admin.transactions import TransactionsNode, Writer
 from .._base.endpoint import Endpoint
+from .._base.waiting import Wait
 from .._monitoring.consumer_policies import USUAL_PAUSE
 from .._rolling.collect import NoViewError, Peers, Probe
 from .._rolling.gates import Question
@@ -126,7 +127,7 @@ def _ask_brokers(
     # All starts are read before any commit, or a group that purges what it has read would seem to have missed messages.
     owns, silent = ask_all(endpoints, lambda node_id, endpoint: _read_own(node_id, endpoint, led.get(node_id, [])))
     firsts, gone = ask_all(owns, lambda node_id, own: _read_first(endpoints[node_id], own))
-    deadline = time.monotonic() + read_groups.LONGEST_WATCH
+    watch = Wait(read_groups.LONGEST_WATCH, pause=1)
     offsets = {group: found for first in firsts.values() for group, found in first.offsets.items()}
     read = {name for found in offsets.values() for name in found}
     time.sleep(SHORTEST_WATCH)
@@ -138,7 +139,7 @@ def _ask_brokers(
     watched, unwatched = ask_all(
         firsts if pace else {},
         lambda node_id, first: _read_activity(
-            endpoints[node_id], owns[node_id], first, places, partitions, pace or Pace(), deadline
+            endpoints[node_id], owns[node_id], first, places, partitions, pace or Pace(), watch
         ),
     )
     activity = Activity(*(_join(answer[part] for answer in watched.values()) for part in range(len(Activity._fields))))
@@ -220,7 +221,7 @@ def _read_activity(
     places: Mapping[Pair, list[Position]],
     partitions: int,
     pace: Pace,
-    deadline: float,
+    watch: Wait,
 ) -> Activity:
     """Look closer at those of a broker's groups whose messages wait, or were deleted."""
     late = {
@@ -235,5 +236,5 @@ def _read_activity(
         committing = [pair for pair in late if groups[pair[0]].protocol != SHARE]
         progress = read_groups.read_progress(node, committing, partitions, pace)
         waiting = read_groups.list_waiting(late, progress, pace.scale_seconds(USUAL_PAUSE))
-        offsets = read_groups.watch_groups(node, groups, first.offsets, waiting, deadline)
+        offsets = read_groups.watch_groups(node, groups, first.offsets, waiting, watch)
         return Activity(progress, offsets, node.find_members(groups))

@@ -13,6 +13,7 @@ from .._admin.commit_log import CommitLogNode, find_group_partition
 from .._admin.groups import SHARE, GroupsNode, Listed, Member, Share
 from .._admin.moves import Name
 from .._admin.node import AdminError
+from .._base.waiting import Wait
 from .positions import NEARLY, STEP, Marks, Pace, Progress, is_idle, place_offset, sum_progress
 from .state import Position, Reading
 
@@ -110,14 +111,12 @@ def watch_groups(
     groups: Mapping[str, Listed],
     before: Offsets,
     waiting: Collection[tuple[str, Name]],
-    deadline: float,
+    wait: Wait,
 ) -> Offsets:
     """Return the offsets of groups once they have moved in all partitions in which they wait, or at the deadline."""
-    while True:
-        after = read_offsets(node, groups)
-        if time.monotonic() > deadline or all(_has_moved(before, after, *place) for place in waiting):
-            return after
-        time.sleep(1)
+    return wait.poll(
+        lambda: read_offsets(node, groups), lambda after: all(_has_moved(before, after, *place) for place in waiting)
+    )
 
 
 def _has_moved(before: Offsets, after: Offsets, group: str, name: Name) -> bool:

@@ -12,6 +12,7 @@ from typing import Any, Optional
 
 from .._admin.loggers import LoggersNode
 from .._base.endpoint import Endpoint
+from .._base.waiting import Wait
 from .._host.info import read_text
 from .._host.node_file import read_invocation
 from .._host.process_state import FOLDER, STATE, parse_state
@@ -22,7 +23,6 @@ from .temporary import Temporary
 
 # log4j2 checks its file every 5 s (monitorInterval), and then needs a moment to load it.
 RELOAD_SECONDS = 8.0
-POLL_SECONDS = 0.5
 WATCHED = "log4j2.yaml"
 
 
@@ -125,10 +125,9 @@ class NodeLevels:
             return
         # Do not wait for hours if the file was written while the clock was ahead.
         rest = min(os.path.getmtime(self.request.path) + RELOAD_SECONDS - time.time(), RELOAD_SECONDS)
-        limit = time.monotonic() + rest
-        while self.request.marker not in live and time.monotonic() < limit:
-            time.sleep(POLL_SECONDS)
-            live = node.log_levels(self.node_id)
+        for attempt in Wait(rest):
+            if self.request.marker in (node.log_levels(self.node_id) if attempt else live):
+                return
 
     def _find_missing(self, live: Levels, declared: Levels) -> dict[str, list[str]]:
         """Return the loggers that do not exist on the node, each with the most similar existing ones."""

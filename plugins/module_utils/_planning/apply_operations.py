@@ -4,17 +4,17 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import NamedTuple, Optional
 
 from .._admin import configs as admin
 from .._admin.configs import ConfigsNode, RefusedError, live_configs_of
-from .._admin.node import BROKERS, CONTROLLERS, AdminError, ask_all, first_current
+from .._admin.node import BROKERS, CONTROLLERS, POLL_SECONDS, AdminError, ask_all, first_current
 from .._base.endpoint import Endpoint
 from .._base.secrets import digest_secret
 from .._base.text import shorten_names
+from .._base.waiting import Wait
 from .._config.synonyms import current_value, live_properties
 from .._config.update_mode import controllers_use
 from .operation import BROKER, CLUSTER, Operation
@@ -22,7 +22,6 @@ from .operation_effects import Change, ConfigSnapshot, find_objection, group_cha
 
 # BROKER_ID_NOT_REGISTERED: before 4.3 a controller has no registration to hold its own values.
 NOT_REGISTERED = 102
-POLL_SECONDS = 0.2
 # A node's name, and its objection or what it still lacks.
 Remark = tuple[str, str]
 
@@ -205,18 +204,17 @@ def wait_until_live(endpoints: ClusterEndpoints, changes: list[Change], timeout:
     For a node that does not answer, only its own changes count as missing: it gets stored cluster-wide values from the
     metadata log.
     """
-    deadline = time.monotonic() + timeout
     # A value that a later operation replaces is not expected in the end.
     last = {(change.operation.node_id, change.operation.key): change for change in changes}
     own = {node_id for node_id, _key in last}
-    while True:
+    for _attempt in Wait(timeout, pause=POLL_SECONDS):
         snapshot = read_configs(endpoints)
         silent = [(endpoints.name(node_id), why) for node_id, why in snapshot.silent.items() if node_id in own]
         missing = [f"{name} cannot be read: {why}" for name, why in silent]
         missing += _format_remarks(_find_missing(endpoints.only(snapshot.nodes), snapshot, last.values()))
-        if not (missing or snapshot.silent) or time.monotonic() > deadline:
-            return Waited(missing, snapshot.silent)
-        time.sleep(POLL_SECONDS)
+        if not (missing or snapshot.silent):
+            break
+    return Waited(missing, snapshot.silent)
 
 
 def _find_missing(endpoints: ClusterEndpoints, snapshot: ConfigSnapshot, changes: Iterable[Change]) -> Iterator[Remark]:

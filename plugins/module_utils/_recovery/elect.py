@@ -9,17 +9,17 @@ reassignment with the same replicas in another order leaves unchanged which of t
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping
 
 from .._admin.moves import MovesNode, Name
 from .._admin.node import AdminError
 from .._admin.topics import Partition
 from .._base.text import shorten_changes
+from .._base.waiting import Wait
 from .._guard.actions import Copies, ElectUnclean, Known
 from .._guard.verdict import require_safe
 
-LEADER_SECONDS, POLL_SECONDS = 30.0, 0.5
+LEADER_SECONDS = 30.0
 # The controller allows 10,000 records in one request.
 BATCH = 1000
 
@@ -54,17 +54,16 @@ def _reorder(node: MovesNode, orders: Mapping[Name, list[int] | tuple[int, ...]]
 
 def _wait_for_leaders(node: MovesNode, chosen: Mapping[str, int]) -> None:
     """Wait until each chosen replica is in sync: it may have handed over to the preferred one already."""
-    deadline = time.monotonic() + LEADER_SECONDS
-    while True:
+    for _attempt in Wait(LEADER_SECONDS):
         partitions = [item for item in node.metadata().partitions if item.name in chosen]
         wrong = {
             item.name: f"leader {item.leader}"
             for item in partitions
             if item.leader < 0 or chosen[item.name] not in item.isr
         }
-        if not wrong or time.monotonic() > deadline:
-            return _require_none("the chosen replica does not lead", wrong)
-        time.sleep(POLL_SECONDS)
+        if not wrong:
+            return
+    _require_none("the chosen replica does not lead", wrong)
 
 
 def _require_none(what: str, errors: Mapping[str, str]) -> None:

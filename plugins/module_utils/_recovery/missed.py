@@ -7,6 +7,7 @@ from __future__ import annotations
 import time
 
 from .._admin.topics import BrokerNode, Partition
+from .._base.waiting import Wait
 from .._guard.known import read_known
 
 # An election only succeeds once the broker has reported its directories, which it does after it has created the replicas.
@@ -25,8 +26,10 @@ def read_missed(node: BrokerNode, broker: int) -> list[Partition]:
 
 def repeat_elections(node: BrokerNode, broker: int, missed: list[Partition]) -> list[Partition]:
     """Ask for their elections until they have leaders or the time is up; return those that have none."""
-    deadline = time.monotonic() + PATIENCE_SECONDS
-    while missed and time.monotonic() < deadline:
+    # The pause comes between an election and the check, so that each election is based on a fresh answer.
+    for _attempt in Wait(PATIENCE_SECONDS, pause=0):
+        if not missed:
+            break
         node.elect_preferred(missed)
         time.sleep(PAUSE_SECONDS)
         missed = read_missed(node, broker)

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any, Union
@@ -12,6 +11,7 @@ from typing import Any, Union
 from .._admin.node import AdminError, LibraryError
 from .._base.endpoint import Endpoint
 from .._base.next_step import Refusal
+from .._base.waiting import Wait
 from .._guard.actions import Format, Known, Stop
 from .._guard.known import read_known
 from .._guard.verdict import judge_action
@@ -20,7 +20,7 @@ from .gates import Question, Target
 from .snapshot import is_caught_up
 
 # Kafka fences a stopped broker after broker.session.timeout.ms (9 s), and an election of the active controller takes some seconds.
-SETTLE_SECONDS, POLL_SECONDS = 30.0, 1.0
+SETTLE_SECONDS = 30.0
 
 
 def read_action(question: Mapping[str, Any]) -> Union[Format, Stop]:
@@ -34,13 +34,13 @@ def read_action(question: Mapping[str, Any]) -> Union[Format, Stop]:
 
 def ask_guard(question: Mapping[str, Any]) -> list[Refusal]:
     """Return the refusals. While one may be due to a change that the cluster has not seen yet, ask again."""
-    action, deadline = read_action(question), time.monotonic() + SETTLE_SECONDS
-    while True:
+    action = read_action(question)
+    for _attempt in Wait(SETTLE_SECONDS, pause=1):
         known = read_cluster(question["nodes"], action)
         refusals = judge_action(action, known)
-        if not refusals or is_settled(known, action) or time.monotonic() > deadline:
-            return refusals
-        time.sleep(POLL_SECONDS)
+        if not refusals or is_settled(known, action):
+            break
+    return refusals
 
 
 def is_settled(known: Known, action: Union[Format, Stop]) -> bool:

@@ -8,7 +8,6 @@ check began. One broker is enough; where several can be asked, one that is behin
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from types import TracebackType
@@ -17,6 +16,7 @@ from typing import Optional
 from .._admin.node import CONTROLLERS, LIBRARY, AdminError, AdminNode, BehindError, QuorumView
 from .._admin.topics import BrokerNode, measure_lag
 from .._base.endpoint import Endpoint
+from .._base.waiting import Wait
 from . import gates as _gates
 from . import gates_after as _gates_after
 from .gates import Behind, Question, Verdict
@@ -24,8 +24,6 @@ from .gates_after import measure_delay
 from .snapshot import FRESH_MS, Snapshot, is_caught_up
 
 BEFORE, AFTER = "before", "after"
-# The interval between retries of brokers that are behind.
-POLL_SECONDS = 0.5
 
 
 class NoViewError(Exception):
@@ -119,12 +117,11 @@ class Probe:
 
         If all that answer are behind, retry them for as long as one request may take.
         """
-        deadline = time.monotonic() + self.peers.timeout_ms / 1000
         order = self.order(self.peers.brokers)
         waiting = [self.asked, *(other for other in order if other != self.asked)] if self.broker else order
         failures: dict[int, str] = {}
         committed: Optional[int] = None
-        while True:
+        for _attempt in Wait(self.peers.timeout_ms / 1000):
             late: dict[int, BehindError] = {}
             for node_id in waiting:
                 try:
@@ -137,10 +134,10 @@ class Probe:
                     failures[node_id] = str(problem)
                 self.close()
             waiting = list(late)
-            if not late or time.monotonic() >= deadline:
-                records = [view.records for view in late.values() if view.records is not None]
-                raise NoViewError("; ".join(failures.values()) or "no broker to ask", min(records, default=None))
-            time.sleep(POLL_SECONDS)
+            if not late:
+                break
+        records = [view.records for view in late.values() if view.records is not None]
+        raise NoViewError("; ".join(failures.values()) or "no broker to ask", min(records, default=None))
 
     def _read(self, node_id: int, committed: Optional[int]) -> Snapshot:
         """Ask one broker, over the persistent connection if it has one."""

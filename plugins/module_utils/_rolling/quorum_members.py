@@ -8,7 +8,6 @@ nothing is sent again before the quorum has been read.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Optional
@@ -17,11 +16,11 @@ from .._admin.node import STALL_SECONDS, AdminError, BehindError, Listeners, Rep
 from .._admin.voters import Membership, VoterNode, find_active, has_moved, parse_directory
 from .._base.endpoint import Endpoint
 from .._base.errors import InputError
+from .._base.waiting import Wait
 from .._guard.actions import Known, RemoveVoters
 from .._guard.verdict import require_safe
 
 DONE, WAIT, REMOVE, ADD, MOVE = "done", "wait", "remove", "add", "move"
-POLL_SECONDS = 0.5
 
 
 @dataclass(frozen=True)
@@ -100,23 +99,19 @@ def _remove(node: VoterNode, members: Membership, node_id: int) -> None:
 
 def _repeat(controllers: Iterable[Endpoint], act: Callable[[VoterNode, Membership], bool], node_id: int) -> bool:
     """Look at the quorum and act, until `act` says that it is done. Raise AdminError if nothing moves for a minute."""
-    endpoints, seen, moved, rounds = list(controllers), None, time.monotonic(), 0
+    endpoints, seen, wait = list(controllers), None, Wait(stall=STALL_SECONDS)
     problem: Optional[AdminError] = None
-    while True:
+    for attempt in wait:
         try:
             with find_active(endpoints) as node:
                 members = node.membership()
                 if act(node, members):
-                    return rounds > 0
+                    return attempt > 0
             rows = [(row.directory_id, row.log_end_offset) for row in members.observers if row.node_id == node_id]
             state = (len(members.voters), rows)
             if state != seen:
-                seen, moved = state, time.monotonic()
+                seen = state
+                wait.note_progress()
         except BehindError as late:  # an election
             problem = late
-        if time.monotonic() - moved > STALL_SECONDS:
-            raise problem or AdminError(
-                f"controller {node_id} has not caught up with the quorum, and makes no progress"
-            )
-        rounds += 1
-        time.sleep(POLL_SECONDS)
+    raise problem or AdminError(f"controller {node_id} has not caught up with the quorum, and makes no progress")

@@ -8,6 +8,7 @@ import time
 from dataclasses import asdict
 from typing import Any, NamedTuple, Optional
 
+from .._base.waiting import Wait
 from .collect import AFTER, BEFORE, NoViewError, Probe, Sample
 from .gates import Finding, Verdict, is_deadlocked
 from .summary import summarize_verdict
@@ -48,14 +49,14 @@ def count_missing(look: Look) -> dict[str, int]:
 
 def wait_for_gate(probe: Probe, gate: str, stall_timeout: int) -> Look:
     """Take samples until the gate is open or there is no more progress."""
-    look = take_look(probe, gate, None)
-    best, moved = count_missing(look), time.monotonic()
-    while not look.verdict.allowed and time.monotonic() - moved < stall_timeout:
-        time.sleep(PAUSE_SECONDS[gate])
-        look = take_look(probe, gate, look.sample)
+    earlier, wait = None, Wait(stall=stall_timeout, pause=PAUSE_SECONDS[gate])
+    for _attempt in wait:
+        look = take_look(probe, gate, earlier)
+        if look.verdict.allowed:
+            break
+        earlier = look.sample
         for name, number in count_missing(look).items():
-            if number < best.get(name, number + 1):
-                best[name], moved = number, time.monotonic()
+            wait.note_remaining(number, name)
     return look
 
 

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import time
 from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import replace
@@ -12,15 +11,15 @@ from typing import Any
 
 from .._admin.configs import live_configs
 from .._admin.moves import MovesNode, Stored
-from .._admin.node import BehindError, ask_all
+from .._admin.node import POLL_SECONDS, BehindError, ask_all
 from .._admin.resources import NewTopic, ResourcesNode
 from .._admin.topics import TOPIC, Metadata
 from .._base.endpoint import Endpoint
+from .._base.waiting import Wait
 from .declared import Declared, Existing, Seen
 from .plan import TopicPlan, beyond_limits
 
 DEFAULTS = {"default.replication.factor": 1, "num.partitions": 1, "min.insync.replicas": 1}
-POLL_SECONDS = 0.2
 
 
 def read_topics(node: ResourcesNode, topics: list[Declared]) -> Seen:
@@ -125,8 +124,8 @@ def _wait(node: ResourcesNode, plan: TopicPlan, timeout: float) -> list[str]:
     """Wait until every new partition has a leader; return the topics without, after `timeout` seconds without progress."""
     wanted = {topic.name: topic.partitions or 1 for topic in plan.create}
     wanted.update({name: after for name, (_before, after) in plan.grow.items()})
-    deadline, fewest = time.monotonic() + timeout, len(wanted) + 1
-    while True:
+    wait = Wait(stall=timeout, pause=POLL_SECONDS)
+    for _attempt in wait:
         led: dict[str, int] = defaultdict(int)
         try:
             for partition in node.metadata().partitions if wanted else ():
@@ -134,8 +133,7 @@ def _wait(node: ResourcesNode, plan: TopicPlan, timeout: float) -> list[str]:
         except BehindError as problem:
             return [f"the changes are stored, but it is unknown whether all partitions have leaders: {problem}"]
         missing = [name for name, count in sorted(wanted.items()) if led[name] < count]
-        if len(missing) < fewest:
-            deadline, fewest = time.monotonic() + timeout, len(missing)
-        if not missing or time.monotonic() > deadline:
-            return [f"{name} has partitions without a leader after {timeout:.0f} s" for name in missing]
-        time.sleep(POLL_SECONDS)
+        if not missing:
+            break
+        wait.note_remaining(len(missing))
+    return [f"{name} has partitions without a leader after {timeout:.0f} s" for name in missing]

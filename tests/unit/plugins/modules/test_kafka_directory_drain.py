@@ -10,6 +10,7 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.kraftops.kafka.plugins.action import kafka_directory_drain as action
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import DISK_RATE, Stored
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
+from ansible_collections.kraftops.kafka.plugins.module_utils._base import waiting
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.directory_drain import CORDON
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_directory_drain as module
 from tests.unit.plugins.running_kafka import describe
@@ -98,7 +99,7 @@ def kafka():
 def drain(monkeypatch, run_module, kafka):
     for name in ("MovesNode", "ConfigsNode"):
         monkeypatch.setattr(module, name, lambda _endpoint: kafka)
-    monkeypatch.setattr(module, "time", kafka)
+    monkeypatch.setattr(waiting, "time", kafka)
     monkeypatch.setattr(action, "time", kafka)
     monkeypatch.setattr(action, "is_over", lambda: kafka.killed)
     monkeypatch.setattr(ActionBase, "run", lambda *_arguments: {})

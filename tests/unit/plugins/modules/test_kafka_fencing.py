@@ -12,6 +12,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import 
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import Copies
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.metadata_log import FOLDER
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_fencing
+from tests.unit.plugins.clock import Clock
 
 # The registrations of three brokers that have restarted several times. The controller logged 2098 as the last epoch of broker 12.
 SEGMENT = (Path(__file__).parents[3] / "fixtures/metadata_log/registrations-3.9.2.log.bin").read_bytes()
@@ -26,7 +27,7 @@ def run(monkeypatch, run_module, tmp_path):
     (tmp_path / FOLDER / f"{0:020}.log").write_bytes(SEGMENT)
 
     def call(seconds, brokers=(12, 13), error=None, check=False):
-        clock, sent, warnings = [], [], []
+        clock, sent, warnings = Clock(monkeypatch), [], []
 
         def send_heartbeat(*heartbeat):
             if error:
@@ -34,9 +35,8 @@ def run(monkeypatch, run_module, tmp_path):
             sent.append(heartbeat)
 
         node = contextlib.nullcontext(SimpleNamespace(send_heartbeat=send_heartbeat))
-        monkeypatch.setattr(kafka_fencing, "time", SimpleNamespace(monotonic=lambda: sum(clock), sleep=clock.append))
         monkeypatch.setattr(kafka_fencing, "find_active", lambda _controllers: node)
-        monkeypatch.setattr(kafka_fencing, "read_recorded", lambda _: (0, [WAITING if sum(clock) >= seconds else LED]))
+        monkeypatch.setattr(kafka_fencing, "read_recorded", lambda _: (0, [WAITING if clock.now >= seconds else LED]))
         monkeypatch.setattr(kafka_fencing.KafkaModule, "warn", lambda _module, text: warnings.append(text))
         options = {"controllers": ["c1:9093"], "metadata_log_dir": str(tmp_path), "brokers": list(brokers)}
         result = run_module(kafka_fencing.main, options, check=check)

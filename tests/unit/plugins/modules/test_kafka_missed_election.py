@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._base import waiting
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import Copies, Known
 from ansible_collections.kraftops.kafka.plugins.module_utils._recovery import missed
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_missed_election
@@ -57,6 +58,7 @@ def broker(monkeypatch):
     monkeypatch.setattr(kafka_missed_election, "BrokerNode", lambda _endpoint: made)
     monkeypatch.setattr(missed, "read_known", lambda node, _names: Known(partitions=tuple(node.partitions)))
     monkeypatch.setattr(missed, "time", made)
+    monkeypatch.setattr(waiting, "time", made)
     return made
 
 

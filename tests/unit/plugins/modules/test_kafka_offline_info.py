@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-from types import SimpleNamespace
 
 import pytest
 
@@ -11,6 +10,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import 
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import Copies, Known
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.known import parse_known
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_offline_info
+from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.disks import format_directory, write_segment
 from tests.unit.plugins.module_utils._host.test_metadata_log import SEGMENT
 
@@ -27,21 +27,17 @@ def run(monkeypatch, run_module):
     """Return a function that runs the module while brokers give these answers, one a second, and the last one for ever."""
 
     def call(*answers, **options):
-        clock = [0]
+        clock = Clock(monkeypatch)
 
         def read_known(_node, _names):
-            answer = answers[min(clock[0], len(answers) - 1)]
+            answer = answers[min(int(clock.now), len(answers) - 1)]
             if isinstance(answer, Exception):
                 raise answer
             return answer
 
-        time = SimpleNamespace(
-            monotonic=lambda: clock[0], sleep=lambda seconds: clock.__setitem__(0, clock[0] + seconds)
-        )
-        monkeypatch.setattr(kafka_offline_info, "time", time)
         monkeypatch.setattr(kafka_offline_info, "first_current", lambda *_arguments: contextlib.nullcontext())
         monkeypatch.setattr(kafka_offline_info, "read_known", read_known)
-        return {**run_module(kafka_offline_info.main, {"bootstrap": [], **options}, check=True), "waited": clock[0]}
+        return {**run_module(kafka_offline_info.main, {"bootstrap": [], **options}, check=True), "waited": clock.now}
 
     return call
 

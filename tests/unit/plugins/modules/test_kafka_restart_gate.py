@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._base import waiting as base_waiting
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling import waiting
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.collect import NoViewError, Peers, Sample
@@ -79,6 +80,7 @@ def stage(monkeypatch: pytest.MonkeyPatch) -> Stage:
     monkeypatch.setattr(kafka_restart_gate, "Probe", made)
     monkeypatch.setattr(kafka_restart_gate, "time", made)
     monkeypatch.setattr(waiting, "time", made)
+    monkeypatch.setattr(base_waiting, "time", made)
     return made
 
 

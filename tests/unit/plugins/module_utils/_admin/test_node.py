@@ -30,6 +30,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.voters import parse_directory
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import SSL, Endpoint, Security
 from tests.unit.plugins.authority import Authority
+from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.module_utils import views
 
 LIBRARY = sysconfig.get_path("purelib")
@@ -251,12 +252,12 @@ def test_a_mistake_while_nodes_are_asked_is_raised() -> None:
         _admin.ask_all({1: "b-1", 2: "b-2"}, lambda node_id, _address: 1 // (node_id - 2))
 
 
-class Brokers:
+class Brokers(Clock):
     """Stands in for connections: how many records each has yet to apply, one number a look, or why it does not answer."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, **behind: list[int] | str) -> None:
-        self.behind, self.opened, self.closed, self.now = behind, list[str](), 0, 0.0
-        monkeypatch.setattr(_admin, "time", self)
+        self.behind, self.opened, self.closed = behind, list[str](), 0
+        super().__init__(monkeypatch)
 
     def __call__(self, endpoint: Endpoint) -> AdminNode:
         self.opened.append(endpoint.host)
@@ -281,12 +282,6 @@ class Brokers:
                 brokers.closed += 1
 
         return Broker()
-
-    def monotonic(self) -> float:
-        return self.now
-
-    def sleep(self, seconds: float) -> None:
-        self.now += seconds
 
 
 def at(*hosts: str) -> list[Endpoint]:

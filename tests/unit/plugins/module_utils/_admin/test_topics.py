@@ -13,7 +13,6 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin import node as _admin
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin import topics as _admin_topics
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import (
     AdminError,
@@ -24,6 +23,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode, measure_lag
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.snapshot import is_caught_up
+from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.module_utils.views import partition, quorum
 
 LIBRARY = sysconfig.get_path("purelib")
@@ -99,20 +99,14 @@ def test_a_broker_tells_what_it_has_applied(asked: dict[str, Any], node: BrokerN
     assert caught.value.records == 3
 
 
-class Moving:
+class Moving(Clock):
     """What a broker has yet to apply, one number a look; the last one stays."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, *records: int) -> None:
-        self.records, self.now, self.views = list(records), 0.0, 0
-        monkeypatch.setattr(_admin, "time", self)
+        self.records, self.views = list(records), 0
+        super().__init__(monkeypatch)
         monkeypatch.setattr(BrokerNode, "quorum", self.quorum)
         monkeypatch.setattr(BrokerNode, "applied", self.applied)
-
-    def monotonic(self) -> float:
-        return self.now
-
-    def sleep(self, seconds: float) -> None:
-        self.now += seconds
 
     def quorum(self) -> QuorumView:
         self.views += 1

@@ -18,6 +18,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import 
     Registration,
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Metadata, Partition
+from ansible_collections.kraftops.kafka.plugins.module_utils._base import waiting
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling import collect as _health
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.collect import NoViewError, Peers, Probe
@@ -205,7 +206,7 @@ def test_a_view_counts_when_all_that_was_committed_is_applied(
     cluster: Cluster, monkeypatch: pytest.MonkeyPatch, recorded: dict[str, Any]
 ) -> None:
     """Recorded from two brokers that had fetched everything, agreed with each other, and knew 300 of 2,100 partitions."""
-    monkeypatch.setattr(_health, "time", Clock())
+    monkeypatch.setattr(waiting, "time", Clock())
     late = dict(zip((11, 12), recorded["late_ms"]))
     cluster.view = replace(quorum(late), high_watermark=recorded["high_watermark"])
     cluster.applied = {f"b-{node}:9092": [offset] for node, offset in zip((11, 12), recorded["applied"])}
@@ -235,7 +236,7 @@ def test_the_only_other_broker_is_asked_again_until_it_is_level(
     cluster: Cluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     clock = Clock()
-    monkeypatch.setattr(_health, "time", clock)
+    monkeypatch.setattr(waiting, "time", clock)
     cluster.down = {"b-13:9092"}
     cluster.applied = {"b-12:9092": [4000, 4500, 4999]}
     with probe(Target(11)) as one:
@@ -249,7 +250,7 @@ def test_what_is_committed_after_the_question_began_is_not_waited_for(
 ) -> None:
     """On a busy cluster there is always one record more."""
     clock = Clock()
-    monkeypatch.setattr(_health, "time", clock)
+    monkeypatch.setattr(waiting, "time", clock)
     cluster.down = {"b-13:9092"}
     cluster.applied = {"b-12:9092": [4990, 4995, 4999]}
     clock.slept = lambda: setattr(
@@ -262,7 +263,7 @@ def test_what_is_committed_after_the_question_began_is_not_waited_for(
 
 def test_a_leader_without_followers_proves_nothing(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
     """Another one may lead by now, and have committed more."""
-    monkeypatch.setattr(_health, "time", Clock())
+    monkeypatch.setattr(waiting, "time", Clock())
     cluster.view = quorum({2: 2000, 3: None})
     with probe() as one, pytest.raises(NoViewError) as caught:
         one.sample()
