@@ -98,16 +98,7 @@ class BrokerNode(AdminNode):
 
     def min_isr(self, topics: Iterable[str]) -> dict[str, int]:
         """Return the effective min.insync.replicas of topics; skip topics that have just been deleted."""
-        from kafka.protocol.admin import DescribeConfigsRequest
-
-        names, found = sorted(set(topics)), {}
-        for start in range(0, len(names), BATCH):
-            resources = [(TOPIC, name, [MIN_ISR]) for name in names[start : start + BATCH]]
-            for result in self._ask(DescribeConfigsRequest(resources=resources)).results:
-                if result.error_code != UNKNOWN_TOPIC:
-                    self._check(result.error_code, result.error_message)
-                    found[result.resource_name] = int(result.configs[0].value)
-        return found
+        return {topic: int(found[MIN_ISR][0]) for topic, found in self.topic_settings(topics, [MIN_ISR]).items()}
 
     def topic_settings(self, topics: Iterable[str], keys: Iterable[str]) -> TopicSettings:
         """Return the effective values of topics, and whether each is set on the topic itself; skip deleted topics."""
@@ -124,14 +115,14 @@ class BrokerNode(AdminNode):
                     }
         return found
 
-    def reassignments(self) -> dict[tuple[str, int], tuple[int, ...]]:
-        """Return the partitions that are being moved, with the replicas that are being added."""
+    def reassignments(self) -> dict[str, tuple[int, ...]]:
+        """Return the partitions that are being moved by name, with the replicas that are being added."""
         from kafka.protocol.admin import ListPartitionReassignmentsRequest
 
         answer = self._ask(ListPartitionReassignmentsRequest(timeout_ms=self.timeout_ms, topics=None))
         self._check(answer.error_code, answer.error_message)
         return {
-            (topic.name, item.partition_index): tuple(item.adding_replicas)
+            f"{topic.name}-{item.partition_index}": tuple(item.adding_replicas)
             for topic in answer.topics
             for item in topic.partitions
         }

@@ -10,9 +10,11 @@ from typing import Optional
 
 from .._admin.moves import THROTTLED, MovesNode, Name, Reassignment, Stored
 from .._admin.node import Registration, ask_all, first_current
+from .._admin.snapshot import Replication
 from .._admin.topics import MIN_ISR, Metadata
 from .._base.endpoint import Endpoint
-from .._guard.actions import Copies, Known
+from .._guard.actions import Known
+from .._guard.known import list_copies
 from .cluster import Broker, Disk, Layout, Placed
 
 
@@ -57,6 +59,8 @@ def read_cluster(bootstrap: Iterable[Endpoint], names: Mapping[int, str], whole:
     minimums = {
         topic: int(entry.value or 1) for topic, entries in topics.items() if (entry := entries.pop(MIN_ISR, None))
     }
+    adding = {f"{topic}-{number}": move.adding for (topic, number), move in moving.items()}
+    view = Replication(metadata.partitions, minimums, adding)
     disks, rates, silent = _ask_each(metadata.endpoints if whole else {})
     everyone = {**registered, **metadata.brokers}
     brokers = {
@@ -78,8 +82,8 @@ def read_cluster(bootstrap: Iterable[Endpoint], names: Mapping[int, str], whole:
         },
         rates,
         silent,
-        _behind(metadata, moving),
-        _describe_copies(metadata, moving, minimums),
+        {item[:2]: tuple(missing) for item in view.partitions if (missing := view.find_missing(item))},
+        Known(metadata.cluster_id, list_copies(view, {}), frozenset(metadata.brokers)),
     )
 
 
@@ -130,23 +134,3 @@ def _placed(
         replicas = moving[name].after if name in moving else part.replicas
         behind = tuple(replica for replica in replicas if replica not in part.isr)
         yield Placed(part.topic, part.number, part.leader, replicas, sizes.get(name, 0), where.get(name, {}), behind)
-
-
-def _describe_copies(metadata: Metadata, moving: Mapping[Name, Reassignment], minimums: Mapping[str, int]) -> Known:
-    adding = {name: move.adding for name, move in moving.items()}
-    partitions = tuple(
-        Copies(*item, minimums.get(item.topic, 1), adding.get(item[:2], ())) for item in metadata.partitions
-    )
-    return Known(metadata.cluster_id, partitions, frozenset(metadata.brokers))
-
-
-def _behind(metadata: Metadata, moving: Mapping[Name, Reassignment]) -> dict[Name, tuple[int, ...]]:
-    """Return the partitions with replicas out of sync, ignoring replicas that are still being added."""
-    found = {}
-    for part in metadata.partitions:
-        name = part.topic, part.number
-        adding = moving[name].adding if name in moving else ()
-        missing = tuple(replica for replica in part.replicas if replica not in part.isr and replica not in adding)
-        if missing:
-            found[name] = missing
-    return found

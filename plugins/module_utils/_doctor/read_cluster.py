@@ -14,6 +14,7 @@ from .._admin.groups import EARLIEST, SHARE, GroupsNode, Listed
 from .._admin.moves import THROTTLED, Name
 from .._admin.node import AdminError, ask_all
 from .._admin.resources import TopicEntry
+from .._admin.snapshot import Snapshot
 from .._admin.topics import LATEST
 from .._admin.transactions import TransactionsNode, Writer
 from .._base.endpoint import Endpoint
@@ -21,7 +22,6 @@ from .._base.waiting import Wait
 from .._monitoring.consumer_policies import USUAL_PAUSE
 from .._rolling.collect import NoViewError, Peers, Probe
 from .._rolling.gates import Question
-from .._rolling.snapshot import Snapshot
 from .._rolling.summary import summarize_quorum
 from . import read_groups
 from .positions import Marks, Pace
@@ -84,7 +84,7 @@ def read_cluster(brokers: Mapping[int, Endpoint], pace: Optional[Pace]) -> State
         snapshot.partitions,
         snapshot.min_isr,
         frozenset(topic for topic, configs in topics.items() if configs[UNCLEAN].value == "true"),
-        {f"{topic}-{number}": list(adding) for (topic, number), adding in snapshot.reassigning.items()},
+        {name: list(adding) for name, adding in snapshot.adding.items()},
         frozenset(throttled),
         throttled,
         compacted=frozenset(topic for topic, configs in topics.items() if "compact" in (configs[POLICY].value or "")),
@@ -109,7 +109,7 @@ def _read_known(_node_id: int, endpoint: Endpoint) -> Snapshot:
     with GroupsNode(endpoint, timeout_ms=TIMEOUT_MS) as node:
         cluster_id, brokers, partitions, _degraded = node.known_metadata()
         minimums = node.min_isr(partition.topic for partition in partitions)
-    return Snapshot(str(endpoint), cluster_id, brokers, frozenset(brokers), partitions, minimums)
+    return Snapshot(partitions, minimums, {}, str(endpoint), cluster_id, brokers, frozenset(brokers))
 
 
 def _find_retention(configs: Mapping[str, TopicEntry]) -> int:

@@ -7,13 +7,13 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterator
 
+from .._admin.snapshot import format_ids
 from .._admin.topics import Partition
 from .._balance.cluster import Broker, Layout, Placed, Wishes, crowded_racks, rack_rule
 from .._base.internal_topics import INTERNAL_TOPICS
 from .._base.majority import count_majority
 from .._base.text import count_things, shorten_names
 from .._config.voter_addresses import plan_return
-from .._rolling.snapshot import format_ids
 from .case import Case
 from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
 from .rules_hosts import is_gone

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
+from .._admin.snapshot import Replication, read_replication
 from .._admin.topics import BrokerNode
 from .._model.model import Node
 from .actions import Copies, Known
@@ -14,23 +15,28 @@ from .actions import Copies, Known
 
 def read_known(node: BrokerNode, names: Mapping[int, str]) -> Known:
     """Return the partitions, and the brokers that serve; `names` are those of the inventory, by id."""
-    metadata, adding = node.known_metadata(), node.reassignments()
-    minimums = node.min_isr(partition.topic for partition in metadata.partitions)
+    metadata = node.known_metadata()
+    view = read_replication(node, metadata.partitions)
     eligible = node.eligible_leaders(
-        item.topic
-        for item in metadata.partitions
-        if item.leader < 0 or len(item.isr) < min(minimums.get(item.topic, 1), len(item.replicas))
+        item.topic for item in view.partitions if item.leader < 0 or view.is_under_minimum(item)
     )
-    partitions = []
-    for item in metadata.partitions:
+    return Known(metadata.cluster_id, list_copies(view, eligible), frozenset(metadata.brokers), names=names)
+
+
+def list_copies(
+    view: Replication, eligible: Mapping[tuple[str, int], tuple[tuple[int, ...], ...]]
+) -> tuple[Copies, ...]:
+    """Return the partitions as the guard judges them; `eligible` is the result of `eligible_leaders`."""
+    found = []
+    for item in view.partitions:
         elr, last_known, offline = eligible.get(item[:2], ((), (), ()))
-        minimum, filling = minimums.get(item.topic, 1), adding.get(item[:2])
-        partitions.append(Copies(*item, minimum, filling or (), elr, last_known, offline, filling is not None))
-    return Known(metadata.cluster_id, tuple(partitions), frozenset(metadata.brokers), names=names)
+        minimum, adding = view.find_min_isr(item), tuple(view.find_adding(item))
+        found.append(Copies(*item, minimum, adding, elr, last_known, offline, item.name in view.adding))
+    return tuple(found)
 
 
 def describe_known(known: Known, chosen: Sequence[Copies]) -> dict[str, Any]:
-    """Return it as the result of a module, with only the chosen partitions."""
+    """Return what is known as the result of a module, with only the chosen partitions."""
     return {
         "partitions": [partition._asdict() for partition in chosen],
         "names": [partition.name for partition in chosen],

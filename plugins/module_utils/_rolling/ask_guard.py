@@ -9,6 +9,7 @@ from dataclasses import replace
 from typing import Any, Union
 
 from .._admin.node import AdminError, LibraryError
+from .._admin.snapshot import is_caught_up
 from .._base.endpoint import Endpoint
 from .._base.next_step import Refusal
 from .._base.waiting import Wait
@@ -17,7 +18,6 @@ from .._guard.known import read_known
 from .._guard.verdict import judge_action
 from .collect import NoViewError, Peers, Probe
 from .gates import Question, Target
-from .snapshot import is_caught_up
 
 # Kafka fences a stopped broker after broker.session.timeout.ms (9 s), and an election of the active controller takes some seconds.
 SETTLE_SECONDS = 30.0

@@ -14,6 +14,7 @@ from types import TracebackType
 from typing import Optional
 
 from .._admin.node import CONTROLLERS, LIBRARY, AdminError, AdminNode, BehindError, QuorumView
+from .._admin.snapshot import FRESH_MS, Snapshot, is_caught_up, read_replication
 from .._admin.topics import BrokerNode, measure_lag
 from .._base.endpoint import Endpoint
 from .._base.waiting import Wait
@@ -21,7 +22,6 @@ from . import gates as _gates
 from . import gates_after as _gates_after
 from .gates import Behind, Question, Verdict
 from .gates_after import measure_delay
-from .snapshot import FRESH_MS, Snapshot, is_caught_up
 
 BEFORE, AFTER = "before", "after"
 
@@ -177,13 +177,11 @@ def read_snapshot(broker: BrokerNode, node_id: int, committed: Optional[int] = N
     broker.check_current(quorum, committed)
     metadata = broker.known_metadata()
     return Snapshot(
+        **vars(read_replication(broker, metadata.partitions)),
         asked=str(broker.endpoint),
         cluster_id=metadata.cluster_id,
         brokers={**broker.registered(), **metadata.brokers},
         unfenced=frozenset(metadata.brokers),
-        partitions=metadata.partitions,
-        min_isr=broker.min_isr(partition.topic for partition in metadata.partitions),
-        reassigning=broker.reassignments(),
         quorum=quorum,
         degraded=metadata.degraded,
     )

@@ -14,9 +14,9 @@ from dataclasses import dataclass, field
 from typing import Optional
 
 from .._admin.node import QuorumView
+from .._admin.snapshot import CAUGHT_UP_MS, Snapshot, behind_ms, format_ids, is_caught_up
 from .._admin.topics import Partition
 from .._base.majority import count_majority
-from .snapshot import CAUGHT_UP_MS, Snapshot, behind_ms, format_ids, is_caught_up
 
 # Reasons that the operator is never advised to pass by stopping the node.
 NEVER_PASSED = frozenset(("quorum", "no_leader", "recovering"))
@@ -157,13 +157,13 @@ def partitions_gate(snapshot: Snapshot, question: Question) -> Verdict:
         # Without eligible leader replicas, a broker stays the last one in sync when its directory has failed.
         if not taken or partition.leader < 0:
             continue
-        minimum = snapshot.minimum(partition)
+        minimum = snapshot.find_min_isr(partition)
         if sum(node in left for node in partition.isr) < min(minimum, len(partition.replicas) - 1):
             reasons.append(below_minimum(partition, minimum, taken, set(partition.isr) - left - set(taken)))
         elif len(partition.replicas) <= minimum:
             unsafe.setdefault(partition.topic, []).append(partition)
     found = tuple(
-        unsafe_topic(partitions, snapshot.minimum(partitions[0])) for _topic, partitions in sorted(unsafe.items())
+        unsafe_topic(partitions, snapshot.find_min_isr(partitions[0])) for _topic, partitions in sorted(unsafe.items())
     )
     if question.refuse_unsafe:
         return Verdict((*reasons, *found))
@@ -208,13 +208,9 @@ def elsewhere_gate(snapshot: Snapshot, question: Question) -> Verdict:
     if weak:
         text = f"{len(weak)} partitions are under-replicated, such as {weak[0].name}: ISR {format_ids(weak[0].isr)}"
         found.append(Finding("under_replicated", f"{text} of replicas {format_ids(weak[0].replicas)}"))
-    if snapshot.reassigning:
-        topic, number = min(snapshot.reassigning)
-        found.append(
-            Finding(
-                "reassignment", f"{len(snapshot.reassigning)} partitions are being reassigned, such as {topic}-{number}"
-            )
-        )
+    if snapshot.adding:
+        text = f"{len(snapshot.adding)} partitions are being reassigned, such as {min(snapshot.adding)}"
+        found.append(Finding("reassignment", text))
     lost = {"broker_fenced": set(snapshot.brokers) - snapshot.unfenced, "broker_silent": set(snapshot.silent)}
     words = {"broker_fenced": "fenced brokers", "broker_silent": "brokers that do not follow the active controller"}
     found += [

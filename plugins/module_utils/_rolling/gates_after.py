@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from typing import Optional
 
 from .._admin.node import QuorumView
+from .._admin.snapshot import Snapshot, behind_ms, format_ids, is_caught_up
 from .gates import Behind, Finding, Question, Target, Verdict
-from .snapshot import Snapshot, behind_ms, format_ids, is_caught_up
 
 
 def measure_delay(snapshot: Snapshot, target: Target, question: Question, records: Optional[int] = None) -> Behind:

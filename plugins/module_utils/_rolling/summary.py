@@ -10,10 +10,10 @@ from dataclasses import asdict
 from typing import Any
 
 from .._admin.node import QuorumView
+from .._admin.snapshot import Snapshot, behind_ms, format_ids, is_caught_up
 from .._admin.topics import Partition
 from .._base.text import shorten_names
 from .gates import Finding, Verdict
-from .snapshot import Snapshot, behind_ms, format_ids, is_caught_up
 
 SHOWN = 20
 
@@ -79,11 +79,11 @@ def summarize_partitions(snapshot: Snapshot) -> dict[str, Any]:
     """
     risks: dict[str, list[Partition]] = {"offline": [], "under_min_isr": [], "at_min_isr": [], "under_replicated": []}
     for partition in snapshot.partitions:
-        for risk in find_dangers(partition, snapshot.minimum(partition)):
+        for risk in find_dangers(partition, snapshot.find_min_isr(partition)):
             risks[risk].append(partition)
     words = {"offline": "no leader", "under_min_isr": "under min ISR", "at_min_isr": "at min ISR"}
     named = {
-        partition.name: at_risk(partition, words[risk], snapshot.minimum(partition))
+        partition.name: at_risk(partition, words[risk], snapshot.find_min_isr(partition))
         for risk in words
         for partition in risks[risk]
     }
@@ -91,10 +91,10 @@ def summarize_partitions(snapshot: Snapshot) -> dict[str, Any]:
         "topics": len({partition.topic for partition in snapshot.partitions}),
         "partitions": len(snapshot.partitions),
         **{risk: len(partitions) for risk, partitions in risks.items()},
-        "most_replicas": max((snapshot.factor(partition) for partition in snapshot.partitions), default=0),
+        "most_replicas": max((snapshot.find_factor(partition) for partition in snapshot.partitions), default=0),
         "holders": sorted({node for partition in snapshot.partitions for node in partition.replicas}),
         "last_in_sync": find_last_in_sync(snapshot.partitions),
-        "reassigning": len(snapshot.reassigning),
+        "reassigning": len(snapshot.adding),
         "at_risk": list(named.values())[:SHOWN],
         "at_risk_count": len(named),
     }

@@ -29,7 +29,7 @@ def read_topics(node: ResourcesNode, topics: list[Declared]) -> Seen:
     # Replicas that a move is adding do not count; none of them is in sync for long.
     adding = node.reassignments() if any(len(item.isr) < len(item.replicas) for item in metadata.partitions) else {}
     for partition in metadata.partitions:
-        factors[partition.topic].append(len(partition.replicas) - len(adding.get(partition[:2], ())))
+        factors[partition.topic].append(len(partition.replicas) - len(adding.get(partition.name, ())))
     wanted = {topic.name for topic in topics} & set(factors)
     configs = node.topic_configs(wanted)
     existing = {

@@ -6,9 +6,9 @@ import json
 from typing import Any
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import QuorumView, Registration, Replica
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.snapshot import Snapshot
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Partition
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
-from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.snapshot import Snapshot
 
 NOW = 1_000_000
 BROKERS = (11, 12, 13)
@@ -55,6 +55,6 @@ def snapshot(*partitions: Partition, fenced: tuple[int, ...] = (), **more: Any) 
         unfenced=frozenset(BROKERS) - frozenset(fenced),
         partitions=partitions,
         min_isr={**{one.topic: 2 for one in partitions}, **more.get("min_isr", {})},
-        reassigning=more.get("reassigning", {}),
+        adding=more.get("adding", {}),
         quorum=more.get("quorum", quorum()),
     )

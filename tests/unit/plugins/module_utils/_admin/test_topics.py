@@ -20,9 +20,9 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import 
     QuorumView,
     Registration,
 )
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.snapshot import is_caught_up
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode, measure_lag
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
-from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.snapshot import is_caught_up
 from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.module_utils.views import partition, quorum
 
@@ -174,7 +174,7 @@ def test_reassignments(asked: dict[str, Any], node: BrokerNode) -> None:
     asked["answer"] = SimpleNamespace(
         error_code=0, error_message=None, topics=[SimpleNamespace(name="orders", partitions=[moved])]
     )
-    assert node.reassignments() == {("orders", 4): (13,)}
+    assert node.reassignments() == {"orders-4": (13,)}
     asked["answer"].error_code = 31
     with pytest.raises(AdminError, match=r"\(error 31\)$"):
         node.reassignments()

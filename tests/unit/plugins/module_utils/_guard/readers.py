@@ -6,12 +6,12 @@ from dataclasses import replace
 from functools import cache
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import QuorumView, Replica
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.snapshot import Snapshot
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Partition
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import Copy, Known
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.known import describe_known
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.starts import select_exposed
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import to_plain
-from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.snapshot import Snapshot
 from tests.unit.plugins.module_utils._guard.world import DATA, DEAD, GOOD, LAYOUTS, META, NODE
 from tools.access import read_model
 
@@ -155,11 +155,10 @@ def take_snapshot(world):
     voters = {node: rows.get(node, Replica(node, "", 0, -1, -1)) for node in world.state.voters}
     leader = next(node for node in voters if node in rows)
     return Snapshot(
-        "",
         unfenced=frozenset(world.state.unfenced),
         partitions=tuple(Partition(*item.describe(topic)[:5]) for topic, item in world.partitions.items()),
         min_isr={topic: item.min_isr for topic, item in world.partitions.items()},
-        reassigning={(topic, 0): tuple(move[0]) for topic, move in world.state.moves.items()},
+        adding={f"{topic}-0": tuple(move[0]) for topic, move in world.state.moves.items()},
         quorum=QuorumView(leader, 1, 0, voters, {node: row for node, row in rows.items() if node not in voters}),
         degraded=frozenset(node for node in world.state.unfenced if world.hosts[node].offline),
     )

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.snapshot import Snapshot
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.gates import (
     Behind,
     Question,
@@ -15,7 +16,6 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.gates impo
     is_deadlocked,
     judge_before,
 )
-from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.snapshot import Snapshot
 from tests.unit.plugins.module_utils.views import partition, quorum, snapshot
 
 
@@ -174,7 +174,7 @@ FENCED = "broker_fenced: fenced brokers: 13"
 
 
 def test_trouble_elsewhere_closes_only_a_strict_gate() -> None:
-    view = snapshot(WEAK, min_isr={"orders": 1}, fenced=(13,), reassigning={("orders", 3): (13,)})
+    view = snapshot(WEAK, min_isr={"orders": 1}, fenced=(13,), adding={"orders-3": (13,)})
     assert texts(ask(view, 12)) == ([], [UNDER, MOVED, FENCED])
     assert texts(ask(view, 12, strict=True)) == ([UNDER, MOVED, FENCED], [])
     assert texts(ask(view, 13, strict=True)) == ([MOVED], [])  # the rest is the target's own trouble

@@ -38,9 +38,9 @@ def test_a_broker_is_not_back() -> None:
 
 
 def test_a_replica_that_is_being_added_is_not_waited_for() -> None:
-    view = snapshot(partition("11,13"), reassigning={("orders", 3): (12,)})
+    view = snapshot(partition("11,13"), adding={"orders-3": (12,)})
     assert texts(view, BROKER) == []
-    assert texts(snapshot(partition("11,13"), reassigning={("orders", 3): (13,)}), BROKER) != []
+    assert texts(snapshot(partition("11,13"), adding={"orders-3": (13,)}), BROKER) != []
 
 
 def moved(view: Any, node_id: int, step_ms: int) -> Any:

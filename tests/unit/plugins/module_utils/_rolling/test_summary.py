@@ -67,7 +67,7 @@ def test_partitions_at_risk_are_named_the_worst_first() -> None:
         partition("", "lost", leader=-1),
         partition("11,12,13", "fine"),
     ]
-    assert _summary.summarize_partitions(snapshot(*several, reassigning={("fine", 3): ()})) == {
+    assert _summary.summarize_partitions(snapshot(*several, adding={"fine-3": ()})) == {
         "topics": 4,
         "partitions": 4,
         "offline": 1,

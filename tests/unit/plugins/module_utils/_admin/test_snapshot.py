@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.snapshot import (
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.snapshot import (
     behind_ms,
     format_ids,
     is_caught_up,
@@ -34,7 +34,7 @@ def test_behind(view: Any, node_id: int, expected: int | None) -> None:
 
 def test_missing() -> None:
     one, two, three = partition("11,12"), partition("11,13", "two"), partition("11", "three", "11,12")
-    view = snapshot(one, two, three, reassigning={("two", 3): (12,)})
+    view = snapshot(one, two, three, adding={"two-3": (12,)})
     assert view.missing(13) == [one]
     assert view.missing(12) == [three]
     assert view.missing(11) == []
@@ -55,9 +55,16 @@ def test_a_combined_node_with_a_new_disk_is_not_silent_because_of_its_lost_voter
 
 
 def test_minimum() -> None:
-    assert snapshot(partition("11"), min_isr={"orders": 3}).minimum(partition("11")) == 3
-    assert snapshot().minimum(partition("11", "just-made")) == 1
+    assert snapshot(partition("11"), min_isr={"orders": 3}).find_min_isr(partition("11")) == 3
+    assert snapshot().find_min_isr(partition("11", "just-made")) == 1
 
 
 def test_ids() -> None:
     assert (format_ids([12, 3]), format_ids([])) == ("3,12", "none")
+
+
+def test_acks_all_never_needs_more_replicas_than_a_partition_has() -> None:
+    single, weak, offline = partition("11", replicas="11"), partition("11"), partition("11", leader=-1)
+    view = snapshot(single)
+    assert [view.find_minimum(item) for item in (single, weak)] == [1, 2]
+    assert [view.is_under_minimum(item) for item in (single, weak, offline)] == [False, True, False]
