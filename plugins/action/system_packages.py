@@ -5,12 +5,12 @@
 from __future__ import annotations
 
 import re
-import time
 from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
+from ..module_utils._base.waiting import Wait
 from ..module_utils._host.operating_systems import APT, DNF
 from ..module_utils._host.packages import spell_for_dnf
 
@@ -37,6 +37,11 @@ def ask_dnf(options: dict[str, Any]) -> dict[str, Any]:
     return {**common, **release, "name": ["*"], "state": "latest", "update_cache": True}
 
 
+def is_locked(answer: dict[str, Any]) -> bool:
+    """Return whether the module apt failed because another package manager holds the lock."""
+    return bool(answer.get("failed") and LOCKED.search(f"{answer.get('msg')} {answer.get('stderr')}"))
+
+
 class ActionModule(ActionBase):
     """Documented with the module of the same name."""
 
@@ -54,22 +59,18 @@ class ActionModule(ActionBase):
         }
         given = self._task.environment or []
         self._task.environment = [*(given if isinstance(given, list) else [given]), NO_RESTARTS]
-        deadline = time.monotonic() + options["timeout"]
-        while True:
+        wait = Wait(options["timeout"], pause=PAUSE)
+        for _attempt in wait:
             answer = self._execute_module("ansible.legacy.apt", dict(arguments), task_vars=task_vars)
-            if not answer.get("failed"):
-                return {**result, **answer}
-            if not LOCKED.search(f"{answer.get('msg')} {answer.get('stderr')}"):
-                if not arguments["cache_valid_time"]:
-                    return {**result, **answer}
+            if answer.get("failed") and not is_locked(answer) and arguments["cache_valid_time"]:
                 # Recent lists may be empty, as in an image, or name a version that is gone.
                 arguments["cache_valid_time"] = 0
-                continue
-            if time.monotonic() >= deadline:
-                advice = (
-                    f"Another package manager still runs after {options['timeout']} s. Run again when it has ended."
-                )
-                return {**result, **answer, "msg": f"{advice} {answer.get('msg')}"}
+                answer = self._execute_module("ansible.legacy.apt", dict(arguments), task_vars=task_vars)
+            if not is_locked(answer):
+                return {**result, **answer}
             # Ansible shows the same warning only once.
             Display().warning(f"{(task_vars or {}).get('inventory_hostname')}: waiting for another package manager.")
-            time.sleep(PAUSE)
+        advice = (
+            f"Another package manager is still running after {options['timeout']} s. Run again when it has finished."
+        )
+        return {**result, **answer, "msg": f"{advice} {answer.get('msg')}"}

@@ -187,6 +187,7 @@ from ..module_utils._host.hold import read_hold
 from ..module_utils._host.installation import find_others
 from ..module_utils._host.operating_systems import System, choose_system
 from ..module_utils._host.packages import ask_manager, find_missing
+from ..module_utils._host.systemd import show_unit
 
 UNIT = "kafka.service"
 EXPORTER_UNIT = "/etc/systemd/system/node_exporter.service"
@@ -194,11 +195,9 @@ EXPORTER_UNIT = "/etc/systemd/system/node_exporter.service"
 
 def unit(module: AnsibleModule) -> dict[str, bool]:
     """Return whether the unit has a process (running, starting or stopping, but not waiting for a restart) and whether it is masked."""
-    systemctl = module.get_bin_path("systemctl")
-    if not systemctl:
+    if not module.get_bin_path("systemctl"):
         return {"kafka_active": False, "kafka_masked": False}
-    _code, out, _err = module.run_command([systemctl, "show", "--property=MainPID,LoadState", UNIT])
-    found = _node_report.parse_assignments(out)
+    found = show_unit(UNIT, "MainPID,LoadState")
     return {
         "kafka_active": found.get("MainPID", "0") not in ("", "0"),
         "kafka_masked": _node_report.is_masked(UNIT, found.get("LoadState", "")),

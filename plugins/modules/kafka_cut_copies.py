@@ -32,7 +32,6 @@ RETURN = r"""
 set_aside: {description: The new paths of the renamed folders., returned: success, type: list, elements: str}
 """
 
-import time
 from collections.abc import Collection
 from typing import Any
 
@@ -41,10 +40,13 @@ from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ..module_utils._admin.node import AdminError, ask_all, first_current
 from ..module_utils._admin.topics import Partition
 from ..module_utils._base.endpoint import Endpoint
+from ..module_utils._base.programs import run_program
 from ..module_utils._base.text import shorten_names
+from ..module_utils._base.waiting import Wait
 from ..module_utils._guard.starts import must_fetch_again
 from ..module_utils._host.cut_copies import find_cut_copies, set_aside
 from ..module_utils._host.storage import CONFIG, read_layout
+from ..module_utils._steps.step import report_errors
 
 OPTIONS = {
     **BOOTSTRAP,
@@ -57,14 +59,13 @@ WAIT_SECONDS = 40
 
 def read_leaders(module: KafkaModule, names: Collection[str]) -> dict[Partition, int]:
     """Return those of some partitions that another broker leads without this one, each with its oldest offset there."""
-    broker, deadline = module.params["node_id"], time.monotonic() + WAIT_SECONDS
+    broker, wait = module.params["node_id"], Wait(WAIT_SECONDS, pause=1)
     with first_current(GroupsNode, module.read_bootstrap()) as node:
-        while True:
+        for _attempt in wait:
             metadata = node.metadata()
             led = [item for item in metadata.partitions if item.name in names and item.leader >= 0]
-            if all(broker not in item.isr for item in led) or time.monotonic() > deadline:
+            if all(broker not in item.isr for item in led):
                 break
-            time.sleep(1)
 
     def ask(leader: int, endpoint: Endpoint) -> dict[Partition, int]:
         own = {item[:2]: item for item in led if item.leader == leader and broker not in item.isr}
@@ -82,8 +83,9 @@ def renew_copies(module: KafkaModule) -> dict[str, Any]:
     is_cut = bool(module.params["bootstrap"] and find_cut_copies(directories))
     if module.check_mode or not is_cut:
         return {"changed": is_cut, "set_aside": []}
-    module.run_command(["systemctl", "stop", "kafka.service"], check_rc=True)
-    # Again, because a running broker may have been deleting a segment itself.
+    with report_errors(module):
+        run_program("systemctl", "stop", "kafka.service", check=True)
+    # Search again, because a running broker may have been deleting a segment itself.
     cut = find_cut_copies(directories)
     try:
         leaders = read_leaders(module, cut) if cut else {}

@@ -40,6 +40,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._base.programs import run_program
 from ..module_utils._files.atomic import replace_file
 from ..module_utils._files.compare import Difference, read_text
 from ..module_utils._files.directories import make_directory
@@ -52,7 +53,7 @@ UNIT_FILE = "/etc/systemd/system/kafka.service"
 
 
 def choose_text(module: AnsibleModule) -> str:
-    """Return the drop-in, empty for none. In check mode, a new host has no files to make that of a controller from."""
+    """Return the drop-in, empty for none. In check mode, a new host lacks the files from which a controller's drop-in is made."""
     unit, config, state = read_text(UNIT_FILE), read_text(CONFIG), module.params["state"]
     if state == CONTROLLER and unit and config:
         return format_controller_only(unit, parse_properties(config))
@@ -73,11 +74,11 @@ def set_hold(module: AnsibleModule) -> dict[str, Any]:
         elif difference.changed:
             make_directory(os.path.dirname(HOLD_FILE))
             replace_file(HOLD_FILE, text)
-        # Also without a change, which an interrupted call may have made.
-        module.run_command(["systemctl", "daemon-reload"], check_rc=True)
+        # Reload even if nothing changed, because an interrupted call may have written the file without reloading.
+        run_program("systemctl", "daemon-reload", check=True)
         if read_hold() == STOPPED:
-            # A unit that fails again and again waits for its next start. The command fails on a new host, which has no unit.
-            module.run_command(["systemctl", "stop", os.path.basename(UNIT_FILE)])
+            # This cancels the pending restart of a unit that keeps failing. The command fails on a new host, which has no unit.
+            run_program("systemctl", "stop", os.path.basename(UNIT_FILE))
     return {"changed": difference.changed, "held": bool(text), "diff": difference.as_diff()}
 
 

@@ -56,17 +56,13 @@ processes:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host.info import parse_assignments
 from ..module_utils._host.installation import describe_process, describe_quorum, find_processes
+from ..module_utils._host.systemd import show_unit
 
 
 def find_unit_path(module: AnsibleModule, unit: str) -> str:
     """Return the file of a service, or an empty string."""
-    systemctl = module.get_bin_path("systemctl")
-    if not systemctl or not unit:
-        return ""
-    _code, out, _err = module.run_command([systemctl, "show", "--property=FragmentPath", unit])
-    return parse_assignments(out).get("FragmentPath", "")
+    return show_unit(unit, "FragmentPath").get("FragmentPath", "") if unit and module.get_bin_path("systemctl") else ""
 
 
 def main() -> None:

@@ -118,6 +118,7 @@ from typing import Any, Optional
 from ..module_utils._admin.configs import RefusedError
 from ..module_utils._admin.module import ADDRESS, KafkaModule
 from ..module_utils._admin.node import AdminError, LibraryError
+from ..module_utils._base.programs import run_program
 from ..module_utils._deprecated.results import with_old_names
 from ..module_utils._files.atomic import replace_file
 from ..module_utils._files.compare import Difference, read_text
@@ -127,6 +128,7 @@ from ..module_utils._logging import temporary as temporary_levels
 from ..module_utils._logging.levels import find_marker
 from ..module_utils._logging.node_levels import NodeLevels, Outcome, Request
 from ..module_utils._logging.temporary_end import UNIT, build_timer_command
+from ..module_utils._steps.step import report_errors
 
 
 def start_timer(module: KafkaModule, until: float) -> None:
@@ -134,11 +136,10 @@ def start_timer(module: KafkaModule, until: float) -> None:
     unit = "/etc/systemd/system/" + UNIT.format("")
     if not os.path.exists(unit):
         module.fail_json(msg=f"{unit} does not exist, so nothing would end temporary levels. Run site.yml first.")
-    code, out, err = module.run_command(build_timer_command(until, time.time()))
-    if code != 0:
-        module.fail_json(
-            msg=f"Cannot start the timer that ends temporary levels; no level was set: {(err or out).strip()}"
-        )
+    with report_errors(module):
+        done = run_program(*build_timer_command(until, time.time()))
+    if done.code:
+        module.fail_json(msg=f"Cannot start the timer that ends temporary levels; no level was set: {done.reason}")
 
 
 def diff_levels(changes: list[dict[str, Any]]) -> dict[str, str]:

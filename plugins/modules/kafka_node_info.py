@@ -61,8 +61,10 @@ from ..module_utils._host import process as _process
 from ..module_utils._host import process_state as _loaded_state
 from ..module_utils._host import recovery as _recovery
 from ..module_utils._host.hold import read_hold
-from ..module_utils._host.info import is_masked, parse_assignments
+from ..module_utils._host.info import is_masked
+from ..module_utils._host.systemd import show_unit
 from ..module_utils._run import lock as _cluster_lock
+from ..module_utils._steps.step import finish_step
 
 UNIT = "kafka.service"
 PROPERTIES = "LoadState,ActiveState,SubState,MainPID,NRestarts"
@@ -76,8 +78,7 @@ def running_version(pid: int) -> str:
 
 def status(module: AnsibleModule) -> dict[str, Any]:
     """Read everything."""
-    _code, out, _err = module.run_command(["systemctl", "show", f"--property={PROPERTIES}", UNIT])
-    unit = parse_assignments(out)
+    unit = show_unit(UNIT, PROPERTIES)
     pid, held = int(unit.get("MainPID") or 0), read_hold()
     return {
         **({"held": held} if held else {}),
@@ -103,7 +104,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    module.exit_json(changed=False, status=status(module))
+    finish_step(module, lambda step: {"changed": False, "status": status(step)})
 
 
 if __name__ == "__main__":

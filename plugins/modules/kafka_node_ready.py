@@ -74,11 +74,13 @@ from ..module_utils._admin.module import LISTENERS, KafkaModule
 from ..module_utils._admin.node import BROKERS, CONTROLLERS, AdminError, AdminNode
 from ..module_utils._base.endpoint import Endpoint
 from ..module_utils._base.errors import InputError
+from ..module_utils._base.waiting import Wait
 from ..module_utils._host import recovery as _recovery
-from ..module_utils._host.info import parse_assignments
+from ..module_utils._host.journal import read_messages
+from ..module_utils._host.systemd import show_unit
+from ..module_utils._steps.step import report_errors
 
 RUNNING = ("active", "activating")
-POLL_SECONDS = 0.5
 MAX_LAG = 1000
 SHOWN_LINES = 10
 SHOWN_JOURNAL = 8
@@ -147,10 +149,7 @@ def check_node(module: KafkaModule) -> dict[str, Any]:
 
 def read_unit_state(module: KafkaModule) -> tuple[str, int]:
     """Return the unit's state in systemd, and its number of automatic restarts."""
-    _code, out, _err = module.run_command(
-        ["systemctl", "show", "--property=ActiveState,NRestarts", module.params["unit"]]
-    )
-    values = parse_assignments(out)
+    values = show_unit(module.params["unit"], "ActiveState,NRestarts")
     return values.get("ActiveState", ""), int(values.get("NRestarts", "0") or 0)
 
 
@@ -161,9 +160,8 @@ def read_log_size(path: str) -> int:
 
 def read_last_lines(module: KafkaModule) -> str:
     """Return the end of the unit's journal, which has the errors of a JVM that cannot start, and of the node's own log."""
-    command = ["journalctl", f"--unit={module.params['unit']}", f"--lines={READ_JOURNAL}", "--output=cat", "--quiet"]
-    _code, out, _err = module.run_command(command)
-    words = f"End of its journal:\n{cut_last_lines(out, SHOWN_JOURNAL)}"
+    journal = read_messages(module.params["unit"], f"--lines={READ_JOURNAL}")
+    words = f"End of its journal:\n{cut_last_lines(journal, SHOWN_JOURNAL)}"
     path = module.params["log"]
     size = read_log_size(path)
     if size:
@@ -180,36 +178,28 @@ def cut_last_lines(text: str, count: int) -> str:
     return "\n".join(lines[-count:])
 
 
-def explain_timeout(params: dict[str, Any], idle: float, waited: float) -> str:
-    """Return the reason to stop waiting, if any; times in seconds."""
-    if idle > params["stall_timeout"]:
-        return f"no progress for {params['stall_timeout']} s"
-    return f"timed out after {params['timeout']} s" if waited > params["timeout"] else ""
-
-
 def wait_until_ready(module: KafkaModule) -> dict[str, Any]:
     """Poll until the node is ready; raise NotReadyError if its process ends or makes no progress."""
     params = module.params
-    start = moved = time.monotonic()
+    start, wait = time.monotonic(), Wait(params["timeout"], stall=params["stall_timeout"])
     since = start if params["since"] is None else min(params["since"], start)
     size, restarts = read_log_size(params["log"]), read_unit_state(module)[1]
-    while True:
+    for _attempt in wait:
         try:
             result = {**check_node(module), "waited_seconds": round(time.monotonic() - since, 1)}
             return {**result, "recovery": _recovery.read_recovery(params["log"])}
         except (AdminError, NotReadyError) as problem:
             why = str(problem)
         state, restarted = read_unit_state(module)
-        now = time.monotonic()
         if state not in RUNNING or restarted > restarts:
             raise NotReadyError(f"the process of {params['unit']} ended ({state}); {why}")
         if read_log_size(params["log"]) != size:
-            size, moved = read_log_size(params["log"]), now
-        reason = explain_timeout(params, now - moved, now - start)
-        if reason:
-            progress = _recovery.describe_recovery(_recovery.read_recovery(params["log"]))
-            raise NotReadyError("; ".join(text for text in (reason, why, progress) if text))
-        time.sleep(POLL_SECONDS)
+            size = read_log_size(params["log"])
+            wait.note_progress()
+    is_stalled = wait.idle >= params["stall_timeout"]
+    reason = f"no progress for {params['stall_timeout']} s" if is_stalled else f"timed out after {params['timeout']} s"
+    progress = _recovery.describe_recovery(_recovery.read_recovery(params["log"]))
+    raise NotReadyError("; ".join(text for text in (reason, why, progress) if text))
 
 
 def is_recovering(module: KafkaModule) -> bool:
@@ -248,7 +238,9 @@ def main() -> None:
         "log": {"type": "path", "required": True},
         "unit": {"type": "str", "default": "kafka.service"},
     }
-    KafkaModule(options).run_action(await_node)
+    module = KafkaModule(options)
+    with report_errors(module):
+        module.run_action(await_node)
 
 
 if __name__ == "__main__":

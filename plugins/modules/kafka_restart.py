@@ -12,13 +12,13 @@ version_added: 0.1.0
 description:
   - Starts a single restart job in systemd, which continues if the control node dies, so that the broker does not stay down.
   - Reloads the unit, and resets systemd's counter of starts, because the unit's start limit is meant for crashes.
-  - Can replace the unit of another installation, and back. systemd then does all steps by itself, too.
+  - Can replace the unit of another installation, or switch back to it. In that case, too, systemd carries out all steps by itself.
   - Does not wait until Kafka is ready; use M(kraftops.kafka.kafka_node_ready) for that.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   unit: {description: The unit to start., type: str, default: kafka.service}
   replaces:
-    description: The unit that runs the node until now. It is stopped and disabled before O(unit) is enabled and started.
+    description: The unit that has run the node so far. It is stopped and disabled before O(unit) is enabled and started.
     type: str
     default: ""
   user: {description: "With O(replaces), the user that then owns O(directories), with its group.", type: str, default: kafka}
@@ -49,26 +49,16 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host.info import parse_assignments
+from ..module_utils._base.programs import ProgramError, run_program
+from ..module_utils._host.journal import read_messages
+from ..module_utils._host.systemd import show_unit
+from ..module_utils._steps.step import Result, finish_step
 
 
-def process(module: AnsibleModule) -> tuple[str, str]:
-    """Return the identity of the process: its id and start time."""
-    _code, out, _err = module.run_command(
-        ["systemctl", "show", "--property=MainPID,ExecMainStartTimestampMonotonic", module.params["unit"]]
-    )
-    found = parse_assignments(out)
+def identify_process(unit: str) -> tuple[str, str]:
+    """Return the id and the start time of a unit's process."""
+    found = show_unit(unit, "MainPID,ExecMainStartTimestampMonotonic")
     return found.get("MainPID", "0"), found.get("ExecMainStartTimestampMonotonic", "0")
-
-
-def run_command(module: AnsibleModule, *words: str) -> None:
-    """Run a command; fail with its error and the end of the unit's journal."""
-    code, out, err = module.run_command([*words])
-    if code != 0:
-        unit = module.params["unit"]
-        _code, log, _err = module.run_command(["journalctl", f"--unit={unit}", "--lines=8", "--output=cat", "--quiet"])
-        message = err.strip() or out.strip()
-        module.fail_json(msg=f"{shlex.join(words)}: {message}. End of its journal:\n{log.strip()}")
 
 
 def list_steps(module: AnsibleModule) -> list[list[str]]:
@@ -90,7 +80,28 @@ def replace_unit(module: AnsibleModule) -> None:
     steps = [f"--property=ExecStartPre={shlex.join(step)}" for step in list_steps(module)]
     options = ["--wait", "--collect", "--quiet", "--service-type=oneshot"]
     start = [module.get_bin_path("systemctl", required=True), "restart", module.params["unit"]]
-    run_command(module, "systemd-run", *options, "--property=TimeoutStartSec=infinity", *steps, "--", *start)
+    run_program("systemd-run", *options, "--property=TimeoutStartSec=infinity", *steps, "--", *start, check=True)
+
+
+def restart_unit(module: AnsibleModule) -> Result:
+    """Restart or replace the unit; fail with systemd's error and the end of the unit's journal."""
+    if module.check_mode:
+        return {"changed": True, "seconds": 0.0, "new_process": False}
+    unit = module.params["unit"]
+    before, started = identify_process(unit), time.monotonic()
+    try:
+        run_program("systemctl", "daemon-reload", check=True)
+        # Fails for a unit that has never run, which has nothing to reset.
+        run_program("systemctl", "reset-failed", unit)
+        if module.params["replaces"]:
+            replace_unit(module)
+        else:
+            run_program("systemctl", "restart", unit, check=True)
+    except ProgramError as problem:
+        module.fail_json(msg=f"{problem}. End of its journal:\n{read_messages(unit)}")
+    ended = time.monotonic()
+    seconds = round(ended - started, 1)
+    return {"changed": True, "seconds": seconds, "ended": ended, "new_process": identify_process(unit) != before}
 
 
 def main() -> None:
@@ -104,19 +115,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    if module.check_mode:
-        module.exit_json(changed=True, seconds=0.0, new_process=False)
-    before, started = process(module), time.monotonic()
-    run_command(module, "systemctl", "daemon-reload")
-    # Fails for a unit that has never run, which has nothing to reset.
-    module.run_command(["systemctl", "reset-failed", module.params["unit"]])
-    if module.params["replaces"]:
-        replace_unit(module)
-    else:
-        run_command(module, "systemctl", "restart", module.params["unit"])
-    ended = time.monotonic()
-    seconds = round(ended - started, 1)
-    module.exit_json(changed=True, seconds=seconds, ended=ended, new_process=process(module) != before)
+    finish_step(module, restart_unit)
 
 
 if __name__ == "__main__":

@@ -42,6 +42,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils._files.atomic import replace_file
 from ..module_utils._files.directories import make_directory
 from ..module_utils._host.restart_requests import FILE, REBOOT, RESTART, find_continued, read_marks, read_requests
+from ..module_utils._host.systemd import show_unit
 from ..module_utils._steps.step import finish_step
 
 
@@ -51,10 +52,8 @@ def note_request(module: AnsibleModule) -> dict[str, Any]:
     before = read_requests(now)
     after = {other: note for other, note in before.items() if other != kind}
     if module.params["state"] == "present":
-        _code, out, _err = module.run_command(
-            ["systemctl", "show", "--property=InvocationID", "--value", "kafka.service"]
-        )
-        note = {"mark": read_marks(out.strip())[kind], "since": now, "named": named}
+        invocation = show_unit("kafka.service", "InvocationID").get("InvocationID", "")
+        note = {"mark": read_marks(invocation)[kind], "since": now, "named": named}
         after[kind] = find_continued(before, named).get(kind, note)
     if after != before and not module.check_mode:
         make_directory(os.path.dirname(FILE))

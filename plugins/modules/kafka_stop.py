@@ -28,35 +28,31 @@ RETURN = r""" # """
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host.info import parse_assignments
+from ..module_utils._base.programs import run_program
+from ..module_utils._host.systemd import show_unit
+from ..module_utils._steps.step import Result, finish_step
 
 UNIT = "kafka.service"
+# In these states the unit has no process, and systemd will start none.
+STOPPED = ("inactive", "failed")
 
 
-def is_stopped(module: AnsibleModule) -> bool:
-    """Return whether the unit has no process, and systemd will start none."""
-    _code, out, _err = module.run_command(["systemctl", "show", "--property=ActiveState", UNIT])
-    return parse_assignments(out).get("ActiveState") in ("inactive", "failed")
-
-
-def stop_unit(module: AnsibleModule) -> None:
-    """Stop the unit; fail with systemd's message."""
-    if module.params["kill"]:
-        # The job comes first, so that systemd does not restart the killed process.
-        module.run_command(["systemctl", "stop", "--no-block", UNIT])
-        module.run_command(["systemctl", "kill", "--signal=SIGKILL", UNIT])
-    code, out, err = module.run_command(["systemctl", "stop", UNIT])
-    if code != 0:
-        module.fail_json(msg=f"systemctl stop {UNIT}: {err.strip() or out.strip()}")
+def stop_unit(module: AnsibleModule) -> Result:
+    """Stop the unit unless it is stopped."""
+    changed = show_unit(UNIT, "ActiveState").get("ActiveState") not in STOPPED
+    if changed and not module.check_mode:
+        if module.params["kill"]:
+            # The stop job comes first, so that systemd does not restart the killed process.
+            run_program("systemctl", "stop", "--no-block", UNIT)
+            run_program("systemctl", "kill", "--signal=SIGKILL", UNIT)
+        run_program("systemctl", "stop", UNIT, check=True)
+    return {"changed": changed}
 
 
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(argument_spec={"kill": {"type": "bool", "default": False}}, supports_check_mode=True)
-    changed = not is_stopped(module)
-    if changed and not module.check_mode:
-        stop_unit(module)
-    module.exit_json(changed=changed)
+    finish_step(module, stop_unit)
 
 
 if __name__ == "__main__":

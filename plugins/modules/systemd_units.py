@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Enables and starts units, and restarts those whose unit file or listed files are newer than their process. Unlike a handler, this
     also works after a run that was interrupted between writing and restarting.
-  - Fails if a service ends at every start, also if an earlier run left it so.
+  - Fails if a service exits every time it starts, even if it was already doing so before this run.
   - Never use it for Kafka itself, which restarts only at its turn in a rolling restart.
   - In check mode, reports a unit that does not exist yet as a change.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]

@@ -9,10 +9,10 @@ import hashlib
 import importlib.util
 import os
 import shutil
-import subprocess
 import sys
 import tempfile
 
+from .._base.programs import run_program
 from .catalogue import ArtifactError
 
 NO_PIP = f"the control node needs pip to download the admin library, but {sys.executable} has none"
@@ -51,12 +51,10 @@ def _download(package: str, path: str, digest: str) -> None:
     work = tempfile.mkdtemp(dir=os.path.dirname(path))
     pip = [sys.executable, "-m", "pip", "download", "--quiet", "--no-deps", "--only-binary=:all:"]
     try:
-        done = subprocess.run(  # noqa: S603
-            [*pip, "--dest", work, package], check=False, capture_output=True, text=True, stdin=subprocess.DEVNULL
-        )
+        done = run_program(*pip, "--dest", work, package)
         got = os.path.join(work, os.path.basename(path))
-        if done.returncode != 0 or not os.path.exists(got):
-            lines = (done.stderr or done.stdout).strip().splitlines() or ["no output"]
+        if done.code != 0 or not os.path.exists(got):
+            lines = done.reason.splitlines() or ["no output"]
             raise ArtifactError(
                 f"{package}: pip on the control node did not download {os.path.basename(path)}: {lines[-1]}. "
                 "Point kafka_artifacts to a mirror or directory that has the file."

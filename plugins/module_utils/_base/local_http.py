@@ -1,15 +1,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Query a program over HTTP (never through a proxy), usually on this host, and read Prometheus text."""
+"""Send HTTP requests to the cluster's own services, never through a proxy, and read Prometheus text.
+
+Downloads do not use this: they need the host's proxy, and are too large to keep in memory.
+"""
 
 from __future__ import annotations
 
 import base64
 import http.client
+import json
 import re
 import ssl
 import urllib.error
 import urllib.request
-from typing import NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 
 from .monitoring_tls import add_identity
 
@@ -28,35 +32,43 @@ class Login(NamedTuple):
     password: str
 
 
-def get_answer(
-    url: str, timeout: float = 10, login: Optional[Login] = None, context: Optional[ssl.SSLContext] = None
-) -> Optional[Answer]:
-    """Return the answer to a GET, or None when nothing answers. For another host, `context` must verify its certificate."""
-    return _ask(urllib.request.Request(url), timeout, login, context)  # noqa: S310 (roles pass http addresses)
-
-
-def send_post(url: str, timeout: float = 10, login: Optional[Login] = None) -> Optional[Answer]:
-    """Return the answer to an empty POST, or None when nothing answers."""
-    return _ask(urllib.request.Request(url, data=b"", method="POST"), timeout, login)  # noqa: S310 (as with get)
-
-
-def _ask(
-    request: urllib.request.Request,
+def send_request(
+    method: str,
+    url: str,
     timeout: float,
+    context: Optional[ssl.SSLContext],
+    login: Optional[Login] = None,
+    body: Any = None,
+) -> Answer:
+    """Send `body` as JSON, and return the answer whatever its status; raise URLError with the `reason` if there is none."""
+    data = None if body is None else json.dumps(body).encode()
+    headers = {} if body is None else {"Content-Type": "application/json"}
+    if login is not None:
+        headers["Authorization"] = "Basic " + base64.b64encode(f"{login.user}:{login.password}".encode()).decode()
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context))
+    try:
+        request = urllib.request.Request(url, data, headers, method=method)  # noqa: S310 (roles pass http or https addresses)
+        try:
+            response = opener.open(request, timeout=timeout)
+        except urllib.error.HTTPError as error:
+            response = error
+        with response:
+            return Answer(response.status, response.read().decode("utf-8", "replace"))
+    except (OSError, ValueError, http.client.HTTPException) as error:
+        raise urllib.error.URLError(getattr(error, "reason", None) or error) from error
+
+
+def get_answer(
+    url: str,
+    timeout: float = 10,
     login: Optional[Login] = None,
     context: Optional[ssl.SSLContext] = None,
+    method: str = "GET",
 ) -> Optional[Answer]:
-    if login is not None:
-        token = base64.b64encode(f"{login.user}:{login.password}".encode()).decode()
-        request.add_header("Authorization", f"Basic {token}")
-    handlers = urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context or _unverified())
-    opener = urllib.request.build_opener(*handlers)
+    """Return the answer, or None when nothing answers. For another host, `context` must verify its certificate."""
     try:
-        with opener.open(request, timeout=timeout) as response:
-            return Answer(response.status, response.read().decode("utf-8", "replace"))
-    except urllib.error.HTTPError as error:
-        return Answer(error.code, error.read().decode("utf-8", "replace"))
-    except (OSError, ValueError, http.client.HTTPException):
+        return send_request(method, url, timeout, context or _unverified(), login)
+    except urllib.error.URLError:
         return None
 
 

@@ -14,9 +14,11 @@ from typing import Any
 
 from .._base.local_http import get_answer
 from .._base.problems import HIDDEN
+from .._base.programs import run_program
 from .._config.secret_values import is_secret
 from .._host import process_state
-from .._host.journal import run_program
+from .._host.journal import read_journal
+from .._host.systemd import DOCTOR_TIMEOUT
 from .._logs import recent
 from .._logs.range import Range, read_range
 from .read_host import read_secrets
@@ -36,7 +38,6 @@ COMMANDS = {
     "routes": ("ip", "route"),
     "failed_units": ("systemctl", "list-units", "--failed", "--no-pager"),
 }
-JOURNAL = ("journalctl", "--quiet", "--no-pager", "--output=short-iso", "--lines=2000")
 ENVIRONMENT = re.compile(r"(?m)^([ \t]*#?[ \t]*(?:Environment|SetCredential\w*)[ \t]*=)(?:.*\\\n)*.*")
 Source = tuple[str, Callable[[], str]]
 
@@ -91,19 +92,21 @@ def list_sources(asked: Mapping[str, Any], since: float) -> Iterator[Source]:
             (f"config/{name}", partial(_read_end, f"{process_state.CONFIG_FOLDER}/{name}")) for name in KAFKA_FILES
         )
     yield from ((f"system/{name}", partial(_read_end, f"/etc/{name}")) for name in ("hosts", "os-release"))
-    yield from ((f"system/{name}.txt", partial(run_program, *words)) for name, words in COMMANDS.items())
+    yield from ((f"system/{name}.txt", partial(_read_output, *words)) for name, words in COMMANDS.items())
     yield from ((f"units/{unit}.service", partial(_show_unit, unit)) for unit in asked["units"])
-    window = f"--since=@{since:.0f}"
+    journal = partial(
+        read_journal, "--output=short-iso", "--lines=2000", f"--since=@{since:.0f}", timeout=DOCTOR_TIMEOUT
+    )
     for unit in (unit for unit in asked["units"] if unit not in PRIVATE_UNITS):
-        yield f"journal/{unit}.log", partial(run_program, *JOURNAL, window, f"--unit={unit}.service")
-    yield "journal/kernel.log", partial(run_program, *JOURNAL, window, "--dmesg", "--priority=warning")
+        yield f"journal/{unit}.log", partial(journal, f"--unit={unit}.service")
+    yield "journal/kernel.log", partial(journal, "--dmesg", "--priority=warning")
     if asked["node"]:
         yield "logs/gc.log", partial(_read_end, os.path.join(asked["node"]["log_dir"], "gc.log"))
     yield from ((f"metrics/{name}.txt", partial(_scrape, port)) for name, port in asked["metrics"].items())
 
 
 def _describe_config(folder: str, secrets: list[str]) -> str:
-    """Return the properties and JVM options as parsed, because a secret may span lines of the files, or stand in a comment."""
+    """Return the properties and JVM options as parsed, because a secret may span lines of the files, or appear in a comment."""
     found = process_state.read_files(folder, reveal=True)
     properties = {
         key: HIDDEN if key in secrets or is_secret(key, (value,), None) else value
@@ -122,8 +125,12 @@ def _read_end(path: str, most_bytes: int = 256 << 10) -> str:
     return (data.partition(b"\n")[2] if start else data).decode("utf-8", "replace")
 
 
+def _read_output(*words: str) -> str:
+    return run_program(*words, timeout=DOCTOR_TIMEOUT).out
+
+
 def _show_unit(unit: str) -> str:
-    return ENVIRONMENT.sub(rf"\1{HIDDEN}", run_program("systemctl", "cat", "--no-pager", "--", f"{unit}.service"))
+    return ENVIRONMENT.sub(rf"\1{HIDDEN}", _read_output("systemctl", "cat", "--no-pager", "--", f"{unit}.service"))
 
 
 def _scrape(port: int) -> str:

@@ -19,7 +19,7 @@ from .._admin.node import AT_ONCE, LIBRARY, AdminError, AdminNode, LibraryError
 from .._base.endpoint import Endpoint
 from .._base.identity import NODE_FILE
 from .._canary.result import read_round
-from .._host import journal, process_state
+from .._host import journal, process_state, systemd
 from .._host.certificate import find_expiry, read_certificate
 from .._host.hold import CONTROLLER, read_hold
 from .._host.info import find_container, read_text
@@ -110,7 +110,7 @@ def read_secrets(names: list[str]) -> set[str]:
 
 def read_units(asked: Questions) -> dict[str, dict[str, Any]]:
     """Return the units, each with its last failure if no person has started or stopped it since."""
-    units = journal.read_units(asked["units"])
+    units = systemd.read_units(asked["units"])
     failed = {name for name, unit in units.items() if unit["restarts"] or unit["result"] not in ("success", "")}
     return {
         name: {**unit, "end": journal.read_last_end(name) if name in failed else None} for name, unit in units.items()
@@ -263,7 +263,7 @@ def read_logs(asked: Questions) -> dict[str, Any]:
 
 
 def _find_pid() -> int:
-    return int(journal.read_units(["kafka"])["kafka"]["pid"])
+    return int(systemd.read_units(["kafka"])["kafka"]["pid"])
 
 
 def ask_exporter(asked: Questions) -> dict[str, Any]:

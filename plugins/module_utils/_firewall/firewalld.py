@@ -9,10 +9,10 @@ from collections.abc import Callable, Iterable, Iterator
 from ipaddress import ip_network
 from itertools import groupby
 
+from .._base.programs import run_program
 from .._host.hardening import is_active
 from .._host.info import read_text
-from .._host.packages import run_program
-from .rules import LAST_PORT, Entry, Firewall, FirewallError, Rule, Zone, parse_network, show_network
+from .rules import LAST_PORT, TIMEOUT, Entry, Firewall, FirewallError, Rule, Zone, parse_network, show_network
 
 NAME = "firewalld"
 # Each has its own rules: those in force, and those for the next start.
@@ -30,12 +30,12 @@ UNRELATED = re.compile(r" (icmp-block|icmp-type|masquerade|forward-port|source-p
 Ports = list[tuple[int, int, str]]
 
 
-def run_command(*arguments: str) -> str:
+def run_firewall_cmd(*arguments: str) -> str:
     """Return what firewall-cmd prints."""
-    code, output = run_program("firewall-cmd", *arguments)
-    if code:
-        raise FirewallError(f"firewall-cmd {' '.join(arguments[:3])}: {' '.join(output.split())}")
-    return output
+    done = run_program("firewall-cmd", *arguments, timeout=TIMEOUT)
+    if done.code:
+        raise FirewallError(f"firewall-cmd {' '.join(arguments[:3])}: {' '.join(done.text.split())}")
+    return done.text
 
 
 def is_running() -> bool:
@@ -45,8 +45,8 @@ def is_running() -> bool:
 
 def read_rules(store: tuple[str, ...] = ()) -> Firewall:
     """Return the zones of one store. The permanent ones are read only for our own rules."""
-    default = "" if store else run_command("--get-default-zone").strip()
-    return Firewall(NAME, list(parse_zones(run_command(*store, "--list-all-zones"), read_service)), default)
+    default = "" if store else run_firewall_cmd("--get-default-zone").strip()
+    return Firewall(NAME, list(parse_zones(run_firewall_cmd(*store, "--list-all-zones"), read_service)), default)
 
 
 def parse_ports(ports: str, protocol: str) -> Ports:
@@ -126,4 +126,4 @@ def change_rules(store: tuple[str, ...], entries: Iterable[Entry], add: bool) ->
     """Add or remove rules of ours in one store."""
     option = "--add-rich-rule" if add else "--remove-rich-rule"
     for zone, own in groupby(sorted(entries), key=lambda entry: entry.zone):
-        run_command(*store, f"--zone={zone}", *(f"{option}={format_rule(entry)}" for entry in own))
+        run_firewall_cmd(*store, f"--zone={zone}", *(f"{option}={format_rule(entry)}" for entry in own))

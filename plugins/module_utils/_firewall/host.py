@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import subprocess
 from collections.abc import Iterable
 from dataclasses import asdict
 from ipaddress import IPv6Address, ip_network
@@ -52,6 +51,6 @@ def report_firewalls(sources: Iterable[str]) -> dict[str, Any]:
     """Return the firewalls that are `running`, with `routes` and `sources`; or the `error` of one. Nothing if none runs."""
     try:
         running = [asdict(kind.read_rules()) for kind in KINDS if kind.is_running()]
-    except (FirewallError, OSError, subprocess.TimeoutExpired) as problem:
+    except (FirewallError, OSError) as problem:
         return {"error": str(problem)}
     return {"running": running, "routes": read_routes(), "sources": resolve_sources(sources)} if running else {}

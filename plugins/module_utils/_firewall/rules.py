@@ -14,6 +14,8 @@ Routes = Sequence[Sequence[str]]
 """Pairs of a network and the interface that leads there."""
 # The zones of firewalld that are made for sources to keep out.
 BLOCKLISTS = ("block", "drop")
+# Seconds that one call of ufw or firewall-cmd may take.
+TIMEOUT = 300
 LAST_PORT = 65535
 
 

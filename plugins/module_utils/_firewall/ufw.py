@@ -8,9 +8,9 @@ import os
 import re
 from collections.abc import Iterable, Iterator
 
+from .._base.programs import run_program
 from .._host.info import parse_assignments, read_text
-from .._host.packages import run_program
-from .rules import LAST_PORT, Entry, Firewall, FirewallError, Rule, Zone, parse_network, show_network
+from .rules import LAST_PORT, TIMEOUT, Entry, Firewall, FirewallError, Rule, Zone, parse_network, show_network
 
 NAME = "ufw"
 PROGRAM = "/usr/sbin/ufw"
@@ -23,18 +23,18 @@ TUPLE = re.compile(
 )
 
 
-def run_command(*arguments: str) -> str:
+def run_ufw(*arguments: str) -> str:
     """Return what ufw prints."""
-    code, output = run_program(PROGRAM, *arguments)
-    if code:
-        raise FirewallError(f"ufw {' '.join(arguments)}: {' '.join(output.split())}")
-    return output
+    done = run_program(PROGRAM, *arguments, timeout=TIMEOUT)
+    if done.code:
+        raise FirewallError(f"ufw {' '.join(arguments)}: {' '.join(done.text.split())}")
+    return done.text
 
 
 def is_running() -> bool:
     """Return whether ufw filters."""
     enabled = parse_assignments(read_text("/etc/ufw/ufw.conf")).get("ENABLED", "").lower() == "yes"
-    return enabled and os.path.exists(PROGRAM) and "Status: active" in run_command("status")
+    return enabled and os.path.exists(PROGRAM) and "Status: active" in run_ufw("status")
 
 
 def read_rules(_store: tuple[str, ...] = ()) -> Firewall:
@@ -83,4 +83,4 @@ def change_rules(_store: tuple[str, ...], entries: Iterable[Entry], add: bool) -
             "port",
             str(entry.port),
         )
-        run_command(*((*rule, "comment", COMMENT) if add else ("delete", *rule)))
+        run_ufw(*((*rule, "comment", COMMENT) if add else ("delete", *rule)))

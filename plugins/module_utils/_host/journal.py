@@ -1,22 +1,18 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Read the state of systemd units, and from the journal how their processes ended. Changes nothing."""
+"""Read the journal: what a unit has logged, and how its processes ended. Changes nothing."""
 
 from __future__ import annotations
 
 import json
 import re
-import subprocess
 import time
-from collections.abc import Sequence
 from typing import Any, Optional
 
-from .info import is_masked, parse_assignments
+from .._base.programs import run_program
+from .systemd import DOCTOR_TIMEOUT
 
-SECONDS = 10
-PROPERTIES = (
-    "Id,LoadState,ActiveState,SubState,Result,MainPID,NRestarts,MemoryMax,MemoryLimit,StateChangeTimestampMonotonic"
-)
+CURSOR = "-- cursor: "
 # systemd's own messages about a unit.
 EXITED = re.compile(r"Main process exited, code=(\w+), status=(\S+)")
 OUT_OF_MEMORY = re.compile(r"OOM killer|oom-kill")
@@ -29,45 +25,26 @@ KERNEL_TROUBLE = re.compile(
 EMPTY_DRIVE = re.compile(r"\bdev(?:ice)? (?:fd|sr)\d+\b")
 
 
-def run_program(*words: str) -> str:
-    """Return the output of a program; raise OSError if it is missing or takes too long."""
-    try:
-        done = subprocess.run(words, capture_output=True, timeout=SECONDS, check=False)  # noqa: S603 (no shell)
-    except subprocess.TimeoutExpired as problem:
-        raise OSError(f"{words[0]} did not answer within {SECONDS} s") from problem
-    return done.stdout.decode("utf-8", "replace")
+def read_journal(*options: str, timeout: Optional[float] = None) -> str:
+    """Return what journalctl prints with these options, which is nothing if the journal is not readable."""
+    return run_program("journalctl", "--quiet", *options, timeout=timeout).out
 
 
-def read_units(names: Sequence[str]) -> dict[str, dict[str, Any]]:
-    """Return the state of units by name; raise OSError if systemd does not answer."""
-    if not names:
-        return {}
-    output = run_program("systemctl", "show", f"--property={PROPERTIES}", "--", *(f"{name}.service" for name in names))
-    blocks = [parse_assignments(block) for block in output.strip().split("\n\n") if block]
-    if len(blocks) != len(names):
-        raise OSError("systemctl did not report the units")
-    return {name: _describe_unit(block) for name, block in zip(names, blocks)}
+def read_messages(unit: str, selection: str = "--lines=8") -> str:
+    """Return messages of a unit without their timestamps; by default the last ones, to explain a failure."""
+    return read_journal(f"--unit={unit}", selection, "--output=cat").strip()
 
 
-def _describe_unit(unit: dict[str, str]) -> dict[str, Any]:
-    limits = [int(unit[name]) for name in ("MemoryMax", "MemoryLimit") if unit.get(name, "").isdecimal()]
-    changed = int(unit.get("StateChangeTimestampMonotonic") or 0)
-    return {
-        "exists": unit["LoadState"] != "not-found",
-        "masked": is_masked(unit["Id"], unit["LoadState"]),
-        "state": f"{unit['ActiveState']} {unit['SubState']}",
-        "result": unit.get("Result", ""),
-        "pid": int(unit.get("MainPID") or 0),
-        "restarts": int(unit.get("NRestarts") or 0),
-        "seconds": max(int(time.monotonic() - changed / 1e6), 0) if changed else None,
-        "memory_limit": min(limits, default=0),
-    }
+def read_cursor() -> str:
+    """Return the current end of the journal for --after-cursor; empty if the journal is not readable."""
+    lines = read_journal("--lines=0", "--show-cursor").splitlines()
+    return next((line[len(CURSOR) :] for line in lines if line.startswith(CURSOR)), "")
 
 
 def read_entries(count: int, *selection: str) -> list[tuple[float, str]]:
     """Return time and text of the newest entries of the journal, oldest first."""
-    text = run_program(
-        "journalctl", "--quiet", "--output=json", "--output-fields=MESSAGE", f"--lines={count}", *selection
+    text = read_journal(
+        "--output=json", "--output-fields=MESSAGE", f"--lines={count}", *selection, timeout=DOCTOR_TIMEOUT
     )
     entries = [json.loads(line) for line in text.split("\n") if line.startswith("{") and line.endswith("}")]
     # A message that is not text is a list of bytes.
@@ -79,7 +56,7 @@ def read_entries(count: int, *selection: str) -> list[tuple[float, str]]:
 
 
 def read_last_end(name: str) -> Optional[dict[str, Any]]:
-    """Return how a unit's process last failed, with the last lines that it printed; None if the journal has no such end."""
+    """Return how a unit's process last failed, with the last lines that it printed; None if the journal shows no failure."""
     entries = read_entries(60, "_PID=1", f"UNIT={name}.service")
     ends = [(moment, found) for moment, text in entries if (found := EXITED.search(text))]
     if not ends:

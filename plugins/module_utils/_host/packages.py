@@ -6,12 +6,12 @@ from __future__ import annotations
 
 import os
 import re
-import subprocess
 import tempfile
 from collections.abc import Sequence
 from fnmatch import fnmatchcase
 from typing import Any
 
+from .._base.programs import Finished, run_program
 from .._files.directories import OPEN, make_directory
 from .operating_systems import DNF
 
@@ -20,7 +20,7 @@ INSTALLED = ("i", "W", "t")
 FORMAT = "${db:Status-Abbrev}\\t${Package}\\t${Version}\\n"
 PATIENCE = 300
 SIMULATE = ("apt-get", "--simulate", "--no-install-recommends")
-# Other programs hook into an update of the lists, and would take it for one of the system's own.
+# Other programs hook into apt-get update, and would mistake ours for an update of the system's lists.
 OWN_LISTS = """\
 #clear APT::Update::Pre-Invoke;
 #clear APT::Update::Post-Invoke;
@@ -35,13 +35,8 @@ DNF_UNKNOWN = re.compile(r"^No match for argument: (\S+)", re.MULTILINE)
 APT_ERROR = re.compile("^(?:E: |W: Failed)(.*)", re.MULTILINE)
 
 
-def run_program(*command: str) -> tuple[int, str]:
-    """Return the exit code of a program, and all that it has printed, in English."""
-    environment = {**os.environ, "LC_ALL": "C.UTF-8", "LANGUAGE": "C"}
-    done = subprocess.run(  # noqa: S603
-        command, stdin=subprocess.DEVNULL, capture_output=True, env=environment, timeout=PATIENCE, check=False
-    )
-    return done.returncode, (done.stdout + done.stderr).decode(errors="replace")
+def _run(*command: str) -> Finished:
+    return run_program(*command, timeout=PATIENCE)
 
 
 def find_missing(manager: str, names: Sequence[str]) -> list[str]:
@@ -58,8 +53,8 @@ def find_missing(manager: str, names: Sequence[str]) -> list[str]:
 
 def read_debs(names: Sequence[str]) -> dict[str, list[str]]:
     """Return the versions of those packages that are installed."""
-    # It ends with an error if it does not know one of them, and lists the others.
-    _code, output = run_program("dpkg-query", "--show", f"--showformat={FORMAT}", "--", *names)
+    # dpkg-query fails if one of the names is unknown, but still lists the others.
+    output = _run("dpkg-query", "--show", f"--showformat={FORMAT}", "--", *names).text
     found = (line.split("\t") for line in output.splitlines() if line.count("\t") == 2)
     return {name: [version] for status, name, version in found if status[1:2] in INSTALLED}
 
@@ -68,8 +63,8 @@ def read_rpms(names: Sequence[str]) -> dict[str, list[str]]:
     """Return the versions of what provides each name, with and without release: dnf installs that, whatever it is called."""
     found = {}
     for name in names:
-        code, output = run_program("rpm", "--query", "--queryformat=%{VERSION} %{EVR} ", "--whatprovides", "--", name)
-        found[name] = [] if code else output.split()
+        done = _run("rpm", "--query", "--queryformat=%{VERSION} %{EVR} ", "--whatprovides", "--", name)
+        found[name] = [] if done.code else done.text.split()
     return found
 
 
@@ -86,14 +81,14 @@ def ask_manager(manager: str, names: Sequence[str]) -> dict[str, Any]:
     answer: dict[str, Any] = {"unknown": [], "error": "", "unasked": ""}
     try:
         return {**answer, **((ask_dnf if manager == DNF else ask_apt)(names) if names else {})}
-    except subprocess.TimeoutExpired:
-        return {**answer, "unasked": f"{manager} has not answered within {PATIENCE} s"}
+    except TimeoutError:
+        return {**answer, "unasked": f"{manager} did not answer within {PATIENCE} s"}
 
 
 def ask_dnf(names: Sequence[str]) -> dict[str, Any]:
     """Let dnf plan the installation, and answer no."""
     options = ("--assumeno", "--setopt=install_weak_deps=False", "--setopt=strict=True")
-    _code, output = run_program("dnf", "install", *options, "--", *map(spell_for_dnf, names))
+    output = _run("dnf", "install", *options, "--", *map(spell_for_dnf, names)).text
     unknown = [name for name in names if spell_for_dnf(name) in DNF_UNKNOWN.findall(output)]
     if unknown or DNF_WOULD.search(output):
         return {"unknown": unknown}
@@ -101,8 +96,8 @@ def ask_dnf(names: Sequence[str]) -> dict[str, Any]:
 
 
 def ask_apt(names: Sequence[str]) -> dict[str, Any]:
-    """Let apt simulate the installation. The host's lists may be old or empty, so a no counts only with fresh ones, kept apart."""
-    if not run_program(*SIMULATE, "-o", "Dir::Cache::pkgcache=", "install", "--", *names)[0]:
+    """Let apt simulate the installation. The host's lists may be old or empty, so a failure is checked with fresh, temporary lists."""
+    if not _run(*SIMULATE, "-o", "Dir::Cache::pkgcache=", "install", "--", *names).code:
         return {}
     with tempfile.TemporaryDirectory() as folder:
         os.chmod(folder, OPEN)  # apt downloads as its own user
@@ -110,15 +105,15 @@ def ask_apt(names: Sequence[str]) -> dict[str, Any]:
         with open(f"{folder}/apt.conf", "w", encoding="utf-8") as stream:
             stream.write(OWN_LISTS.format(folder=folder))
         own = f"--config-file={folder}/apt.conf"
-        _code, updated = run_program("apt-get", own, "update")
-        code, output = run_program(*SIMULATE, own, "install", "--", *names)
-    if not code:
+        updated = _run("apt-get", own, "update").text
+        done = _run(*SIMULATE, own, "install", "--", *names)
+    if not done.code:
         return {}
     if failures := APT_ERROR.findall(updated):
         return {"error": f"the package lists cannot be updated: {failures[0].removeprefix(' to fetch').strip()}"}
-    errors = APT_ERROR.findall(output)
+    errors = APT_ERROR.findall(done.text)
     lacking = " ".join(
         line for line in errors if re.search("Unable to locate|no installation candidate|not found", line)
     )
     unknown = [name for name in names if name.partition("=")[0] in re.split("[ ']", lacking)]
-    return {"unknown": unknown} if unknown else {"error": " ".join(errors) or " ".join(output.split())}
+    return {"unknown": unknown} if unknown else {"error": " ".join(errors) or " ".join(done.text.split())}

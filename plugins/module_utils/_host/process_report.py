@@ -12,9 +12,10 @@ from ansible.module_utils.basic import AnsibleModule
 
 from . import process_state as _loaded_state
 from .hold import read_hold
-from .info import parse_assignments, read_text
+from .info import read_text
 from .installation import OWN_OPTIONS, describe_process, find_processes
 from .restart_requests import find_served, read_marks, read_requests
+from .systemd import show_unit
 
 SHOWN = (
     "ActiveState,MainPID,NRestarts,InvocationID,ExecMainStartTimestampMonotonic,"
@@ -24,16 +25,13 @@ LOG4J = "log4j.properties"
 LOADED = ("properties", "jvm_options", "log_config", "java", "kafka", "files")
 
 
-def show_unit(module: AnsibleModule) -> dict[str, str]:
+def read_unit(module: AnsibleModule) -> dict[str, str]:
     """Return the unit's properties in systemd; empty without systemd."""
-    systemctl = module.get_bin_path("systemctl")
-    if not systemctl:
+    try:
+        return show_unit(module.params["unit"], SHOWN, check=True) if module.get_bin_path("systemctl") else {}
+    except OSError as problem:
+        module.fail_json(msg=str(problem))
         return {}
-    unit = module.params["unit"]
-    code, out, err = module.run_command([systemctl, "show", unit, f"--property={SHOWN}"])
-    if code != 0:
-        module.fail_json(msg=f"systemctl show {unit}: {err.strip() or out.strip()}")
-    return parse_assignments(out)
 
 
 def why_unknown(running: bool, loaded: dict[str, Any], invocation: str) -> str:
@@ -63,7 +61,7 @@ def report_process(
     module: AnsibleModule, copies: str, folder: str, secrets: Collection[str] = (), reveal: bool = False
 ) -> dict[str, Any]:
     """Read the unit in the option `unit`, the `copies` from its start, and the files in `folder` that its next start would load."""
-    state = show_unit(module)
+    state = read_unit(module)
     # A node that runs as a controller only has to be started like a stopped one.
     pid = 0 if read_hold() else int(state.get("MainPID") or 0)
     monotonic = int(state.get("ExecMainStartTimestampMonotonic") or 0)

@@ -4,13 +4,12 @@
 
 from __future__ import annotations
 
-import base64
 import json
 import ssl
-import urllib.error
-import urllib.request
 from collections.abc import Mapping
 from typing import Any, Optional
+
+from .._base.local_http import Login, send_request
 
 # Defaults that the server adds to a template, or that a template may omit.
 DEFAULTS: dict[str, Any] = {"composed_of": [], "_meta": {}, "ignore_missing_component_templates": []}
@@ -41,8 +40,8 @@ class Search:
     def __init__(self, urls: list[str], user: str, password: str, ca_file: str, timeout: float) -> None:
         """Remember the servers and the credentials."""
         self.url = ""
-        self._urls, self._user, self._password, self._timeout = urls, user, password, timeout
-        self._ca_file = ca_file
+        self._urls, self._user, self._ca_file, self._timeout = urls, user, ca_file, timeout
+        self._login = Login(user, password) if user else None
 
     def template(self, name: str) -> Optional[dict[str, Any]]:
         """Return an index template, or None if it does not exist."""
@@ -70,10 +69,9 @@ class Search:
         silent = []
         for url in [self.url] if self.url else self._urls:
             try:
-                status, answer = self._request(method, url.rstrip("/") + path, body)
-            except ssl.SSLCertVerificationError as error:
-                raise SearchRefusedError(_distrust(url, error.verify_message)) from error
-            except (OSError, ValueError) as error:
+                context = make_context(self._ca_file) if url.startswith("https:") else None
+                status, text = send_request(method, url.rstrip("/") + path, self._timeout, context, self._login, body)
+            except OSError as error:
                 reason = getattr(error, "reason", error)
                 if isinstance(reason, ssl.SSLCertVerificationError):
                     raise SearchRefusedError(_distrust(url, reason.verify_message)) from error
@@ -82,7 +80,7 @@ class Search:
             self.url = url
             if status in (401, 403):
                 raise SearchRefusedError(self._unwelcome(status))
-            return status, answer
+            return status, _parsed(text)
         raise UnreachableError(f"No search server answered: {', '.join(silent)}.")
 
     def _unwelcome(self, status: int) -> str:
@@ -95,29 +93,12 @@ class Search:
             "and to create documents and data streams under logs-kafka.*."
         )
 
-    def _request(self, method: str, url: str, body: Optional[Mapping[str, Any]]) -> tuple[int, Any]:
-        request = urllib.request.Request(url, method=method)  # noqa: S310 (the inventory check lets http and https pass only)
-        if self._user:
-            token = base64.b64encode(f"{self._user}:{self._password}".encode()).decode()
-            request.add_header("Authorization", f"Basic {token}")
-        if body is not None:
-            request.data = json.dumps(body).encode()
-            request.add_header("Content-Type", "application/json")
-        handlers: list[urllib.request.BaseHandler] = [urllib.request.ProxyHandler({})]
-        if url.startswith("https:"):
-            context = make_context(self._ca_file)
-            handlers.append(urllib.request.HTTPSHandler(context=context))
-        try:
-            with urllib.request.build_opener(*handlers).open(request, timeout=self._timeout) as response:
-                return response.status, _parsed(response.read())
-        except urllib.error.HTTPError as error:
-            return error.code, _parsed(error.read())
-
 
 def make_context(ca_file: str) -> ssl.SSLContext:
-    """Return what verifies a server. By default, Python 3.13 refuses a CA without a key usage, as Elasticsearch made them until 2025."""
+    """Return a context that verifies a server."""
     context = ssl.create_default_context(cafile=ca_file or None)
     if ca_file:
+        # By default, Python 3.13 rejects a CA without a key usage, and Elasticsearch created such CAs until 2025.
         context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     return context
 
@@ -126,11 +107,11 @@ def _distrust(url: str, why: str) -> str:
     return f"The certificate of {url} is not trusted: {why}. Set log_shipper_ca to the CA's certificate."
 
 
-def _parsed(data: bytes) -> Any:
+def _parsed(text: str) -> Any:
     try:
-        return json.loads(data)
+        return json.loads(text)
     except ValueError:
-        return data.decode("utf-8", "replace")[:300]
+        return text[:300]
 
 
 def _reason(answer: Any) -> str:

@@ -4,15 +4,15 @@
 
 from __future__ import annotations
 
-import http.client
 import json
-import urllib.error
-import urllib.request
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta, timezone
+from http.client import responses
 from typing import Any, Optional
+from urllib.error import URLError
 
+from .._base.local_http import send_request
 from .._base.monitoring_tls import make_context
 
 # Alerts that planned work never explains: partitions without a leader or without enough replicas, lost data, no controller, dead disks.
@@ -112,21 +112,12 @@ class Alertmanager:
         self._call("DELETE", f"/silence/{identity}")
 
     def _call(self, method: str, path: str, body: Optional[dict[str, Any]] = None) -> Any:
-        data = None if body is None else json.dumps(body).encode()
-        request = urllib.request.Request(  # noqa: S310 (the addresses come from the inventory)
-            self.url + API + path, data, {"Content-Type": "application/json"}, method=method
-        )
-        handlers = urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=make_context())
-        opener = urllib.request.build_opener(*handlers)
         try:
-            with opener.open(request, timeout=TIMEOUT) as answer:
-                status, text = answer.status, answer.read().decode("utf-8", "replace")
-        except urllib.error.HTTPError as error:
-            message = error.read().decode("utf-8", "replace").strip()
-            raise AlertmanagerError(f"{self.url} returned {error.code}: {message or error.reason}") from error
-        except (OSError, ValueError, http.client.HTTPException) as error:
-            reason = getattr(error, "reason", None) or error
-            raise AlertmanagerError(f"{self.url} did not answer: {reason}") from error
+            status, text = send_request(method, self.url + API + path, TIMEOUT, make_context(), body=body)
+        except URLError as error:
+            raise AlertmanagerError(f"{self.url} did not answer: {error.reason}") from error
+        if status >= 300:
+            raise AlertmanagerError(f"{self.url} returned {status}: {text.strip() or responses.get(status, 'no text')}")
         try:
             return json.loads(text) if text else None
         except ValueError as error:

@@ -12,6 +12,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.addresses import ip_of
+from .._base.programs import run_program
 from .._files.atomic import replace_file
 from .._host.certificate import read_certificate
 
@@ -43,10 +44,10 @@ def request_certificate(module: AnsibleModule, path: str, subject: str, names: I
     extensions = [f"subjectAltName={','.join(map(_format_name, names))}", "extendedKeyUsage=serverAuth,clientAuth"]
     wanted = [word for extension in extensions for word in ("-addext", extension)] if names else []
     command = [module.get_bin_path("openssl", required=True), "req", "-new", *source, "-subj", subject, *wanted]
-    code, out, err = module.run_command(command, umask=SECRET_UMASK)
-    if code != 0:
-        module.fail_json(msg=f"openssl could not create a key for {path}: {err.strip()}")
-    return str(out)
+    done = run_program(*command, umask=SECRET_UMASK)
+    if done.code:
+        module.fail_json(msg=f"openssl could not create a key for {path}: {done.err.strip()}")
+    return done.out
 
 
 def _format_name(name: str) -> str:

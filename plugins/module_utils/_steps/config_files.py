@@ -9,9 +9,9 @@ import json
 import os
 import pwd
 import re
+import shlex
 import shutil
 import stat
-import subprocess
 import tempfile
 from collections.abc import Callable
 from dataclasses import replace
@@ -19,6 +19,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from .._base.programs import run_program
 from .._files import directories
 from .._files.atomic import owner_ids, replace_file
 from .._files.compare import Difference, compare_file, read_bytes, read_text
@@ -150,10 +151,12 @@ def _name(look_up: Callable[[int], Any], number: int) -> str:
 def validate_file(module: AnsibleModule, entry: dict[str, Any]) -> None:
     """Run the product's own checker on the new text, and fail if it reports an error."""
     path = write_temporary(module, desired_content(entry))
-    code, out, err = module.run_command(entry["validate"].replace("%s", path))
+    words = shlex.split(entry["validate"].replace("%s", path))
+    # As in the option `validate` of Ansible's own modules, ~ and environment variables are expanded.
+    done = run_program(*(os.path.expanduser(os.path.expandvars(word)) for word in words))
     os.unlink(path)
-    if code != 0:
-        message = hide_quoted((out + err).strip(), entry["content"] or "").replace(path, entry["path"])
+    if done.code:
+        message = hide_quoted(done.text.strip(), entry["content"] or "").replace(path, entry["path"])
         refused = f"`{entry['validate']}` rejected the new text; nothing was written"
         module.fail_json(msg=f"{entry['path']}: {refused}. {message}")
 
@@ -163,7 +166,7 @@ def check_needs(module: AnsibleModule, entry: dict[str, Any]) -> None:
     missing = [path for path in entry["needs"] if not can_read(entry["read_by"], path)]
     if missing:
         module.fail_json(
-            msg=f"{entry['path']}: names {', '.join(missing)}, which {entry['read_by'] or 'the program'} cannot read; "
+            msg=f"{entry['path']} refers to {', '.join(missing)}, which {entry['read_by'] or 'the program'} cannot read; "
             "nothing was written. Put each file on this host and let that user read it, or correct its path."
         )
 
@@ -177,9 +180,7 @@ def can_read(user: str | None, path: str) -> bool:
     if account is None or os.geteuid() != 0 or not os.path.isfile(path):
         return os.path.isfile(path)
     groups = os.getgrouplist(account.pw_name, account.pw_gid)
-    command = ["test", "-r", path]
-    done = subprocess.run(command, user=account.pw_uid, group=account.pw_gid, extra_groups=groups, check=False)  # noqa: S603
-    return done.returncode == 0
+    return not run_program("test", "-r", path, user=account.pw_uid, group=account.pw_gid, extra_groups=groups).code
 
 
 def checker_is_there(entry: dict[str, Any]) -> bool:

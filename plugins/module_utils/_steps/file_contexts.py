@@ -8,6 +8,7 @@ import re
 
 from ansible.module_utils.basic import AnsibleModule
 
+from .._base.programs import run_program
 from .step import Result
 
 ARGUMENTS = {"types": {"type": "dict", "required": True}}
@@ -21,17 +22,14 @@ def make_pattern(directory: str) -> str:
 
 
 def run_tool(module: AnsibleModule, *command: str) -> str:
-    """Return what a tool of SELinux prints; fail with its error."""
-    code, out, err = module.run_command([module.get_bin_path(command[0], required=True), *command[1:]])
-    if code:
-        module.fail_json(msg=f"{' '.join(command)}: {' '.join((err or out).split())}")
-    return str(out)
+    """Return what an SELinux tool prints. The tools are in /usr/sbin, which may not be on the PATH."""
+    return run_program(module.get_bin_path(command[0], required=True), *command[1:], check=True).out
 
 
 def set_contexts(module: AnsibleModule) -> Result:
     """Add the missing rules, and relabel what has another type. A rule of the administrator for the same directory stays."""
     types: dict[str, str] = module.params["types"]
-    # In check mode, the step that installs it has not run.
+    # In check mode, the step that installs semanage has not run.
     is_ready = not module.check_mode or module.get_bin_path("semanage")
     listed = run_tool(module, "semanage", "fcontext", "--list", "--locallist") if is_ready else ""
     known = dict(CONTEXT.findall(listed))

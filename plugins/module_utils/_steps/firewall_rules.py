@@ -1,10 +1,9 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Make the collection's own rules in each running firewall those that are wanted. No other rule is touched."""
+"""Bring the collection's own rules in each running firewall to the desired state. No other rule is touched."""
 
 from __future__ import annotations
 
-import subprocess
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -70,7 +69,7 @@ def settle_firewall(kind: Any, params: Mapping[str, Any], check_mode: bool) -> t
     # Any rule for a single address may be that of a name that cannot be resolved just now.
     unsure, used = not all(sources.values()), find_used(params)
     kept = {entry for entry in stale if entry.port in used or (unsure and "/" not in show_network(entry.source))}
-    # A rule that the inventory has replaced still lets those in whom its successor is meant for.
+    # Until its replacement is added, an outdated rule is what lets the intended hosts in.
     lacking = {entry.port for store, own in stores.items() for entry in wanted - own - missing[store]}
     postponed = {entry for entry in stale - kept if params["needs_successors"] and entry.port in lacking}
     closing = stale - kept - postponed if params["close"] else set()
@@ -88,7 +87,7 @@ def settle_rules(module: AnsibleModule) -> Result:
     """Add and remove our rules; nothing happens where no firewall runs."""
     try:
         results = [settle_firewall(kind, module.params, module.check_mode) for kind in KINDS if kind.is_running()]
-    except (FirewallError, subprocess.TimeoutExpired) as problem:
+    except (FirewallError, TimeoutError) as problem:
         module.fail_json(msg=f"{problem}. Repair the firewall, and run again.")
     actions = [line for done, _waiting, _warnings in results for line in done]
     held = [line for _done, waiting, _warnings in results for line in waiting]

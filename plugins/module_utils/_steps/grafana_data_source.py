@@ -5,12 +5,12 @@
 from __future__ import annotations
 
 import json
-import time
 from typing import Any, NamedTuple, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base import local_http as _local_http
+from .._base.waiting import Wait
 
 ARGUMENTS: dict[str, Any] = {
     "url": {"type": "str", "required": True},
@@ -88,11 +88,8 @@ def read_health(module: AnsibleModule) -> Health:
 
 def check_data_source(module: AnsibleModule) -> dict[str, Any]:
     """Wait until the data source works, and return the module's result."""
-    deadline = time.monotonic() + (0 if module.check_mode else module.params["timeout"])
-    health = read_health(module)
-    while not health.healthy and time.monotonic() < deadline:
-        time.sleep(1)
-        health = read_health(module)
+    wait = Wait(0 if module.check_mode else module.params["timeout"], pause=1)
+    health = wait.poll(lambda: read_health(module), until=lambda health: health.healthy)
     if module.params["require"] and not (health.healthy or module.check_mode):
         module.fail_json(msg=health.message, healthy=False)
     return {"changed": False, "healthy": health.healthy, "msg": health.message}

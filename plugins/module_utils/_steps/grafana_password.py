@@ -6,12 +6,13 @@ from __future__ import annotations
 
 import os
 import re
-import time
 from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base import local_http as _local_http
+from .._base.programs import run_program
+from .._base.waiting import Wait
 from .._files.atomic import replace_file
 from .._files.compare import read_bytes
 
@@ -34,14 +35,11 @@ ERROR = re.compile(r"^Error:\W*(.+)", re.MULTILINE)
 def log_in(module: AnsibleModule, timeout: float) -> Optional[int]:
     """Log in, waiting for Grafana to answer; return the status, or None if it does not answer."""
     credentials = _local_http.Login(module.params["user"], module.params["password"])
-    deadline = time.monotonic() + timeout
-    while True:
-        answer = _local_http.get_answer(f"{module.params['url'].rstrip('/')}/api/user", login=credentials)
-        if answer is not None and answer.status < 500:
-            return answer.status
-        if time.monotonic() > deadline:
-            return None if answer is None else answer.status
-        time.sleep(0.5)
+    answer = Wait(timeout).poll(
+        lambda: _local_http.get_answer(f"{module.params['url'].rstrip('/')}/api/user", login=credentials),
+        until=lambda answer: answer is not None and answer.status < 500,
+    )
+    return None if answer is None else answer.status
 
 
 def find_error(output: str) -> str:
@@ -56,9 +54,9 @@ def reset_password(module: AnsibleModule) -> None:
     home, config = module.params["home"], module.params["config"]
     command = ["runuser", "-u", module.params["run_as"], "--", os.path.join(home, "bin", "grafana"), "cli"]
     command += ["--homepath", home, "--config", config, "admin", "reset-admin-password", "--password-from-stdin"]
-    code, out, err = module.run_command(command, data=module.params["password"], binary_data=True, cwd=home)
-    if code != 0:
-        reason = find_error(f"{out}\n{err}").replace(module.params["password"], "********")
+    done = run_program(*command, data=module.params["password"], cwd=home)
+    if done.code:
+        reason = find_error(f"{done.out}\n{done.err}").replace(module.params["password"], "********")
         module.fail_json(msg=f"Grafana rejected the administrator's password: {reason}")
 
 

@@ -4,12 +4,12 @@
 from __future__ import annotations
 
 import os
-import time
 from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base import local_http as _local_http
+from .._base.waiting import Wait
 from .._files.atomic import replace_file
 from .._files.directories import make_directory
 from .._monitoring import jmx_rules as _jmx_rules
@@ -39,14 +39,12 @@ def read_counters(url: str) -> Optional[tuple[float, float]]:
 
 def reload_error(url: str, before: tuple[float, float], timeout: int) -> str:
     """Scrape until the agent reports a reload; return the error, if any."""
-    deadline = time.monotonic() + timeout
-    while time.monotonic() < deadline:
+    for _attempt in Wait(timeout, pause=0.2):
         now = read_counters(url)
         if now is not None and now[1] > before[1]:
             return "the agent could not load them (see the log of its process)"
         if now is not None and now[0] > before[0]:
             return ""
-        time.sleep(0.2)
     return f"the agent did not report a reload within {timeout} s"
 
 

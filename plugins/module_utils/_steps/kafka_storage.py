@@ -10,6 +10,7 @@ from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
+from .._base.programs import run_program
 from .._files.atomic import replace_file
 from .._files.compare import Difference, read_text
 from .._files.directories import make_directory
@@ -20,7 +21,7 @@ from .._host.kafka_files import CLEAN_SHUTDOWN, META, find_foreign, find_own, li
 from .._host.mounts import mountpoint_of
 from .._host.storage import MANIFEST, manifest_text, meta_properties, read_manifest, read_mounts
 from .._rolling.ask_guard import ask_guard
-from .._run.tools import LOCALE, SERVER_CACHE, TOOL_OPTIONS, UMASK
+from .._run.tools import SERVER_CACHE, TOOL_OPTIONS, UMASK
 
 # Kafka runs as this user, which owns the formatted directories.
 USER = "kafka"
@@ -94,14 +95,12 @@ def format_directories(module: AnsibleModule, decision: dict[str, Any]) -> list[
         # `rm *` leaves it behind, and with it the controller would keep the empty broker among the eligible leader replicas.
         with contextlib.suppress(FileNotFoundError):
             os.unlink(os.path.join(path, CLEAN_SHUTDOWN))
-    code, out, err = module.run_command(
-        format_command(module, decision), umask=UMASK, environ_update={"LC_ALL": LOCALE}
-    )
+    done = run_program(*format_command(module, decision), umask=UMASK)
     left = [path for path in blank if meta_properties(path) is None]
-    if code != 0 or left:
-        message = (out + err).strip()
+    if done.code or left:
+        message = done.text.strip()
         module.fail_json(
-            msg=f"kafka-storage format failed (exit {code}); not formatted: {', '.join(left) or 'none'}. Output: {message}",
+            msg=f"kafka-storage format failed (exit {done.code}); not formatted: {', '.join(left) or 'none'}. Output: {message}",
             cmd=format_command(module, decision),
         )
     return blank

@@ -7,14 +7,16 @@ import hashlib
 import json
 import os
 import re
-import time
 from typing import Any, NamedTuple, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base import local_http as _local_http
+from .._base.programs import run_program
+from .._base.waiting import Wait
 from .._files.atomic import replace_file
 from .._files.directories import make_directory
+from .._host.journal import read_cursor, read_messages
 
 PROGRAMS = ("prometheus", "alertmanager")
 ARGUMENTS = {
@@ -33,7 +35,6 @@ RECORDS = "/var/lib/kraftops/reloaded"
 # The last log line of a failed reload in Prometheus (main.go) or Alertmanager (config/coordinator.go).
 REFUSED = re.compile(r"Error reloading config|Loading configuration file failed|failed to apply new config")
 ERROR = re.compile(r"\blevel=error\b|" + REFUSED.pattern, re.IGNORECASE)
-CURSOR = "-- cursor: "
 # Seconds by which the journal may lag behind the metrics.
 GRACE = 1.0
 LOGIN = "prometheus_existing_user and prometheus_existing_password"
@@ -67,7 +68,7 @@ def read_reload(answer: Optional[_local_http.Answer], program: str) -> Optional[
 
 
 def last_reload(params: dict[str, Any]) -> Optional[Reload]:
-    """Ask the program for its last reload; None when it does not tell."""
+    """Ask the program for its last reload; None when it does not report one."""
     return read_reload(ask_metrics(params), params["program"])
 
 
@@ -124,13 +125,10 @@ def write_record(unit: str, record: dict[str, Any]) -> None:
 
 def wait_for_answer(params: dict[str, Any], seconds: float) -> Optional[_local_http.Answer]:
     """Wait until the program sends its metrics or denies access; return its last answer."""
-    deadline = time.monotonic() + seconds
-    while True:
-        answer = ask_metrics(params)
-        is_final = answer is not None and answer.status in (*DENIED, 404)
-        if is_final or read_reload(answer, params["program"]) is not None or time.monotonic() >= deadline:
-            return answer
-        time.sleep(0.3)
+    return Wait(seconds, pause=0.3).poll(
+        lambda: ask_metrics(params),
+        until=lambda answer: answer and (answer.status in (*DENIED, 404) or read_reload(answer, params["program"])),
+    )
 
 
 def reach_program(module: AnsibleModule) -> Optional[_local_http.Answer]:
@@ -144,22 +142,10 @@ def reach_program(module: AnsibleModule) -> Optional[_local_http.Answer]:
     return answer
 
 
-class Journal:
-    """The journal of a unit from now on."""
-
-    def __init__(self, module: AnsibleModule, unit: str) -> None:
-        """Store the current end of the journal."""
-        self.module, self.unit = module, unit
-        _code, out, _err = module.run_command(["journalctl", "--quiet", "--lines=0", "--show-cursor"])
-        self.cursor = next((line[len(CURSOR) :] for line in out.splitlines() if line.startswith(CURSOR)), "")
-
-    def errors(self) -> list[str]:
-        """Return the errors of the unit since then; empty if the journal is not readable."""
-        if not self.cursor:
-            return []
-        command = ["journalctl", "--quiet", "--output=cat", f"--unit={self.unit}", f"--after-cursor={self.cursor}"]
-        _code, out, _err = self.module.run_command(command)
-        return [line for line in out.splitlines() if ERROR.search(line)]
+def read_errors(unit: str, cursor: str) -> list[str]:
+    """Return the errors in a unit's journal after the cursor; none without a cursor."""
+    lines = read_messages(unit, f"--after-cursor={cursor}").splitlines() if cursor else []
+    return [line for line in lines if ERROR.search(line)]
 
 
 def refuse_files(module: AnsibleModule, unit: str, reasons: list[str]) -> None:
@@ -172,7 +158,7 @@ def refuse_files(module: AnsibleModule, unit: str, reasons: list[str]) -> None:
 def reload_by_http(module: AnsibleModule, unit: str) -> Optional[int]:
     """Reload over HTTP, which returns when it is done; return the status, which is 403 if that is not enabled."""
     params = module.params
-    answer = _local_http.send_post(f"{params['url']}/-/reload", params["timeout"], find_login(params))
+    answer = _local_http.get_answer(f"{params['url']}/-/reload", params["timeout"], find_login(params), method="POST")
     if answer is not None and answer.status == 500:
         refuse_files(module, unit, [f"{answer.text.strip()} (status 500)"])
     return answer.status if answer else None
@@ -180,23 +166,22 @@ def reload_by_http(module: AnsibleModule, unit: str) -> Optional[int]:
 
 def reload_by_systemd(module: AnsibleModule, unit: str, before: Reload, status: Optional[int]) -> None:
     """Reload the unit, and wait until the program reports a successful or failed reload. `status` is that of the attempt over HTTP."""
-    journal = Journal(module, unit)
-    code, _out, err = module.run_command(["systemctl", "reload", unit])
-    if code != 0:
+    cursor = read_cursor()
+    done = run_program("systemctl", "reload", unit)
+    if done.code:
         tried = f"{module.params['url']}/-/reload returns {f'status {status}' if status else 'no answer'}"
-        module.fail_json(msg=f"{tried}, and {unit} could not be reloaded: {err.strip()}")
-    deadline = time.monotonic() + module.params["timeout"]
-    while time.monotonic() < deadline:
+        module.fail_json(msg=f"{tried}, and {unit} could not be reloaded: {done.err.strip()}")
+    wait = Wait(module.params["timeout"], pause=0.3)
+    for _attempt in wait:
         now = last_reload(module.params)
         if now is not None and now.good and now.time != before.time:
             return
-        errors = journal.errors() if now is not None and not now.good else []
+        errors = read_errors(unit, cursor) if now is not None and not now.good else []
         if any(REFUSED.search(line) for line in errors):
             refuse_files(module, unit, errors)
         if now is not None and not now.good and before.good:
             # The reload has failed; its error may follow shortly. If the previous reload failed too, only the journal shows a new failure.
-            deadline = min(deadline, time.monotonic() + GRACE)
-        time.sleep(0.3)
+            wait.shorten(GRACE)
 
 
 def reload_program(module: AnsibleModule, unit: str, before: Reload) -> Reload:

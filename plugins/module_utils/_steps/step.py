@@ -3,7 +3,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -30,17 +31,24 @@ class ComparedStep(AnsibleModule):
         raise StepError(msg)
 
 
-def finish_step(module: AnsibleModule, action: Callable[[AnsibleModule], Result]) -> None:
-    """End a module with the result of its step. The usual cause of an error is a full disk; each file is either the old or the new one."""
+@contextmanager
+def report_errors(module: AnsibleModule) -> Iterator[None]:
+    """Fail the module with a message, not a traceback, after invalid input, a failed program, or an error such as a full disk."""
     try:
-        result = action(module)
+        yield
     except OSError as error:
         module.fail_json(msg=describe_error(error))
     except InputError as problem:
         module.fail_json(msg=f"{problem}.")
+
+
+def finish_step(module: AnsibleModule, action: Callable[[AnsibleModule], Result]) -> None:
+    """End a module with the result of its step."""
+    with report_errors(module):
+        result = action(module)
     module.exit_json(**result)
 
 
 def describe_error(error: OSError) -> str:
-    """Return an error of the operating system as a message."""
-    return f"{error.filename or 'A file'}: {error.strerror}. Fix this and run again."
+    """Return the message for an error of the operating system, or for a program that failed or took too long."""
+    return f"{error.filename or 'A file'}: {error.strerror}. Fix this and run again." if error.strerror else str(error)

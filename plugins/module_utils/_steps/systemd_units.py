@@ -10,7 +10,11 @@ from typing import Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base import local_http as _local_http
+from .._base.programs import run_program
+from .._base.waiting import Wait
 from .._files.compare import read_text
+from .._host.journal import read_messages
+from .._host.systemd import show_unit
 
 UNIT = {
     "name": {"type": "str", "required": True},
@@ -37,18 +41,9 @@ ATTEMPTS = 3
 RUNNING = ("active", "activating", "reloading")
 
 
-def run_systemctl(module: AnsibleModule, *words: str) -> str:
-    """Run systemctl and return its output, or fail with its error."""
-    code, out, err = module.run_command(["systemctl", *words])
-    if code != 0:
-        module.fail_json(msg=f"systemctl {' '.join(words)}: {err.strip() or out.strip()}")
-    return str(out)
-
-
-def show_unit(module: AnsibleModule, name: str) -> dict[str, str]:
+def read_state(name: str) -> dict[str, str]:
     """Return the properties of a unit."""
-    out = run_systemctl(module, "show", name, f"--property={PROPERTIES}")
-    return dict(line.split("=", 1) for line in out.splitlines() if "=" in line)
+    return show_unit(name, PROPERTIES, check=True)
 
 
 def newest_change(paths: list[str]) -> float:
@@ -73,7 +68,7 @@ def is_waiting(state: dict[str, str]) -> bool:
 
 
 def is_looping(state: dict[str, str], ready_url: Optional[str]) -> bool:
-    """Return whether a unit ends at every start: at once, or after trying for a while without ever opening its port."""
+    """Return whether a unit exits every time it starts: at once, or after trying for a while without ever opening its port."""
     if is_waiting(state):
         lived = int(state["ExecMainExitTimestampMonotonic"]) - int(state["ExecMainStartTimestampMonotonic"])
         return lived / 1e6 < SHORT_LIFE
@@ -83,18 +78,17 @@ def is_looping(state: dict[str, str], ready_url: Optional[str]) -> bool:
     return _local_http.get_answer(ready_url, timeout=5) is None
 
 
-def watch_unit(module: AnsibleModule, unit: dict[str, Any]) -> dict[str, str]:
+def watch_unit(unit: dict[str, Any]) -> dict[str, str]:
     """Return the properties of a unit. A process that has only just started may be about to end again, so it is watched first."""
     longest = SHORT_LIFE if unit["ready_url"] else GRACE
-    deadline = time.monotonic() + longest
-    while True:
-        state = show_unit(module, unit["name"])
-        is_young = state.get("SubState") == "running" and time.time() - started_at(state) < longest
-        if not is_young or time.monotonic() > deadline:
+    for _attempt in Wait(longest, pause=0.3):
+        state = read_state(unit["name"])
+        if state.get("SubState") != "running" or time.time() - started_at(state) >= longest:
             return state
         if unit["ready_url"] and _local_http.get_answer(unit["ready_url"], timeout=5) is not None:
             return state
-        time.sleep(0.3)
+    # The process may have ended while the last request waited for an answer.
+    return read_state(unit["name"])
 
 
 def find_verbs(state: dict[str, str], unit: dict[str, Any], unread: bool) -> list[str]:
@@ -112,47 +106,40 @@ def find_verbs(state: dict[str, str], unit: dict[str, Any], unread: bool) -> lis
 
 def find_obstacle(module: AnsibleModule, unit: dict[str, Any]) -> str:
     """Wait until a started unit is ready; return the reason if it does not become ready."""
-    grace = 0 if unit["name"].endswith(".timer") else GRACE
-    deadline = time.monotonic() + (module.params["timeout"] if unit["ready_url"] else grace)
-    # Not systemd's count of restarts, which begins again when something else restarts the unit.
+    url, grace = unit["ready_url"], 0 if unit["name"].endswith(".timer") else GRACE
+    # systemd's own count of restarts is of no use here: it is reset when something else restarts the unit.
     ends: set[str] = set()
-    while True:
-        answer = _local_http.get_answer(unit["ready_url"], timeout=5) if unit["ready_url"] else None
+    for _attempt in Wait(module.params["timeout"] if url else grace, pause=0.3):
+        answer = _local_http.get_answer(url, timeout=5) if url else None
         if answer is not None and answer.status == 200:
             return ""
-        properties = show_unit(module, unit["name"])
+        properties = read_state(unit["name"])
         state = properties["ActiveState"]
         # With a URL there is time for further starts: the first may have met a broker that was just restarting.
         ends |= {properties["ExecMainExitTimestampMonotonic"]} if is_waiting(properties) else set()
-        if len(ends) >= (ATTEMPTS if unit["ready_url"] else 1):
-            return "it ends at every start"
-        if state == "failed" or (unit["ready_url"] and time.monotonic() > deadline):
-            asked = (
-                f", and {unit['ready_url']} returns {f'status {answer.status}' if answer else 'no answer'}"
-                if unit["ready_url"]
-                else ""
-            )
-            return f"its state is {state}{asked}"
-        if time.monotonic() > deadline:
-            return ""
-        time.sleep(0.3)
+        if len(ends) >= (ATTEMPTS if url else 1):
+            return "it exits every time it starts"
+        if state == "failed":
+            break
+    if url:
+        return f"its state is {state}, and {url} returns {f'status {answer.status}' if answer else 'no answer'}"
+    return "its state is failed" if state == "failed" else ""
 
 
 def settle_unit(module: AnsibleModule, unit: dict[str, Any], unread: bool) -> list[str]:
     """Bring one unit to its desired state; return the actions."""
     name = unit["name"]
-    state = watch_unit(module, unit)
+    state = watch_unit(unit)
     if module.check_mode and state["LoadState"] == "not-found":
         return [f"enable {name}", f"start {name}"]
     verbs = find_verbs(state, unit, unread)
     if module.check_mode:
         return [f"{verb} {name}" for verb in verbs]
     for verb in verbs:
-        run_systemctl(module, verb, name)
+        run_program("systemctl", verb, name, check=True)
     reason = find_obstacle(module, unit) if {"start", "restart"} & set(verbs) else ""
     if reason:
-        _code, log, _err = module.run_command(["journalctl", "--no-pager", "-o", "cat", "-n", "8", "-u", name])
-        module.fail_json(msg=f"{name} did not become ready: {reason}. End of its journal:\n{log.strip()}")
+        module.fail_json(msg=f"{name} did not become ready: {reason}. End of its journal:\n{read_messages(name)}")
     return [f"{verb} {name}" for verb in verbs]
 
 
@@ -175,27 +162,27 @@ def remove_units(module: AnsibleModule, wanted: set[str]) -> list[str]:
     pattern, mark = module.params["gone"], module.params["gone_mark"]
     if not pattern:
         return []
-    out = run_systemctl(module, "list-units", "--all", "--plain", "--no-legend", pattern)
+    out = run_program("systemctl", "list-units", "--all", "--plain", "--no-legend", pattern, check=True).out
     strays = sorted({line.split()[0] for line in out.splitlines() if line.strip()} - wanted)
     strays = [name for name in strays if has_mark(name, mark)]
     for name in strays if not module.check_mode else []:
-        run_systemctl(module, "stop", name)
-        module.run_command(["systemctl", "disable", name])  # its file may already be gone
+        run_program("systemctl", "stop", name, check=True)
+        run_program("systemctl", "disable", name)  # its file may already be gone
         for written in files_of(name):
             if os.path.exists(written):
                 os.unlink(written)
-        module.run_command(["systemctl", "reset-failed", name])
+        run_program("systemctl", "reset-failed", name)
     return [f"remove {name}" for name in strays]
 
 
 def settle_units(module: AnsibleModule) -> dict[str, Any]:
     """Bring all units to their desired state, and return the module's result."""
     units = module.params["units"]
-    known = {unit["name"]: show_unit(module, unit["name"]) for unit in units}
+    known = {unit["name"]: read_state(unit["name"]) for unit in units}
     unread = {name for name, state in known.items() if state["NeedDaemonReload"] == "yes"}
     absent = any(state["LoadState"] == "not-found" for state in known.values())
     if (unread or absent) and not module.check_mode:
-        run_systemctl(module, "daemon-reload")
+        run_program("systemctl", "daemon-reload", check=True)
     actions = [action for unit in units for action in settle_unit(module, unit, unit["name"] in unread)]
     actions += remove_units(module, {unit["name"] for unit in units})
     return {"changed": bool(actions), "actions": actions}

@@ -138,12 +138,12 @@ class Pip:
         self.message = message
         self.calls: list[list[str]] = []
 
-    def __call__(self, command: list[str], **_: object) -> subprocess.CompletedProcess[str]:
+    def __call__(self, command: list[str], **_: object) -> subprocess.CompletedProcess[bytes]:
         """Do what `pip download` would."""
         self.calls.append(command)
         if self.content is not None:
             Path(command[command.index("--dest") + 1], "w-1.whl").write_bytes(self.content)
-        return subprocess.CompletedProcess(command, 0 if self.content is not None else 1, "", self.message)
+        return subprocess.CompletedProcess(command, 0 if self.content is not None else 1, b"", self.message.encode())
 
 
 @pytest.fixture

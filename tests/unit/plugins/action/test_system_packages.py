@@ -31,7 +31,7 @@ def test_it_waits_for_the_lock_and_suspends_needrestart(monkeypatch: pytest.Monk
 
 
 def test_it_does_not_wait_forever(monkeypatch: pytest.MonkeyPatch) -> None:
-    assert run(monkeypatch, BUSY, timeout=0)[0]["msg"].startswith("Another package manager still runs after 0 s.")
+    assert run(monkeypatch, BUSY, timeout=0)[0]["msg"].startswith("Another package manager is still running after 0 s.")
 
 
 def test_recent_lists_that_lack_the_package_are_updated(monkeypatch):

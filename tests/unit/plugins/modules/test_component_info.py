@@ -10,9 +10,11 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.programs import Finished
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import packages
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import system
 from ansible_collections.kraftops.kafka.plugins.modules import component_info
+from tests.unit.plugins.programs import answer_programs
 
 OWNER = {"owner": getpass.getuser(), "group": grp.getgrgid(os.getgid()).gr_name}
 SECRET = "hunter2hunter2"
@@ -22,7 +24,7 @@ PACKAGES = "hi \tmtail\t3.0.9\nrc \trsyslog\t8.2\n"
 @pytest.fixture
 def compare(run_module: Any, monkeypatch: pytest.MonkeyPatch) -> Any:
     """Return a function that compares one component; no package manager is asked."""
-    monkeypatch.setattr(packages, "run_program", lambda *_command: (1, PACKAGES))
+    monkeypatch.setattr(packages, "_run", lambda *_command: Finished(1, PACKAGES, ""))
 
     def run(*steps: dict[str, Any]) -> dict[str, Any]:
         result = run_module(component_info.main, {"components": {"it": list(steps)}, "digest_key": "key"})
@@ -126,7 +128,7 @@ def test_a_later_step_does_not_hide_the_files_that_an_earlier_one_holds(compare,
 
 def test_packages_have_the_names_of_the_system_and_the_inventory(run_module, monkeypatch):
     monkeypatch.setattr(system, "operating_system", lambda: {"id": "ol", "version": "9.4"})
-    monkeypatch.setattr(packages, "run_program", lambda *command: (0, "1 1-1") if "stunnel" in command else (1, "no"))
+    answer_programs(monkeypatch, lambda command: (0, "1 1-1", "") if "stunnel" in command else (1, "no", ""))
     step = {
         "name": ["procps", "stunnel4", "rsyslog", "mtail"],
         "mask": {"rsyslog": "rsyslog.service", "stunnel4": "stunnel.service"},

@@ -234,7 +234,7 @@ def test_a_file_that_does_not_change_is_not_checked(folder: Path, run: Run) -> N
 def test_a_needed_file_must_be_readable_for_the_program(folder: Path, run: Run) -> None:
     with tempfile.NamedTemporaryFile(dir="/tmp") as key:
         wanted = entry(folder / "a", needs=[key.name], read_by="nobody")
-        assert f"names {key.name}, which nobody cannot read; nothing was written" in run(wanted)["msg"]
+        assert f"refers to {key.name}, which nobody cannot read; nothing was written" in run(wanted)["msg"]
         os.chmod(key.name, 0o644)
         assert run(wanted)["changed_files"] == [f"{folder}/a"]
 

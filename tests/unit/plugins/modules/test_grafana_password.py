@@ -7,10 +7,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible.module_utils import basic
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps.compare import KINDS
 from ansible_collections.kraftops.kafka.plugins.modules import grafana_password
+from tests.unit.plugins.programs import answer_programs
 
 WANTED = "correct horse"
 
@@ -48,11 +48,6 @@ def arguments(web: Any, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
     }
 
 
-def install(monkeypatch: Any, grafana: Grafana) -> None:
-    module = basic.AnsibleModule
-    monkeypatch.setattr(module, "run_command", lambda _self, command, data, **_: grafana.run_command(command, data))
-
-
 @pytest.mark.parametrize(
     ("before", "check", "changed", "calls"),
     [(WANTED, False, False, 0), ("old", False, True, 1), ("old", True, True, 0)],
@@ -61,7 +56,7 @@ def test_password(
     run_module: Any, monkeypatch: Any, web: Any, arguments: Any, before: str, check: bool, changed: bool, calls: int
 ) -> None:
     web.answer = grafana = Grafana(before)
-    install(monkeypatch, grafana)
+    answer_programs(monkeypatch, grafana.run_command)
     result = run_module(grafana_password.main, arguments, check=check)
     assert (result["changed"], grafana.calls) == (changed, calls)
     assert WANTED not in str(result)
@@ -82,14 +77,14 @@ INFO [12-01|15:02:11] Config loaded from                       logger=settings f
 )
 def test_grafana_refuses(run_module: Any, monkeypatch: Any, web: Any, arguments: Any, error: str, reason: str) -> None:
     web.answer = grafana = Grafana("old", error=error)
-    install(monkeypatch, grafana)
+    answer_programs(monkeypatch, grafana.run_command)
     result = run_module(grafana_password.main, arguments)
     assert result["msg"] == f"Grafana rejected the administrator's password: {reason}"
 
 
 def test_another_name_of_the_administrator(run_module: Any, monkeypatch: Any, web: Any, arguments: Any) -> None:
     web.answer = grafana = Grafana(WANTED, user="root")
-    install(monkeypatch, grafana)
+    answer_programs(monkeypatch, grafana.run_command)
     assert run_module(grafana_password.main, {**arguments, "user": "root"})["changed"] is False
     result = run_module(grafana_password.main, {**arguments, "user": "other"})
     assert result["msg"] == (
@@ -115,7 +110,7 @@ def test_without_a_login_each_password_is_set_once(
     asked: list[Any] = []
     web.answer = lambda request: asked.append(request) or (401, "{}")
     grafana, record = Grafana("old"), tmp_path / "applied"
-    install(monkeypatch, grafana)
+    answer_programs(monkeypatch, grafana.run_command)
 
     def run(password: str, check: bool = False) -> tuple[bool, int]:
         result = run_module(
@@ -134,6 +129,6 @@ def test_without_a_login_each_password_is_set_once(
 
 
 def test_a_rejected_password_is_not_recorded(run_module: Any, monkeypatch: Any, arguments: Any, tmp_path: Path) -> None:
-    install(monkeypatch, Grafana("old", error=REFUSED))
+    answer_programs(monkeypatch, Grafana("old", error=REFUSED).run_command)
     assert run_module(grafana_password.main, {**arguments, "record": str(tmp_path / "applied")})["failed"]
     assert not (tmp_path / "applied").exists()

@@ -96,7 +96,7 @@ def test_each_report_proposes_other_ids(host: Path, run_module: Run) -> None:
 def test_kafka_active(host: Path, run_module: Run, process: str, active: bool) -> None:
     systemctl(host, process)
     assert run_module(host_info.main, {})["report"]["kafka_active"] is active
-    assert (host / "asked").read_text() == "show --property=MainPID,LoadState kafka.service\n"
+    assert (host / "asked").read_text() == "show --property=MainPID,LoadState -- kafka.service\n"
 
 
 @pytest.mark.parametrize("directory", ["/srv/messages", "/elsewhere"])

@@ -12,7 +12,9 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics impor
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.kafka_files import CLEAN_SHUTDOWN, list_partitions
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.partition_names import PASSED_OVER, is_partition
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_cut_copies
+from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.disks import read_files, write_layout, write_log
+from tests.unit.plugins.programs import answer_programs
 
 LED = Partition("cut", 0, 12, (11, 12), (12,))
 
@@ -31,10 +33,10 @@ def run(monkeypatch, run_module, data):
     """Return a function that runs the module while broker 12 gives these answers, one a second, and the last one for ever."""
 
     def call(*answers, leader_start=0, check=False):
-        clock, commands, warnings = [], [], []
+        clock, commands, warnings = Clock(monkeypatch), [], []
 
         def read_metadata():
-            answer = answers[min(len(clock), len(answers) - 1)]
+            answer = answers[min(int(clock.now), len(answers) - 1)]
             if isinstance(answer, Exception):
                 raise answer
             return Metadata("c", {12: Registration(12, "b2:9092", None)}, (answer,))
@@ -42,9 +44,8 @@ def run(monkeypatch, run_module, data):
         node = SimpleNamespace(metadata=read_metadata, find_offsets=lambda times: dict.fromkeys(times, leader_start))
         for name in ("first_current", "GroupsNode"):
             monkeypatch.setattr(kafka_cut_copies, name, lambda *_arguments: contextlib.nullcontext(node))
-        monkeypatch.setattr(kafka_cut_copies, "time", SimpleNamespace(monotonic=lambda: sum(clock), sleep=clock.append))
         monkeypatch.setattr(kafka_cut_copies.KafkaModule, "warn", lambda _module, text: warnings.append(text))
-        monkeypatch.setattr(kafka_cut_copies.KafkaModule, "run_command", lambda _m, words, **_: commands.append(words))
+        answer_programs(monkeypatch, lambda words: commands.append(words) or (0, "", ""))
         options = {"node_id": 11, "bootstrap": ["b2:9092"], "config": str(data.parent / "server.properties")}
         result = run_module(kafka_cut_copies.main, options, check=check)
         return SimpleNamespace(**{**result, "stopped": bool(commands), "said": " ".join(warnings)})

@@ -8,11 +8,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import hold
 from ansible_collections.kraftops.kafka.plugins.module_utils._run import lock as _cluster_lock
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_node_info
+from tests.unit.plugins.programs import answer_programs
 
 Run = Callable[..., dict[str, Any]]
 
@@ -22,16 +22,17 @@ def status(run_module: Run, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> 
     """Return what the module says when systemctl prints something."""
 
     def run(output: str) -> dict[str, Any]:
-        def run_command(_module: AnsibleModule, command: list[str]) -> tuple[int, str, str]:
+        def run_command(command: list[str]) -> tuple[int, str, str]:
             assert command == [
                 "systemctl",
                 "show",
                 "--property=LoadState,ActiveState,SubState,MainPID,NRestarts",
+                "--",
                 "kafka.service",
             ]
             return 0, output, ""
 
-        monkeypatch.setattr(AnsibleModule, "run_command", run_command)
+        answer_programs(monkeypatch, run_command)
         arguments = {"directories": [str(tmp_path), "/no/such"], "log_dir": str(tmp_path)}
         result = run_module(kafka_node_info.main, arguments, check=True)
         assert result["changed"] is False

@@ -5,10 +5,10 @@ from __future__ import annotations
 import itertools
 from collections.abc import Callable, Iterator
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import (
     BROKERS,
@@ -19,9 +19,11 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import 
     Registration,
     Replica,
 )
+from ansible_collections.kraftops.kafka.plugins.module_utils._base import waiting
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_node_ready
 from ansible_collections.kraftops.kafka.plugins.modules.kafka_node_ready import NotReadyError
+from tests.unit.plugins.programs import answer_programs
 
 Run = Callable[..., dict[str, Any]]
 JOURNAL = "End of its journal:\nlast words"
@@ -158,20 +160,6 @@ def test_a_combined_node_is_ready_in_both_roles(cluster: Cluster, run: Run) -> N
     assert "voter 2 is 1001 records behind leader 1" in run(**both)["msg"]
 
 
-TIMEOUTS = [
-    (0, 0, ""),
-    (120, 600, ""),
-    (120.1, 130, "no progress for 120 s"),
-    (0, 600.1, "timed out after 600 s"),
-    (121, 601, "no progress for 120 s"),
-]
-
-
-@pytest.mark.parametrize(("idle", "waited", "reason"), TIMEOUTS)
-def test_timeouts(idle: float, waited: float, reason: str) -> None:
-    assert kafka_node_ready.explain_timeout({"stall_timeout": 120, "timeout": 600}, idle, waited) == reason
-
-
 class Host:
     """A host whose unit and clock a test decides. A sleep takes as long as the test says, and no time."""
 
@@ -185,7 +173,7 @@ class Host:
         return next(self.states)
 
     def run_command(self, command: list[str]) -> tuple[int, str, str]:
-        assert command == ["journalctl", "--unit=kafka.service", "--lines=200", "--output=cat", "--quiet"]
+        assert command == ["journalctl", "--quiet", "--unit=kafka.service", "--lines=200", "--output=cat"]
         return 0, "last words\n", ""
 
     def monotonic(self) -> float:
@@ -204,7 +192,8 @@ def host(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Host:
     made = Host(tmp_path / "server.log")
     monkeypatch.setattr(kafka_node_ready, "read_unit_state", made.unit_state)
     monkeypatch.setattr(kafka_node_ready, "time", made)
-    monkeypatch.setattr(AnsibleModule, "run_command", made.run_command)
+    monkeypatch.setattr(waiting, "time", made)
+    answer_programs(monkeypatch, made.run_command)
     return made
 
 
@@ -269,7 +258,7 @@ def test_a_process_that_ends_is_not_waited_for(
 
 
 @pytest.mark.parametrize(
-    ("grows", "reason", "sleeps"), [(False, "no progress for 5 s", 11), (True, "timed out after 20 s", 41)]
+    ("grows", "reason", "sleeps"), [(False, "no progress for 5 s", 10), (True, "timed out after 20 s", 40)]
 )
 def test_waiting_ends(cluster: Cluster, host: Host, run: Run, grows: bool, reason: str, sleeps: int) -> None:
     cluster.brokers = {}
@@ -278,6 +267,11 @@ def test_waiting_ends(cluster: Cluster, host: Host, run: Run, grows: bool, reaso
     shown = JOURNAL + (f"\nEnd of {host.log}:\n" + "\n".join(["line"] * 10) if grows else "")
     assert result["msg"] == f"node 11 is not ready: {reason}; broker 11 is fenced (unfenced: none). {shown}"
     assert host.sleeps == sleeps
+
+
+def test_a_stall_is_named_when_both_limits_are_reached(cluster: Cluster, host: Host, run: Run) -> None:
+    cluster.brokers = {}
+    assert "not ready: no progress for 5 s;" in run(timeout=5)["msg"]
 
 
 UNCLEAN = "Loading logs from log dirs\nRecovering 3 logs from /data since no clean shutdown file was found\n"
@@ -311,7 +305,7 @@ def test_only_a_recovery_is_waited_for(cluster: Cluster, host: Host, run: Run) -
     assert cluster.asked == []
     host.log.write_text(UNCLEAN)
     result = run(only_recovery=True)
-    assert (result.get("failed", False), result["recovering"], host.sleeps) == (False, True, 11)
+    assert (result.get("failed", False), result["recovering"], host.sleeps) == (False, True, 10)
     cluster.brokers = {11: Registration(11, Endpoint("b-11", 9092), None)}
     assert (run(only_recovery=True)["recovering"], cluster.asked[-1]) == (False, "b-11:9092")
 
@@ -346,14 +340,11 @@ def test_an_address_is_needed(run_module: Run) -> None:
         ("ActiveState=failed\nNRestarts=\n", ("failed", 0)),
     ],
 )
-def test_unit_state(out: str, expected: tuple[str, int]) -> None:
-    class Module:
-        def __init__(self) -> None:
-            self.params = {"unit": "bus.service"}
+def test_unit_state(monkeypatch: pytest.MonkeyPatch, out: str, expected: tuple[str, int]) -> None:
+    def run_command(command: list[str]) -> tuple[int, str, str]:
+        assert command == ["systemctl", "show", "--property=ActiveState,NRestarts", "--", "bus.service"]
+        return 0, out, ""
 
-        def run_command(self, command: list[str]) -> tuple[int, str, str]:
-            assert command == ["systemctl", "show", "--property=ActiveState,NRestarts", "bus.service"]
-            return 0, out, ""
-
-    module: Any = Module()
+    answer_programs(monkeypatch, run_command)
+    module: Any = SimpleNamespace(params={"unit": "bus.service"})
     assert kafka_node_ready.read_unit_state(module) == expected

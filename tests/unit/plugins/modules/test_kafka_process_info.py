@@ -16,8 +16,10 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets impor
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import process_report
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import process_state as _loaded_state
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_process_info, loaded_state
+from tests.unit.plugins.programs import answer_programs
 
 Run = Callable[..., dict[str, Any]]
+SHOW = ["systemctl", "show", f"--property={process_report.SHOWN}", "--", "kafka.service"]
 
 
 @pytest.fixture
@@ -31,11 +33,11 @@ def shown(monkeypatch: pytest.MonkeyPatch) -> dict[str, str]:
         "UnitFileState": "enabled",
     }
 
-    def run_command(_module: Any, command: list[str]) -> tuple[int, str, str]:
-        assert command[:3] == ["/bin/systemctl", "show", "kafka.service"]
+    def run_command(command: list[str]) -> tuple[int, str, str]:
+        assert command == SHOW
         return int(values.get("code", "0")), "".join(f"{key}={value}\n" for key, value in values.items()), "no bus\n"
 
-    monkeypatch.setattr(basic.AnsibleModule, "run_command", run_command)
+    answer_programs(monkeypatch, run_command)
     monkeypatch.setattr(
         basic.AnsibleModule, "get_bin_path", lambda _module, _name: values.get("path", "/bin/systemctl")
     )
@@ -124,7 +126,7 @@ def test_without_systemd(state: Callable[[], dict[str, Any]], shown: dict[str, s
 
 def test_systemd_does_not_answer(state: Callable[[], dict[str, Any]], shown: dict[str, str]) -> None:
     shown["code"] = "1"
-    assert state()["msg"] == "systemctl show kafka.service: no bus"
+    assert state()["msg"] == f"{' '.join(SHOW)}: no bus"
 
 
 def test_the_old_module_also_has_the_loggers_and_can_reveal_secrets(state, run_module, tmp_path):

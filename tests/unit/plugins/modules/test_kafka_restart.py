@@ -11,6 +11,7 @@ import pytest
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_restart
+from tests.unit.plugins.programs import answer_programs
 
 Run = Callable[..., dict[str, Any]]
 
@@ -25,8 +26,8 @@ class Systemd:
         self.fails = ""
         self.new_process = True
 
-    def answer(self, _module: AnsibleModule, command: list[str]) -> tuple[int, str, str]:
-        """Stand in for run_command."""
+    def answer(self, command: list[str]) -> tuple[int, str, str]:
+        """Stand in for a program."""
         words = " ".join(command)
         if command[1] == "show":
             return 0, f"MainPID={self.pid}\nExecMainStartTimestampMonotonic={self.pid}00\n", ""
@@ -43,11 +44,7 @@ class Systemd:
 def systemd(monkeypatch: pytest.MonkeyPatch) -> Systemd:
     """A systemd that does what it is asked."""
     systemd = Systemd()
-
-    def run_command(module: AnsibleModule, command: list[str]) -> tuple[int, str, str]:
-        return systemd.answer(module, command)
-
-    monkeypatch.setattr(AnsibleModule, "run_command", run_command)
+    answer_programs(monkeypatch, systemd.answer)
     monkeypatch.setattr(AnsibleModule, "get_bin_path", lambda _module, name, **_options: f"/usr/bin/{name}")
     return systemd
 

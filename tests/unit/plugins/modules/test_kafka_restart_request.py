@@ -16,7 +16,7 @@ def note(tmp_path, monkeypatch, run_module):
     """Run the module on a host whose Kafka has the invocation id in the environment."""
     for module in (restart_requests, kafka_restart_request):
         monkeypatch.setattr(module, "FILE", str(tmp_path / "state/requests.json"))
-    (tmp_path / "systemctl").write_text("#!/bin/sh\necho $INVOCATION\n")
+    (tmp_path / "systemctl").write_text("#!/bin/sh\necho InvocationID=$INVOCATION\n")
     (tmp_path / "systemctl").chmod(0o755)
     monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
     monkeypatch.setenv("INVOCATION", "first")

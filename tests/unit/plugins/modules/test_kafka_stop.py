@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_stop
+from tests.unit.plugins.programs import answer_programs
 
 Run = Callable[..., dict[str, Any]]
 
@@ -18,13 +19,13 @@ def asked(monkeypatch: pytest.MonkeyPatch) -> list[str]:
     """Return what systemctl is asked; the first item is the state of the unit."""
     asked = ["active"]
 
-    def run_command(_module: AnsibleModule, command: list[str]) -> tuple[int, str, str]:
+    def run_command(command: list[str]) -> tuple[int, str, str]:
         if command[1] == "show":
             return 0, f"ActiveState={asked[0]}\n", ""
         asked.append(" ".join(command[1:-1]))
         return (1, "", "Job failed") if asked[0] == "broken" else (0, "", "")
 
-    monkeypatch.setattr(AnsibleModule, "run_command", run_command)
+    answer_programs(monkeypatch, run_command)
     return asked
 
 
@@ -48,6 +49,11 @@ def test_a_stopped_unit_is_left_alone(run_module: Run, asked: list[str], state: 
 def test_check_mode_stops_nothing(run_module: Run, asked: list[str]) -> None:
     assert run_module(kafka_stop.main, {}, check=True)["changed"]
     assert asked == ["active"]
+
+
+def test_a_host_without_systemctl(run_module: Run, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    monkeypatch.setenv("PATH", str(tmp_path))
+    assert run_module(kafka_stop.main, {}, check=True)["msg"].startswith("systemctl: No such file or directory.")
 
 
 def test_a_failure_has_the_message_of_systemd(run_module: Run, asked: list[str]) -> None:

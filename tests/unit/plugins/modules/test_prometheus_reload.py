@@ -9,10 +9,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible.module_utils import basic
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import prometheus_reload as _steps
 from ansible_collections.kraftops.kafka.plugins.modules import prometheus_reload
+from tests.unit.plugins.programs import answer_programs
 
 NOT_TAKEN = "{program} at {url} rejected its new files and continues with the previous ones. {said}"
 # Recorded of Prometheus 3.13.4 after SIGHUP.
@@ -83,7 +83,7 @@ def files(tmp_path: Path) -> list[str]:
 @pytest.fixture
 def program(web: Any, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Program:
     web.answer = running = Program()
-    monkeypatch.setattr(basic.AnsibleModule, "run_command", lambda _module, command, **_: running.run_command(command))
+    answer_programs(monkeypatch, running.run_command)
     monkeypatch.setattr(_steps, "RECORDS", str(tmp_path / "reloaded"))
     return running
 

@@ -8,10 +8,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible.module_utils import basic
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import systemd_units as _steps
 from ansible_collections.kraftops.kafka.plugins.modules import systemd_units
+from tests.unit.plugins.programs import answer_programs
 
 NAME = "node_exporter.service"
 
@@ -59,7 +59,7 @@ def systemd(monkeypatch: Any) -> Any:
     def install(**state: str) -> Systemd:
         monkeypatch.setattr(_steps, "GRACE", 0.01)
         fake = Systemd(**state)
-        monkeypatch.setattr(basic.AnsibleModule, "run_command", lambda _self, command, **_: fake.run_command(command))
+        answer_programs(monkeypatch, fake.run_command)
         return fake
 
     return install
@@ -185,7 +185,10 @@ def test_a_service_that_ends_at_every_start(run_module: Any, systemd: Any, web: 
     systemd().later = (ended_after(number / 100) for number in range(100))
     arguments = {"units": [{"name": NAME, "ready_url": web.url if with_url else None}]}
     assert run_module(systemd_units.main, arguments, check=True)["actions"] == [f"restart {NAME}"]
-    assert "did not become ready: it ends at every start. End of" in run_module(systemd_units.main, arguments)["msg"]
+    assert (
+        "did not become ready: it exits every time it starts. End of"
+        in run_module(systemd_units.main, arguments)["msg"]
+    )
 
 
 def test_a_service_that_is_found_in_the_moment_before_it_ends_again(run_module: Any, systemd: Any) -> None:

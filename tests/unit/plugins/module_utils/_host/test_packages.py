@@ -63,4 +63,4 @@ def test_a_missing_repository_is_not_taken_for_a_wrong_name(host: Path) -> None:
 @pytest.mark.usefixtures("host")
 def test_a_package_manager_that_hangs_is_left_unasked(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(packages, "PATIENCE", 0)
-    assert packages.ask_manager("apt", ["mtail"]) == {**FINE, "unasked": "apt has not answered within 0 s"}
+    assert packages.ask_manager("apt", ["mtail"]) == {**FINE, "unasked": "apt did not answer within 0 s"}
