@@ -61,10 +61,10 @@ from ..module_utils._canary.verdict import AFTER, BACK, BEFORE, judge_round
 
 # After so long, no further round starts.
 SECONDS = 30
-OVERRIDE = "To go on all the same, use -e kafka_roll_canary=warn"
+OVERRIDE = "To continue anyway, use -e kafka_roll_canary=warn"
 ADVICE = {
-    BEFORE: f"No further node was restarted. Repair that first; if it takes a restart, use --limit with that broker. {OVERRIDE}",
-    BACK: f"If a rollback does not cure that, see the runbook KafkaCanaryFailing. {OVERRIDE}",
+    BEFORE: f"No further node was restarted. Fix the problem first; if that takes a restart, use --limit with that broker. {OVERRIDE}",
+    BACK: f"If a rollback does not fix the problem, see the runbook KafkaCanaryFailing. {OVERRIDE}",
     AFTER: f"No further node was restarted. See the runbook KafkaCanaryFailing. {OVERRIDE}",
 }
 

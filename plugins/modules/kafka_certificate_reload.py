@@ -157,7 +157,9 @@ def describe_restart() -> list[str]:
         return []
     left = (read_loaded_expiry(NODE_FILE) or 0) - time.time()
     when = f"within {format_duration(left)}" if left > 0 else "now"
-    return [f"restart pending (certificate): it reaches the controllers with the previous one. Run site.yml {when}"]
+    return [
+        f"restart pending (certificate): the node still connects to the controllers with the previous certificate. Run site.yml {when}"
+    ]
 
 
 def serve_certificate(module: KafkaModule) -> dict[str, Any]:

@@ -83,7 +83,7 @@ class ClientConnection:
             try:
                 receive(answer.auth_bytes)
             except (KeyError, ValueError) as problem:
-                raise ConnectionError("it did not prove that it knows the user") from problem
+                raise ConnectionError("the broker did not prove that it knows the user's credentials") from problem
 
     def describe_topic(self, topic: str) -> TopicView:
         """Return the brokers, and the partitions of a topic."""

@@ -12,7 +12,7 @@ from .._base.next_step import DIAGNOSE, NextStep, list_steps
 from .module import KafkaModule
 from .node import AdminError
 
-CORRECT = NextStep("Correct what is named above, and repeat this run")
+CORRECT = NextStep("Correct the problems that are listed above, and repeat this run")
 
 Action = Callable[[KafkaModule], dict[str, Any]]
 

@@ -48,7 +48,7 @@ def _explain_staying(short: list[Placed], layout: Layout, wishes: Wishes, least:
         return "a partition has no leader to copy from"
     taking = set(taking_part(layout, wishes))
     if any(len(taking.union(item.replicas) - wishes.drain) < least for item in short):
-        return "too few brokers serve that are neither drained nor excluded"
+        return "too few brokers are serving, apart from drained and excluded ones"
     return ""
 
 

@@ -10,21 +10,24 @@ from .._base.next_step import AGAIN, NextStep, Refusal
 from .plan import Plan
 
 MAKE_ROOM = NextStep(
-    "Add a broker or disk space with site.yml, or drain or exclude less, so that another broker can take each replica. Then run again",
+    "Add a broker or disk space with site.yml, or drain or exclude fewer brokers, "
+    "so that another broker can take each replica. Then run again",
     AGAIN,
 )
 ADD_BROKERS = NextStep(
     "Start or add brokers with site.yml, free disk space, or lower replication_factor in kafka_topics. Then run again",
     AGAIN,
 )
-PLAN_AGAIN = NextStep("Plan again from the cluster as it is now, and go on", AGAIN)
+PLAN_AGAIN = NextStep("Make a new plan for the current state of the cluster, and continue", AGAIN)
 RAISE_THROTTLE = NextStep("Raise kafka_balance_throttle, or exclude the topic. Then repeat this run")
 LOWER_THROTTLE = NextStep("Lower kafka_balance_throttle, or raise kafka_balance_network. Then repeat this run")
 CATCH_UP = NextStep(
     "Wait until all partitions are in sync. If the moves have slowed them, lower kafka_balance_throttle. Then run again",
     AGAIN,
 )
-CLEAN_UP = NextStep("When all brokers serve, run again, which first ends the moves and removes the throttles", AGAIN)
+CLEAN_UP = NextStep(
+    "When all brokers are serving, run again. That run first finishes the moves and removes the throttles", AGAIN
+)
 
 
 def find_next_steps(plan: Plan, unsafe: Iterable[Refusal]) -> list[NextStep]:

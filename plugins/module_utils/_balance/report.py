@@ -14,10 +14,10 @@ from .execute import Batch
 from .plan import DiskMove, Move, Plan
 from .text import shorten_lines
 
-CANCEL = "-e kafka_balance_cancel=true"
+CANCEL = "-e kafka_balance_cancel=<cluster>"
 # The controller accepts at most 10,000 records per request.
 FREE_AT_ONCE = 1000
-EXECUTE = "-e kafka_balance_execute=true"
+EXECUTE = "-e kafka_balance_execute=<cluster>"
 
 
 def describe_leftovers(found: Found) -> list[str]:
@@ -56,7 +56,8 @@ def describe_limits(found: Found, layout: Layout, wishes: Wishes) -> list[str]:
         f"{layout.name(node)} did not report its disks and is skipped: {why}" for node, why in found.silent.items()
     ]
     lines += [
-        f"{broker.name} is not serving; its replicas count where they are. If it will not return: -e kafka_balance_drain={broker.name}"
+        f"{broker.name} is not serving; the plan counts its replicas where they are now. "
+        f"If it will not return: -e kafka_balance_drain={broker.name}"
         for node, broker in sorted(layout.brokers.items())
         if not broker.serves and node not in found.silent and node not in wishes.drain
     ]

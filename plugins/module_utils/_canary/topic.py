@@ -45,7 +45,7 @@ def keep_topic(node: MovesNode, factor: int, check_mode: bool) -> tuple[list[str
     needed = len(placed[0]) if present else factor
     if len(placed) > len(present) and len(racks) < needed:
         raise AdminError(
-            f"{TOPIC} needs {needed} brokers, but only {len(racks)} serve. Start the others, and run again"
+            f"{TOPIC} needs {needed} brokers, but only {len(racks)} are serving. Start the others, and run again"
         )
     if changed and not check_mode:
         _place(node, len(present), changed)
@@ -65,7 +65,7 @@ def _describe_changes(present: list[Replicas], changed: dict[int, Replicas]) -> 
 
 def _describe_shortage(placed: list[Replicas], factor: int) -> list[str]:
     short = [f"{TOPIC}-{number}" for number, replicas in enumerate(placed) if len(replicas) < factor]
-    why = f"fewer replicas than kafka_replication_factor {factor}. site.yml adds them when all brokers serve"
+    why = f"fewer replicas than kafka_replication_factor {factor}. site.yml adds the missing replicas when all brokers are serving"
     return [f"{shorten_names(short)}: {why}"] if short else []
 
 
@@ -110,4 +110,4 @@ def _wait_for_leaders(node: MovesNode, wanted: dict[int, Replicas]) -> None:
         others = [item for item in found if item.leader != item.replicas[0]]
         if len(found) == len(wanted) and not others:
             return
-    raise AdminError(f"{TOPIC} does not have its leaders after {SETTLE_SECONDS:.0f} s. Run status.yml")
+    raise AdminError(f"{TOPIC} still lacks its preferred leaders after {SETTLE_SECONDS:.0f} s. Run status.yml")

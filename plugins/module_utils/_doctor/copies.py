@@ -72,6 +72,6 @@ def list_unread(case: Case) -> Iterator[str]:
     if (asked := ask_partitions(case)) and not find_view(case):
         first, *_others = asked
         why = case.hosts[first].waiting.get("reason") or "no answer"
-        yield f"whether the stopped brokers of {case.name} have whole copies: {why}"
+        yield f"whether the stopped brokers of {case.name} have complete copies: {why}"
     if unread := [name for name in ask_copies(case) if "ends" not in case.hosts[name].copies]:
         yield f"the copies of the offline partitions on {list_hosts(unread)}: the data directories could not be read"

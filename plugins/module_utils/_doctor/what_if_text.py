@@ -66,7 +66,7 @@ def render_answer(cluster: str, answer: Answer) -> list[str]:
     busiest = sorted(answer["load"], key=lambda load: load["leaders"][0] - load["leaders"][1])
     moved = [load for load in busiest if load["leaders"][0] != load["leaders"][1]]
     lines += [
-        "  load on the rest, as leaders:" if moved else "  no other broker leads more",
+        "  leader load on the remaining brokers:" if moved else "  no other broker would lead more partitions",
         *map(_render_load, moved[:SHOWN_BROKERS]),
     ]
     return lines + ([f"    and {len(moved) - SHOWN_BROKERS} more brokers"] if len(moved) > SHOWN_BROKERS else [])
@@ -94,7 +94,7 @@ def render_survey(cluster: str, answers: Sequence[Answer]) -> list[str]:
     example = (
         f"kafka_what_if_rack={first['racks'][0]}" if first["racks"] else f"kafka_what_if_hosts={first['hosts'][0]}"
     )
-    return [*lines, f"For groups and load, ask about one: -e {example}"]
+    return [*lines, f"To see the affected groups and the load, ask about one rack or host: -e {example}"]
 
 
 def render_present(cluster: str, state: State, nodes: Sequence[Node]) -> list[str]:
@@ -103,9 +103,13 @@ def render_present(cluster: str, state: State, nodes: Sequence[Node]) -> list[st
     down = [node.name for node in nodes if node.node_id not in (state.serving if node.is_broker else voters)]
     stopped = sum(item.leader < 0 or state.is_under_minimum(item) for item in state.partitions)
     facts = [f"{list_hosts(down)} out of service"] if down else []
-    facts += [f"{count_things(stopped, 'partition')} offline or without acks=all writes"] if stopped else []
+    facts += [f"{count_things(stopped, 'partition')} offline or rejecting writes with acks=all"] if stopped else []
     silent = [node.name for node in nodes if node.node_id in state.silent]
     return [
-        *([f"{cluster} already has {' and '.join(facts)}. The rest comes on top; run doctor.yml."] if facts else []),
+        *(
+            [f"{cluster} already has {' and '.join(facts)}. The effects below are in addition to that; run doctor.yml."]
+            if facts
+            else []
+        ),
         *([f"The groups and the load of {list_hosts(silent)} are missing below: no answer."] if silent else []),
     ]

@@ -18,7 +18,10 @@ START = "site"
 
 def advise_election(known: Known, without: Iterable[int], topics: Collection[str] = ()) -> NextStep:
     """Return the step that gives up the copies of some brokers. It repeats the `topics` whose loss is confirmed already."""
-    text = "Bring back what is missing on these brokers. If it is lost, run recover_partitions.yml, which lets the best copies lead"
+    text = (
+        "Bring back what is missing on these brokers. "
+        "If it is lost, run recover_partitions.yml, which elects the brokers with the best copies as leaders"
+    )
     confirmed = {CONFIRM: ",".join(sorted(topics))} if topics else {}
     return NextStep(text, "recover_partitions", {WITHOUT: known.join_nodes(without), **confirmed})
 
@@ -38,7 +41,7 @@ def advise_replacement(hosts: str, disks: str = "") -> NextStep:
     It keeps what the refused run has named. Otherwise, two hosts would take turns in being refused.
     """
     text = (
-        "Mount the disks that are missing. If they were replaced, run replace.yml. To go on without a dead data disk, take it out of "
+        "Mount the disks that are missing. If they were replaced, run replace.yml. To continue without a dead data disk, take it out of "
         "kafka_log_dirs instead"
     )
     variables = {"kafka_replace": hosts, **({"kafka_accept_new_disk": disks} if disks else {})}
@@ -69,10 +72,10 @@ def advise_stop(known: Known, brokers: Collection[int], work: str = "") -> NextS
     stop = f"Stop Kafka on {known.list_nodes(brokers)} (sudo systemctl stop kafka). "
     if known.controllers.intersection(brokers):
         stop += (
-            "That also stops its controller. Unless a majority of the controllers still runs then, it ends the quorum until the next steps "
+            "That also stops its controller. Unless a majority of the controllers keeps running, the quorum is lost until the next steps "
             "restore it, so first bring back any controller that you can. "
         )
-    return NextStep(f"{stop}{work}Then let a run start it", START)
+    return NextStep(f"{stop}{work}Then start Kafka again with the playbook", START)
 
 
 def explain_cut(known: Known, node: int, copies: Mapping[Copies, Mapping[int, Copy]]) -> Refusal:
@@ -85,9 +88,9 @@ def explain_cut(known: Known, node: int, copies: Mapping[Copies, Mapping[int, Co
         gaps |= {partition.topic} if found[source].offset < found[node].start else set()
     reason = (
         f"old segments of {list_partitions(copies)} were deleted on {known.name(node)}, and the others may lack its newest messages. "
-        f"As the leader, it would delete the old ones on the others. To give those up, name the topics in {CONFIRM}"
+        f"As the leader, it would delete the old segments on the other brokers. To give those up, name the topics in {CONFIRM}"
     )
-    work = f"Copy the deleted segments back there, with their owner: {'; '.join(folders)}. "
+    work = f"Copy the deleted segments back to that broker, and keep their file ownership: {'; '.join(folders)}. "
     # No broker has what lies between the two parts, so the copy will still count as cut.
     work += f"The messages of {', '.join(sorted(gaps))} that no copy has are given up. " if gaps else ""
     step = advise_stop(known, [node], work)
@@ -146,7 +149,7 @@ def _explain(
         yield reason, advise_start(known, ids) if ids and ids <= set(action.disks) else elect if serves else confirm
     else:
         yield (
-            f"Kafka would then let {others} lead {partitions}, with less than the best copy has",
+            f"Kafka would then let {others} lead {partitions}, with fewer messages than the best copy has",
             advise_stop(known, ids),
         )
 
@@ -164,7 +167,10 @@ def _compare(action: Start, known: Known, loss: Loss) -> str:
             if own.is_cut
             else f"ends at offset {own.offset} there"
         )
-    return f"{loss.partition.name} {state}, while {known.name(other)}{has}. As the leader, it would delete the messages on the others"
+    return (
+        f"{loss.partition.name} {state}, while {known.name(other)}{has}. "
+        "As the leader, this broker would delete the messages on the other brokers"
+    )
 
 
 def _explain_cuts(action: Start, known: Known, losses: list[Loss]) -> Iterator[Refusal]:
@@ -180,8 +186,8 @@ def _explain_left(action: Start, known: Known, losses: list[Loss]) -> Iterator[t
         places.setdefault((node, action.disks[node].copies[loss.partition.name].left_in), []).append(loss)
     for (node, path), found in places.items():
         reason = (
-            f"the best copy of {list_partitions(loss.partition for loss in found)} is in {path} on {known.name(node)}, which has left "
-            "kafka_log_dirs"
+            f"the best copy of {list_partitions(loss.partition for loss in found)} is in {path} on {known.name(node)}, "
+            "which is no longer in kafka_log_dirs"
         )
         yield reason, advise_return(known.name(node), path)
 
@@ -199,7 +205,8 @@ def _advise_copy(action: Start, known: Known, losses: list[Loss]) -> NextStep:
     """Return the way out if brokers wait for each other: each lacks a partition that only another one of them has whole."""
     folders = "; ".join(f"{loss.partition.name} from {known.list_nodes(loss.others)}" for loss in losses)
     text = (
-        f"Copy these folders, with their owner, into a data directory of {known.name(action.broker)}, in place of its own: {folders}. "
+        f"Copy these folders, keeping their file ownership, into a data directory of {known.name(action.broker)}, "
+        f"in place of its own: {folders}. "
         "Then run again"
     )
     return NextStep(text, AGAIN)

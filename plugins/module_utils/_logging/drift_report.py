@@ -58,7 +58,7 @@ def _format_node(node: dict[str, Any]) -> list[str]:
         left_on = "; a verbose level was left on" if change["logger"] in node["left_on"] else ""
         lines.append(f"{change['logger']} is {change['live']}, declared {change['declared']}{left_on}")
     for entry in node["temporary"]:
-        lost = "" if entry["in_force"] else "; the process has dropped it; the host sets it again within a minute"
+        lost = "" if entry["in_force"] else "; the process has lost this level; the host sets it again within a minute"
         lines.append(f"{report.describe_temporary_level(entry)}{lost}")
     if node["file_differs"]:
         lines.append("its log configuration differs from the inventory; run log_levels.yml or site.yml to update it")

@@ -138,7 +138,9 @@ def _find_others(
     for (node, path), partitions in sorted(waiting.items()):
         name = known.name(node)
         step = replace(advise_return(name, path), playbook=START, limit="") if path else advise_start(known, [node])
-        yield Refusal(f"{name} still has its copy of {list_partitions(partitions)}, so no other is elected", step)
+        yield Refusal(
+            f"{name} still has its copy of {list_partitions(partitions)}, so no other replica is elected", step
+        )
         if node in given_up:
             step = NextStep(
                 "If Kafka cannot start with that disk, give up the messages that only it has", AGAIN, {CONFIRM: name}
@@ -146,7 +148,7 @@ def _find_others(
             yield Refusal(f"no running broker has all the messages that {name} has", step)
         else:
             step = NextStep(
-                "If Kafka cannot start with that disk, let the other copies lead",
+                "If Kafka cannot start with that disk, elect leaders from the other copies",
                 "recover_partitions",
                 {WITHOUT: known.join_nodes({node, *given_up})},
             )

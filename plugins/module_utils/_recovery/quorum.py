@@ -289,7 +289,7 @@ def describe_quorum(quorum: Quorum) -> Iterator[str]:
         yield f"copy on {item.name}: epoch {item.end.epoch}, {item.end.offset} records."
     if quorum.needs_restore and copies and not quorum.chosen:
         yield (
-            f"a recovery takes the copy of {copies[0].name}. Changes of metadata that no copy has are lost: normally those of the last "
+            f"a recovery uses the copy on {copies[0].name}. Changes of metadata that no copy has are lost: normally those of the last "
             "second before the loss, such as a new topic. Messages are not affected."
         )
         yield from describe_way(quorum)
@@ -353,9 +353,9 @@ def describe_forgetful(leader: Member, best: Member) -> Refusal:
     """
     return by_hand(
         f"{leader.name} leads in epoch {leader.end.epoch}, but {best.name} has records of epoch {best.end.epoch}",
-        "Run this again. If it says the same, controllers were formatted after a loss, and their quorum began with an empty log. As soon "
-        "as it reaches the other epoch, brokers stop, and set all topics aside. Stop Kafka on these controllers at once, move away what "
-        "is in their kafka_metadata_log_dir, and run this again",
+        "Run this again. If the message is the same, controllers were formatted after a loss, and their quorum began with an empty log. "
+        "As soon as that quorum reaches the higher epoch, the brokers stop and set all topics aside. Stop Kafka on these controllers at "
+        "once, move away what is in their kafka_metadata_log_dir, and run this again",
     )
 
 

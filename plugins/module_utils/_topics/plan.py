@@ -76,7 +76,7 @@ def plan_topics(topics: list[Declared], seen: Seen, allowed: Permissions) -> Top
             continue
         if there is None and topic.name in KAFKA_TOPICS:
             plan.warnings.append(
-                f"{topic.name}: not created, because Kafka creates it when it needs it. Its declaration counts from then on"
+                f"{topic.name}: not created, because Kafka creates it when it needs it. Its declaration applies from then on"
             )
             continue
         _judge_replicas(plan, topic, there, seen)

@@ -229,7 +229,7 @@ def test_a_worker_that_has_outlived_its_run_takes_no_further_step(
         ("watch", {**WATCH, "network": {"broker-1": 0.9}}, "Lower kafka_balance_throttle"),
         ("watch", {**WATCH, "behind": ["a-1"]}, "Wait until"),
         ("watch", {**WATCH, "away": ["broker-1"]}, "To find out"),
-        ("finish", {"problems": ["no"]}, "When all brokers serve"),
+        ("finish", {"problems": ["no"]}, "When all brokers are serving"),
         ("begin", {"refused": "no", "next_steps": [{"text": "From the host"}]}, "From the host"),
         ("look", {"failed": True, "msg": "no", "next_steps": [{"text": "From the host"}]}, "From the host"),
     ],

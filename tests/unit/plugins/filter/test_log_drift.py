@@ -73,7 +73,7 @@ def test_temporary_levels_are_no_drift_but_a_dropped_one_is_named(inventory: Any
     assert found["lines"] == [
         f"3 of 3 {GOOD_NODES}",
         "broker-1: kafka.server is temporarily DEBUG, 1 minute 1 second left",
-        "broker-1: kafka.log is temporarily TRACE, 5 seconds left; the process has dropped it; the host sets it again within a minute",
+        "broker-1: kafka.log is temporarily TRACE, 5 seconds left; the process has lost this level; the host sets it again within a minute",
     ]
     assert [one["in_force"] for one in found["nodes"]["broker-1"]["temporary"]] == [True, False]
     assert (found["nodes"]["broker-1"]["drift"], found["nodes"]["broker-1"]["left_on"]) == ([], [])

@@ -167,7 +167,7 @@ def test_a_quorum_that_began_with_empty_logs_is_no_healthy_one(disaster: Disaste
     disaster.lead("controller-2")
     [found] = disaster.problems("")
     assert found.startswith(
-        "controller-2 leads in epoch 3, but controller-1 has records of epoch 4. Run this again. If it says the same, "
+        "controller-2 leads in epoch 3, but controller-1 has records of epoch 4. Run this again. If the message is the same, "
     )
 
 

@@ -298,7 +298,7 @@ def test_each_refusal_has_a_next_step(balance, cluster):
     assert said(drain=["13", "14"]).startswith("Add a broker")
     assert "lower replication_factor" in said(topics=[{"name": "orders", "replication_factor": 5}])
     assert said(drain=["nobody"]).startswith("Correct")
-    assert said(step="begin", work={"moves": [{**MOVE, "before": [11]}]}).startswith("Plan again")
+    assert said(step="begin", work={"moves": [{**MOVE, "before": [11]}]}).startswith("Make a new plan")
     cluster.grows = GIB
     assert said(step="begin", work=WORK).startswith("Raise kafka_balance_throttle")
     cluster.isr["orders", 5] = (13,)

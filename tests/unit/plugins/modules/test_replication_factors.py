@@ -121,7 +121,7 @@ def test_it_lowers_nothing_and_raises_no_other_topic(cluster, balance):
     ("given", "why"),
     [
         ({"exclude_topics": ["__*"]}, "it is in kafka_balance_exclude_topics"),
-        ({"drain": ["broker-3"], "exclude_brokers": ["broker-4"]}, "too few brokers serve"),
+        ({"drain": ["broker-3"], "exclude_brokers": ["broker-4"]}, "too few brokers are serving"),
     ],
 )
 def test_a_topic_that_cannot_be_raised_holds_nothing_up(cluster, balance, given, why):

@@ -167,11 +167,12 @@ def test_leftovers() -> None:
     assert describe_leftovers(found(moving=moving, rates=rates)) == [
         "orders-1 is being moved to broker-3",
         "broker-2 has leader.replication.throttled.rate=1000",
-        "-e kafka_balance_execute=true finishes these moves and continues with the plan; -e kafka_balance_cancel=true reverts them",
+        "-e kafka_balance_execute=<cluster> finishes these moves and continues with the plan; "
+        "-e kafka_balance_cancel=<cluster> reverts them",
     ]
     assert describe_leftovers(found(rates=rates, throttled=throttled))[1:] == [
         "topic orders has leader.replication.throttled.replicas",
-        "nothing is being moved, so these leftover throttles only slow replication; -e kafka_balance_cancel=true removes them",
+        "nothing is being moved, so these leftover throttles only slow replication; -e kafka_balance_cancel=<cluster> removes them",
     ]
     assert under_way(found(moving=moving))["moves"][0]["after"] == (13, 12)
     assert under_way(found(moving=moving))["moves"][0]["before"] == (12, 11)
@@ -182,7 +183,7 @@ def test_cautions() -> None:
     given = layout((11, 12, 13), brokers=gone)
     assert describe_limits(Found(given, {}, silent={13: "no route"}), given, Wishes(drain=frozenset({11, 14}))) == [
         "broker-3 did not report its disks and is skipped: no route",
-        "broker-2 is not serving; its replicas count where they are. If it will not return: -e kafka_balance_drain=broker-2",
+        "broker-2 is not serving; the plan counts its replicas where they are now. If it will not return: -e kafka_balance_drain=broker-2",
         "without the drained brokers, replicas can use only 2 racks of 3",
     ]
 

@@ -52,7 +52,9 @@ def test_it_is_said_when_the_partitions_were_not_read():
     patient = Patient()
     patient.stop(*BROKERS)
     patient.waiting = {"reason": "no such folder"}
-    assert patient.examine()["unchecked"] == ["whether the stopped brokers of orders have whole copies: no such folder"]
+    assert patient.examine()["unchecked"] == [
+        "whether the stopped brokers of orders have complete copies: no such folder"
+    ]
 
 
 def test_a_broker_that_is_held_back_is_not_called_stopped():

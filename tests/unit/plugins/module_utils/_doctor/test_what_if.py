@@ -55,7 +55,7 @@ def test_a_rack_of_three_moves_the_load_and_hurts_nobody(patient):
     assert render_answer("orders", answer) == [
         "orders without rack a (controller-1, broker-1): clients can go on.",
         "  quorum: 2 of 3 voters are left: it survives",
-        "  load on the rest, as leaders:",
+        "  leader load on the remaining brokers:",
         "    broker-2: 2 -> 4 partitions, 0 bytes -> 1 KiB, 1 -> 12 messages a second",
     ]
 

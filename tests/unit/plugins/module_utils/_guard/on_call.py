@@ -119,7 +119,7 @@ class Operator:
         had_quorum = self.world.has_quorum
         for host in hosts:
             self.world.stop(host.id)
-        assert self.world.has_quorum == had_quorum or "ends the quorum" in text, "the quorum ends without a warning"
+        assert self.world.has_quorum == had_quorum or "the quorum is lost" in text, "the quorum ends without a warning"
         if "Repair its failed directories" in text:
             self.mend_disks(hosts)
         for topic, source in re.findall(rf"(\w+)-0 from ({HOST})", text):

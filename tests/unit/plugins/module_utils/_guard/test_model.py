@@ -289,4 +289,4 @@ def test_a_stop_by_hand_that_ends_the_quorum_is_announced_and_leads_out(playbook
     world.delete(1, "loose", "folder")
     world.lose_host(2, is_reinstalled=False)
     assert "recover_quorum" in follow(story, Command(playbook))
-    assert "ends the quorum" in "".join(story.operator.story)
+    assert "the quorum is lost" in "".join(story.operator.story)

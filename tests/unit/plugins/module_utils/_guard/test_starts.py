@@ -68,7 +68,7 @@ LOSSES = [
     (ask({13: CUT}, unfenced=()), Kind.UNREAD, "which were not read", CONFIRM),
     (ask({13: SHORT._replace(committed=90)}, unfenced=()), Kind.UNREAD, "which were not read", CONFIRM),
     (ask(among(None, None)), Kind.GONE, "no other broker has a copy", CONFIRM),
-    (ask(among(CUT, SHORT), LAST._replace(min_isr=1)), Kind.CUT, "with their owner: orders-0 from broker-1", "site"),
+    (ask(among(CUT, SHORT), LAST._replace(min_isr=1)), Kind.CUT, "file ownership: orders-0 from broker-1", "site"),
     (ask(among(CUT, SHORT), LAST._replace(min_isr=1), confirmed=["broker-3"]), Kind.CUT, "old segments", "site"),
     (ask({11: SHORT, 12: CUT, 13: None}), Kind.CUT, "were deleted on broker-2", "site"),
     (
@@ -148,7 +148,7 @@ def test_only_the_stop_of_a_combined_node_warns_about_the_quorum(controllers, wa
     action, known = ask({11: SHORT, 12: SHORT, 13: WHOLE}, ELIGIBLE)
     (refusal,) = judge_action(action, replace(known, controllers=frozenset(controllers)))
     assert refusal.step.text.startswith("Stop Kafka on broker-2")
-    assert ("ends the quorum" in refusal.step.text) is warns
+    assert ("the quorum is lost" in refusal.step.text) is warns
 
 
 @pytest.mark.parametrize(
