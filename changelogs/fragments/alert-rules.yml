@@ -10,5 +10,6 @@ minor_changes:
   - The threshold lag_ignored is 10 instead of 1, and applies to each partition in every lag alert.
   - Consumer alerts follow kafka_consumer_policies, and cover share groups from Kafka 4.2 on.
   - The new alert KafkaConsumerBeyondEnd reports a committed offset above the end of a partition.
-  - KafkaHangingTransactions, KafkaConsumerPartitionStuck and KafkaClientsThrottled are in the profile core. The last names the user or client.
+  - KafkaHangingTransactions, KafkaConsumerPartitionStuck and KafkaClientsThrottled are in the profile core. KafkaClientsThrottled names
+    the user or client.
   - Each alert carries the first step of its runbook in the annotation first_step.

@@ -6,6 +6,6 @@ bugfixes:
   - A broken monitoring host stopped every rolling restart, also with kafka_roll_canary=warn. It now counts like one that is down, and the run says so.
   - After a run was killed between writing a node's files and restarting it, the next run could not roll that node back.
 minor_changes:
-  - When most controllers have other addresses than the metadata log records, doctor.yml and recover_quorum.yml name them and the way back, and
-    recover_quorum.yml fails.
+  - When most controllers have other addresses than the metadata log records, doctor.yml and recover_quorum.yml name the recorded addresses and
+    the steps to recover, and recover_quorum.yml fails.
   - Before the first start, a run warns about controllers without kafka_address that would be recorded with an IP address.

@@ -7,4 +7,4 @@ minor_changes:
     playbook to run (docs/using_roles.md).
 bugfixes:
   - A run stops instead of overwriting a running Prometheus, Alertmanager or node_exporter of another installation whose unit has the
-    same name as ours.
+    same name as the collection's.

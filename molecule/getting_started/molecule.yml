@@ -1,5 +1,5 @@
 ---
-# Bare hosts of its own. No converge step: the test types what docs/getting_started.md says.
+# The scenario has its own bare hosts. It has no converge step, because the test runs the commands of docs/getting_started.md.
 shared_state: false
 scenario:
   test_sequence:

@@ -1,4 +1,4 @@
-"""docs/getting_started.md, word for word, in an empty folder with the built tarball. It begins with the quick start of the README."""
+"""Follow docs/getting_started.md word for word, in an empty folder with the built tarball. The page contains the README's quick start."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.lab.live import figure
 from tests.lab.pages import GETTING_STARTED, ROOT, read_blocks
 
 RUN = Path(os.environ["KRAFTOPS_RUN"])
-# How many of these there are depends on how busy this machine is.
+# Progress lines are not counted, because their number depends on how busy this machine is.
 PROGRESS = re.compile(r".*\(\d+ s so far\)$")
 
 
@@ -25,7 +25,7 @@ def typed(tmp_path_factory):
     home = tmp_path_factory.mktemp("home")
     folder, programs = home / "kafka", home / "bin"
     (folder / "inventory").mkdir(parents=True)
-    # What a reader has instead: hosts that ssh knows, and the official downloads.
+    # These replace what a reader already has: hosts that ssh can reach, and the official downloads.
     programs.mkdir()
     for name in ("ssh", "scp"):
         (programs / name).write_text(f'#!/bin/sh\nexec {shutil.which(name)} -F {RUN}/getting-started/ssh_config "$@"\n')
@@ -98,7 +98,13 @@ def test_the_first_message_comes_back(typed):
     assert "hello" in find_outputs(typed, "kcat -F kcat.conf -G")[0].splitlines()
 
 
-def test_the_log_level_is_set_on_every_node(typed):
+def test_a_level_from_the_inventory_is_rolled_out(typed):
+    rollout = " ".join(find_outputs(typed, "kraftops.kafka.log_levels")[0].split())
+    assert "6 of 6 nodes have the declared levels" in rollout
+    assert "state.change.logger INFO -> WARN" in rollout
+
+
+def test_a_temporary_level_is_set_on_every_node(typed):
     (report,) = find_outputs(typed, "kraftops.kafka.log_report")
     assert "kafka.server" in report
     assert "DEBUG" in report

@@ -11,16 +11,15 @@ from tools import role_docs
 
 README = ROOT / "README.md"
 GUIDES = sorted(ROOT.glob("docs/*.md"))
-PAGES = {
-    str(path.relative_to(ROOT)): path for path in [README, ROOT / "packaging/README.md", *ROOT.glob("docs/**/*.md")]
-}
+OUTSIDE_DOCS = [README, ROOT / "CONTRIBUTING.md", ROOT / "packaging/README.md"]
+PAGES = {str(path.relative_to(ROOT)): path for path in [*OUTSIDE_DOCS, *ROOT.glob("docs/**/*.md")]}
 PLAYBOOKS = {path.stem for path in ROOT.glob("playbooks/*.yml")}
 PLUGINS = {path.stem for path in ROOT.glob("plugins/*/*.py")}
 ROLES = {path.name for path in role_docs.ROLES.iterdir() if path.is_dir()}
 VARIABLES = {name for role in ROLES for name in role_docs.read_spec(role)["options"]}
 GROUPS = {"kafka_brokers", "kafka_controllers"}
 PREFIXES = "kafka|host|grafana|prometheus|alertmanager|monitoring|mtail|log_shipper|jmx_exporter|node_exporter"
-# Where a name is a variable for certain: after -e, or as a key in YAML.
+# A name is certainly a variable if it stands after -e, or is a key in YAML.
 SET = re.compile(rf"(?:-e '?(?:{{\")?|^ *|`)((?:{PREFIXES})_\w+)(?:=|\"?: )", re.MULTILINE)
 NAMED = re.compile(rf"`((?:{PREFIXES})_\w+)`")
 
@@ -33,7 +32,7 @@ def read(name):
 
 @pytest.fixture(scope="module")
 def other_names():
-    """Metrics, and other words of the product that look like variables."""
+    """Return the names of metrics, and other words in the product that look like variables."""
     files = [*ROOT.glob("templates/**/*.*"), *ROOT.glob("plugins/**/*.py"), *ROOT.glob("roles/*/[ft]*[se]s/*")]
     text = "".join(path.read_text(encoding="utf-8") for path in files if path.is_file())
     return {*re.findall(r"\w+", text), *ROLES, *PLUGINS}
@@ -51,7 +50,7 @@ def test_playbooks_exist_and_are_named_as_installed(name):
 
 
 def is_other_file(stem):
-    """A file of the collection, or one that it writes."""
+    """Return whether a YAML file of this name is part of the collection, or is written by it."""
     folders = ("roles", "templates", "packaging", "inventories", "playbooks/stages")
     return stem == "vars" or any(any((ROOT / folder).rglob(f"{stem}.yml*")) for folder in folders)
 
@@ -60,7 +59,7 @@ def is_other_file(stem):
 def test_variables_exist(name, other_names):
     text = read(name)
     assert set(SET.findall(text)) - VARIABLES - GROUPS == set()
-    # The code puts the names of the shipper's metrics together.
+    # The code builds the names of the log shipper's metrics from a prefix, so the full names do not occur in it.
     named = {word.removeprefix("kafka_log_shipper_") for word in NAMED.findall(text) if not word.endswith("_")}
     assert named - VARIABLES - other_names == set()
 
@@ -85,8 +84,10 @@ def test_the_readme_lists_every_page():
     assert [path.name for path in GUIDES if f"(docs/{path.name})" not in table] == []
 
 
-def test_getting_started_begins_with_the_quick_start():
-    """So the scenario getting_started runs the commands of both."""
-    quick = read_blocks(read("README.md"))
-    assert [block.path for block in quick] == ["", "ansible.cfg", "inventory/hosts.yml", ""]
-    assert read_blocks(GETTING_STARTED.read_text(encoding="utf-8"))[: len(quick)] == quick
+def test_getting_started_contains_the_quick_start():
+    """The scenario getting_started runs only the guide, so the guide must contain every block of the README."""
+    *set_up, change_level = read_blocks(read("README.md"))
+    guide = read_blocks(GETTING_STARTED.read_text(encoding="utf-8"))
+    assert [block.path for block in set_up] == ["", "ansible.cfg", "inventory/hosts.yml", ""]
+    assert guide[: len(set_up)] == set_up
+    assert change_level in guide[len(set_up) :]

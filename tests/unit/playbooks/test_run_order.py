@@ -1,4 +1,4 @@
-"""The order of a run: front doors and stages, who takes the lock, and what ends a run and what does not."""
+"""The order of a run: playbooks and their stages, which playbooks take the lock, and which failures end a run."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ def load(path: Path) -> list[dict[str, Any]]:
 
 
 def imports(path: Path) -> list[str]:
-    """Return the names of all files that a playbook imports, in their order; of a choice both."""
+    """Return the names of all files that a playbook imports, in order. For a conditional import, return both files."""
     found = []
     for play in load(path):
         for name in re.findall(r"[\w/]+\.yml", str(play.get("ansible.builtin.import_playbook", ""))):
@@ -72,16 +72,12 @@ def plays(path: Path) -> list[dict[str, Any]]:
     return [play for play in load(path) if "hosts" in play]
 
 
-# --- Front doors. ---
+# --- The playbooks that users run. ---
 def test_what_people_type_is_what_the_documents_name() -> None:
     assert set(FRONT_DOORS) == READING | CHANGING
-    readme = (ROOT / "README.md").read_text(encoding="utf-8").partition("| playbook | does |")[2].partition("\n\n")[0]
-    assert set(re.findall(r"`([a-z_]+)`", "".join(re.findall(r"^\|([^|]+)\|", readme, re.MULTILINE)))) == set(
-        FRONT_DOORS
-    )
-    operations = (ROOT / "docs/operations.md").read_text(encoding="utf-8").partition("## What each playbook does")[2]
-    table = "".join(re.findall(r"^\|([^|]+)\|", operations.partition("\n## ")[0], re.MULTILINE))
-    assert set(re.findall(r"`([a-z_]+)\.yml`", table)) == set(FRONT_DOORS)
+    section = (ROOT / "docs/operations.md").read_text(encoding="utf-8").partition("\n## Playbooks\n")[2]
+    first_column = "".join(re.findall(r"^\|([^|]+)\|", section.partition("\n## ")[0], re.MULTILINE))
+    assert sorted(re.findall(r"`([a-z_]+)`", first_column)) == FRONT_DOORS
 
 
 def test_no_document_sends_anybody_to_a_stage() -> None:
@@ -103,7 +99,7 @@ def test_no_document_sends_anybody_to_a_stage() -> None:
 # adopt.yml starts from an inventory that was not written for this collection.
 @pytest.mark.parametrize("name", sorted(set(FRONT_DOORS) - {"validate", "adopt"}))
 def test_a_front_door_begins_with_the_check_of_the_inventory(name: str) -> None:
-    # One may be another one with options.
+    # A playbook may just import another playbook with options.
     stages = (found for found in imports(PLAYBOOKS / f"{name}.yml") if found not in FRONT_DOORS)
     assert next(stages) == "check_inventory"
 
@@ -127,7 +123,7 @@ OTHERS = {
 
 @pytest.mark.parametrize("name", sorted(set(FRONT_DOORS) - OTHERS))
 def test_a_front_door_started_alone_ends_in_words_when_no_host_answers(validate: Any, name: str) -> None:
-    """The other front doors have this among their own tests."""
+    """The playbooks in OTHERS have this case in their own test files."""
     done = validate(EXAMPLE, playbook=str(PLAYBOOKS / f"{name}.yml"))
     assert done.connected
     assert "undefined" not in done.output, done.output
@@ -142,7 +138,7 @@ def test_a_replacement_without_the_name_of_a_node_contacts_no_host(validate: Any
 
 
 def test_a_replacement_is_not_limited_to_the_node_itself(validate: Any) -> None:
-    """Only the others know whether it has the last copy in sync, which its empty disk would delete."""
+    """Only the other nodes know whether this node has the last in-sync copy, which its empty disk would delete."""
     arguments = ["--limit", "broker-3", "-e", "kafka_replace=broker-3"]
     done = validate(EXAMPLE, *arguments, playbook=str(PLAYBOOKS / "replace.yml"))
     assert (done.code, done.connected) == (2, False)
@@ -177,7 +173,7 @@ def test_an_adoption_names_all_hosts_that_do_not_answer(validate: Any) -> None:
 @pytest.mark.parametrize("name", sorted(CHANGING))
 def test_what_changes_something_takes_the_lock_before_it_plans_and_gives_it_back(name: str) -> None:
     order = imports(PLAYBOOKS / f"{name}.yml")
-    # It changes the authority on the control node first; site.yml then renews the lock.
+    # replace_authority first changes the CA on the control node; site.yml then renews the lock.
     assert order.count("lock") == (2 if name == "replace_authority" else 1)
     assert "unlock" in order
     work = [stage for stage in order if stage in WORKING]
@@ -205,7 +201,7 @@ def test_what_only_reads_takes_none(name: str) -> None:
 
 @pytest.mark.parametrize("name", ["lock", "unlock"])
 def test_whatever_part_of_a_run_is_chosen_is_locked(name: str) -> None:
-    """With any other tag, skipping that one would skip the lock."""
+    """If the play had any other tag, skipping that tag would skip the lock."""
     assert plays(STAGES / f"{name}.yml")[0]["tags"] == ["always"]
 
 
@@ -250,7 +246,7 @@ def run(validate: Any, write_book: Callable[..., list[str]], tmp_path: Path) -> 
 def waiting_run(
     environment: dict[str, str], write_book: Callable[..., list[str]], tmp_path: Path
 ) -> Iterator[subprocess.Popen[bytes]]:
-    """Start a run that has the lock and goes on."""
+    """Start a run that takes the lock and keeps running."""
     command = [ANSIBLE_PLAYBOOK, *write_book(play(WAITING), ("lock",), {}), str(tmp_path / "book.yml")]
     with subprocess.Popen(command, env=environment, cwd=tmp_path, stdout=subprocess.DEVNULL) as process:
         yield process
@@ -315,7 +311,7 @@ def test_a_majority_or_nothing(run: Any, tmp_path: Path) -> None:
 
 
 def test_a_run_limited_to_monitoring_hosts_hears_of_another_one(run: Any, tmp_path: Path) -> None:
-    """Its preflight asks no node, which does not make controllers silent."""
+    """Its preflight contacts no node, and that must not make the controllers count as unreachable."""
     lock(tmp_path, "controller-1", "controller-3")
     done = run(play(hosts="all"), "--limit", "monitor-1", stages=("preflight", "lock"))
     output = done.output
@@ -348,12 +344,12 @@ def test_without_a_majority_nothing_is_changed(run: Any, tmp_path: Path) -> None
 
 @pytest.mark.parametrize("arguments", [("--limit", "monitor-1"), ("--extra-vars", "kafka_break_lock=true")])
 def test_monitoring_alone_and_who_insists_need_no_majority(run: Any, arguments: tuple[str, ...]) -> None:
-    """An alert is changed also while controllers are down."""
+    """It must be possible to change an alert while controllers are down."""
     output = run(play(hosts="all"), *arguments, **SILENT).output
     assert "orders: locked on 1 of 3 controllers, not on controller-2 (does not answer)" in output, output
 
 
-# --- What fails beside Kafka. ---
+# --- Failures outside Kafka. ---
 BROKEN = {"ansible_python_interpreter": "/nonexistent"}  # each module fails, and nothing is done
 GOING_ON = {"name": "Kafka goes on", "debug": {"msg": "node {{ inventory_hostname }}"}}
 REPORT = [{"import_playbook": str(STAGES / "report.yml")}]
@@ -434,7 +430,7 @@ def test_a_rescue_is_never_everybodys(stage: str) -> None:
     ["kafka_lock/tasks/hold", "kafka_lock/tasks/release", "kafka_roll/tasks/silence", "kafka_roll/tasks/unsilence"],
 )
 def test_another_host_that_is_silent_ends_no_play(name: str) -> None:
-    """With any_errors_fatal Ansible ends the play at an unreachable host, without a word, also where that is ignored."""
+    """With any_errors_fatal Ansible silently ends the play at an unreachable host, even with ignore_unreachable."""
     for task in yaml.safe_load((ROOT / f"roles/{name}.yml").read_text(encoding="utf-8")):
         if "delegate_to" in task:
             assert (task["ignore_unreachable"], task["any_errors_fatal"], task["failed_when"]) == (True, False, False)
@@ -469,7 +465,7 @@ def test_a_group_that_a_run_makes_has_one_meaning() -> None:
 
 
 def test_changes_are_made_on_nodes_that_passed_preflight_only() -> None:
-    """Also in log_levels.yml with a restart, where other nodes have answered before."""
+    """This also holds for log_levels.yml with a restart, which has reached other nodes earlier in the run."""
     assert "kafka_checked" not in (PLAYBOOKS / "log_levels.yml").read_text(encoding="utf-8")
     groups = {"kafka_levels_read", "kafka_reached", "kafka_seen"}
     for path in [
