@@ -153,7 +153,7 @@ def _unpacked(target: Target, archive: str, tree: str) -> None:
     missing = [name for name in target.step["key_files"] if not os.path.isfile(os.path.join(tree, name))]
     if missing:
         raise InstallError(
-            f"{target.step['origin']}: expected {', '.join(missing)} in it, found no such file. Nothing was installed."
+            f"{target.step['origin']}: the archive does not contain {', '.join(missing)}. Nothing was installed."
         )
 
 

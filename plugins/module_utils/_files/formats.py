@@ -63,7 +63,7 @@ def systemd_text(text: str) -> str:
 def systemd_environment(text: str) -> str:
     """Return the value of a variable in a unit's EnvironmentFile=, in double quotes (systemd.exec(5))."""
     if "\0" in text:
-        raise FormatError("a variable of the environment cannot contain a null character")
+        raise FormatError("an environment variable cannot contain a null character")
     return f'"{_escaped(text, {"$": "$", "`": "`"})}"'
 
 

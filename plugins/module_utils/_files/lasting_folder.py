@@ -13,7 +13,7 @@ from typing import Any, NamedTuple, Optional
 AWX_VARIABLES, RUNNER = ("awx_job_id", "tower_job_id"), "AWX_ISOLATED_DATA_DIR"
 CI_MARKS = ("CI", "JENKINS_URL", "TF_BUILD", "TEAMCITY_VERSION")
 CI_FOLDERS = ("GITHUB_WORKSPACE", "CI_PROJECT_DIR", "WORKSPACE", "BUILD_SOURCESDIRECTORY")
-AHEAD = "Run kraftops.kafka.create_authority on your own machine and commit the encrypted files, or use a folder that lasts (docs/awx.md)"
+AHEAD = "Run kraftops.kafka.create_authority on your own machine and commit the encrypted files, or use a persistent folder (docs/awx.md)"
 
 
 class Obstacle(NamedTuple):

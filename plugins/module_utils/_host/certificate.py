@@ -55,7 +55,7 @@ def _shake_hands(client: ssl.SSLContext, server: ssl.SSLContext, host: str) -> A
     for _round in range(ROUNDS):
         waiting = [end for end in waiting if not _continue_handshake(end)]
     if waiting:
-        raise ssl.SSLError("the handshake does not end")
+        raise ssl.SSLError("the TLS handshake does not complete")
     return caller.getpeercert()
 
 
@@ -144,6 +144,6 @@ def find_reload_obstacle(served: Certificate, new: Certificate) -> str:
     if served.principal != new.principal:
         return f"its subject changes from {served.principal} to {new.principal}"
     if served.issuer != new.issuer:
-        return f"another authority has signed it: {new.issuer}"
+        return f"it is signed by a different authority: {new.issuer}"
     dropped = sorted(served.names - new.names)
     return f"it no longer covers {', '.join(dropped)}" if dropped else ""

@@ -131,7 +131,7 @@ def _find_new(params: Mapping[str, Any], path: str) -> str:
     if not os.path.exists(path):
         return "missing"
     differs = list_certificates(read_text(path) or "") != list_certificates(params["supplied"])
-    return f"another one is in {params['folder']}" if params["supplied"] and differs else ""
+    return f"a different certificate is in {params['folder']}" if params["supplied"] and differs else ""
 
 
 def _find_key(params: Mapping[str, Any]) -> str:

@@ -49,7 +49,7 @@ def prepare_start(module: AnsibleModule) -> dict[str, Any]:
     for path in module.params["emptied"]:
         if names := list_replicas(path):
             raise InputError(
-                f"{path} has got new replicas since it was emptied: {shorten_names(names)}. Run again to move them"
+                f"{path} has received new replicas since it was emptied: {shorten_names(names)}. Run again to move them"
             )
     marks = [os.path.join(path, CLEAN_SHUTDOWN) for path in data] if module.params["unclean"] else []
     marks = [mark for mark in marks if os.path.exists(mark)]
@@ -87,7 +87,7 @@ def move_metadata(module: AnsibleModule, source: str, target: str) -> None:
     The target gets its meta.properties last, and the source loses it first. So a directory that has one always has the whole log.
     """
     if is_locked(source) or is_locked(target):
-        raise InputError(f"Kafka still runs with {source}, so its metadata log was not moved. Run again")
+        raise InputError(f"Kafka is still using {source}, so its metadata log was not moved. Run again")
     if names := list_replicas(target):
         raise InputError(
             f"{target} has replicas of {shorten_names(names)}, so the metadata log was not moved there. Set kafka_metadata_log_dir to an "

@@ -85,7 +85,9 @@ def describe_failure(params: dict[str, Any], answer: Optional[_local_http.Answer
             return f"{returned}: {program} rejects the login of {params['user']}. Correct {LOGIN}."
         return f"{returned}: {program} asks for a login. Set {LOGIN}."
     if answer.status == 404:
-        return f"{returned}. If {program} serves below a path, set {params['program']}_external_url to its URL."
+        return (
+            f"{returned}. If {program} is served under a path prefix, set {params['program']}_external_url to its URL."
+        )
     return f"{returned}, so {program} cannot be reloaded. Check its journal, and any proxy on this port."
 
 

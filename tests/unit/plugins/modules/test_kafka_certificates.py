@@ -151,7 +151,7 @@ def test_files_from_another_authority(keep: Any, company: Company, tmp_path: Pat
     paths[1].unlink()
     assert keep(supplied=chain, **more)["installed"] == [str(paths[1])]
     chain, _key = supply()
-    expected = {str(path): f"another one is in {tmp_path / 'ca'}" for path in paths}
+    expected = {str(path): f"a different certificate is in {tmp_path / 'ca'}" for path in paths}
     assert keep(check=True, supplied=chain, **more)["reasons"] == expected
     assert "KEY_VALUES_MISMATCH" in keep(supplied=chain, private_key=key, **more)["msg"]
 

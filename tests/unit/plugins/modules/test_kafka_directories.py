@@ -186,7 +186,7 @@ def test_the_log_of_a_running_node_is_not_moved(node):
         kafka.stdout.readline()
         result = node.run()
         kafka.communicate(b"\n")
-    assert (result["msg"].startswith(f"Kafka still runs with {node.old}"), node.new.exists()) == (True, False)
+    assert (result["msg"].startswith(f"Kafka is still using {node.old}"), node.new.exists()) == (True, False)
 
 
 def test_check_mode_changes_nothing(node):
@@ -211,7 +211,7 @@ def test_a_directory_that_has_got_a_replica_since_it_was_emptied_does_not_leave(
     assert "failed" not in node.run(emptied=[str(leaving)])
     write_log(leaving / "late-0", 0)
     assert node.run(emptied=[str(leaving)])["msg"].startswith(
-        f"{leaving} has got new replicas since it was emptied: late-0."
+        f"{leaving} has received new replicas since it was emptied: late-0."
     )
 
 

@@ -1,4 +1,4 @@
-"""The reload of a real Prometheus that asks for a login, or serves below a path."""
+"""The reload of a real Prometheus that asks for a login, or is served under a path prefix."""
 
 from __future__ import annotations
 
@@ -44,5 +44,7 @@ def test_a_missing_or_wrong_login_is_named(reload: Any, url: str, check: bool) -
 
 def test_the_login_and_the_path_lead_out(reload: Any) -> None:
     login = {"user": "ops", "password": PASSWORD}
-    assert "status 404. If Prometheus serves below a path, set prometheus_external_url" in reload(**login)["msg"]
+    assert (
+        "status 404. If Prometheus is served under a path prefix, set prometheus_external_url" in reload(**login)["msg"]
+    )
     assert [reload(**login, path_prefix="/metrics-of-ops/")["changed"] for _run in range(2)] == [True, False]

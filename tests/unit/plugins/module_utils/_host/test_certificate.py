@@ -105,7 +105,7 @@ def test_when_it_is_renewed(owner: str, names: list[str], day: int, flaw: str) -
         ({"names": frozenset("abc")}, ""),
         ({"names": frozenset("ac")}, "it no longer covers b"),
         ({"principal": "CN=other"}, f"its subject changes from {OWNER} to CN=other"),
-        ({"issuer": "CN=next"}, "another authority has signed it: CN=next"),
+        ({"issuer": "CN=next"}, "it is signed by a different authority: CN=next"),
     ],
 )
 def test_what_a_running_listener_cannot_change(change: dict[str, Any], why: str) -> None:

@@ -93,7 +93,7 @@ def test_missing_file_on_the_host(host: Host) -> None:
 @pytest.mark.parametrize(
     ("name", "message"),
     [
-        ("tool-1/other", "expected tool in it, found no such file. Nothing was installed."),
+        ("tool-1/other", "the archive does not contain tool. Nothing was installed."),
         ("tool-1/../../x", "refused: tool-1/../../x leads outside the archive. Nothing was installed."),
         ("", "cannot be unpacked: "),
     ],
