@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import difflib
 import re
 from collections.abc import Collection, Mapping
 
@@ -14,108 +13,95 @@ from .reader import HostReader
 from .reserved_properties import RESERVED
 from .variable_types import prefix_of
 
-# What others call our variables: the collections cp-ansible (Confluent), amq_streams, prometheus.prometheus (before:
-# cloudalchemy) and grafana.grafana, and Pigsty, according to their defaults and documentation; the rest comes from individual roles.
-ELSEWHERE: Mapping[str, str] = {
-    "alertmanager_config_flags_extra": "alertmanager_arguments",
-    "alertmanager_db_dir": "alertmanager_data_dir",
-    "alertmanager_route": "alertmanager_receivers",
-    "alertmanager_storage_path": "alertmanager_data_dir",
-    "alertmanager_web_external_url": "alertmanager_external_url",
-    "alertmanager_web_listen_address": "alertmanager_port and alertmanager_bind_address",
-    "alertmanager_slack_api_url": "alertmanager_receivers",
-    "alertmanager_smtp_host": "alertmanager_smtp",
-    "amq_streams_broker_broker_id": "kafka_node_id",
-    "amq_streams_broker_data_dir": "kafka_log_dirs",
-    "amq_streams_broker_java_heap_opts": "kafka_heap",
-    "amq_streams_broker_java_opts": "kafka_java_options",
-    "amq_streams_broker_java_performance_opts": "kafka_gc_options",
-    "amq_streams_broker_listener_port": "kafka_port",
-    "amq_streams_broker_logs_dir": "kafka_app_log_dir",
-    "amq_streams_broker_prometheus_port": "jmx_exporter_port",
-    "amq_streams_broker_topics": "kafka_topics",
-    "broker_id": "kafka_node_id",
-    "grafana_address": "grafana_bind_address",
-    "grafana_admin_user": "grafana_settings",
-    "grafana_dashboards": "grafana_dashboard_files",
-    "grafana_domain": "grafana_root_url",
-    "grafana_http_addr": "grafana_bind_address",
-    "grafana_http_port": "grafana_port",
-    "grafana_ini": "grafana_settings",
-    "grafana_security": "grafana_admin_password",
-    "grafana_smtp": "grafana_settings",
-    "grafana_url": "grafana_root_url",
-    "kafka_broker_custom_java_args": "kafka_java_options",
-    "kafka_broker_cluster_name": "kafka_cluster_name",
-    "kafka_broker_custom_listeners": "kafka_port and kafka_address",
-    "kafka_broker_custom_properties": "kafka_broker_properties",
-    "kafka_broker_heap_size": "kafka_heap",
-    "kafka_broker_id": "kafka_node_id",
-    "kafka_broker_default_internal_replication_factor": "kafka_replication_factor",
-    "kafka_broker_default_listeners": "kafka_port and kafka_address",
-    "kafka_broker_jmxexporter_port": "jmx_exporter_port",
-    "kafka_broker_listeners": "kafka_port and kafka_address",
-    "kafka_broker_log_dir": "kafka_app_log_dir",
-    "kafka_broker_rack": "kafka_rack",
-    "kafka_broker_service_environment_overrides": "kafka_heap and kafka_java_options",
-    "kafka_cluster": "kafka_cluster_name",
-    "kafka_controller_cluster_name": "kafka_cluster_name",
-    "kafka_controller_custom_java_args": "kafka_java_options",
-    "kafka_controller_custom_properties": "kafka_controller_properties",
-    "kafka_controller_jmxexporter_port": "jmx_exporter_port",
-    "kafka_controller_listeners": "kafka_controller_port and kafka_address",
-    "kafka_controller_log_dir": "kafka_app_log_dir",
-    "kafka_controller_quorum_voters": "the group kafka_controllers",
-    "kafka_controller_service_environment_overrides": "kafka_heap and kafka_java_options",
-    "kafka_data": "kafka_log_dirs",
-    "kafka_data_dir": "kafka_log_dirs",
-    "kafka_data_dirs": "kafka_log_dirs",
-    "kafka_download_url": "kafka_artifacts",
-    "kafka_exporter_options": "kafka_exporter_arguments",
-    "kafka_gid": "host_kafka_gid",
-    "kafka_heap_opts": "kafka_heap",
-    "kafka_heap_size": "kafka_heap",
-    "kafka_id": "kafka_node_id",
-    "kafka_jmx_exporter_port": "jmx_exporter_port",
-    "kafka_jmx_port": "jmx_exporter_port",
-    "kafka_jvm_opts": "kafka_java_options",
-    "kafka_advertised_listeners": "kafka_port and kafka_address",
-    "kafka_mirror": "kafka_artifacts",
-    "kafka_opts": "kafka_java_options",
-    "kafka_parameters": "kafka_properties",
-    "kafka_peer_port": "kafka_controller_port",
-    "kafka_replicas": "kafka_replication_factor",
-    "kafka_role": "the groups kafka_controllers and kafka_brokers",
-    "kafka_sasl_enabled": "kafka_security",
-    "kafka_security_protocol": "kafka_security",
-    "kafka_seq": "kafka_node_id",
-    "kafka_server_id": "kafka_node_id",
-    "kafka_ssl_enabled": "kafka_security",
-    "kafka_tls_enabled": "kafka_security",
-    "kafka_uid": "host_kafka_uid",
-    "node_exporter_collectors": "node_exporter_arguments",
-    "node_exporter_disabled_collectors": "node_exporter_arguments",
-    "node_exporter_enabled_collectors": "node_exporter_arguments",
-    "node_exporter_web_listen_address": "node_exporter_port and node_exporter_bind_address",
-    "prometheus_alertmanager_config": "alertmanager_urls",
-    "prometheus_alertmanagers": "alertmanager_urls",
-    "prometheus_config_flags_extra": "prometheus_arguments",
-    "prometheus_db_dir": "prometheus_data_dir",
-    "prometheus_global": "prometheus_scrape_interval and prometheus_external_labels",
-    "prometheus_retention": "prometheus_retention_time",
-    "prometheus_retention_days": "prometheus_retention_time",
-    "prometheus_rule_files": "prometheus_alert_rules_files",
-    "prometheus_scrape_config_files": "prometheus_scrape_configs",
-    "prometheus_static_targets_files": "prometheus_scrape_configs",
-    "prometheus_storage_retention": "prometheus_retention_time",
-    "prometheus_storage_retention_size": "prometheus_retention_size",
-    "prometheus_storage_retention_time": "prometheus_retention_time",
-    "prometheus_storage_tsdb_path": "prometheus_data_dir",
-    "prometheus_targets": "prometheus_scrape_configs",
-    "prometheus_web_external_url": "prometheus_external_url",
-    "prometheus_web_listen_address": "prometheus_port and prometheus_bind_address",
+# Our variables, each with the names that others use for the same thing. The names come from the defaults and documentation of
+# cp-ansible (Confluent), amq_streams, sleighzy.kafka, Pigsty, prometheus.prometheus (formerly cloudalchemy), grafana.grafana and
+# smaller roles. A name that begins with kafka_ also stands for the same name with a ROLE_PREFIX.
+OTHER_NAMES: Mapping[str, str] = {
+    # The account that runs Kafka. It looks like a typo of kafka_users, but no variable here has that meaning.
+    "": "kafka_user",
+    "alertmanager_arguments": "alertmanager_config_flags_extra",
+    "alertmanager_data_dir": "alertmanager_db_dir alertmanager_storage_path",
+    "alertmanager_external_url": "alertmanager_web_external_url",
+    "alertmanager_port and alertmanager_bind_address": "alertmanager_web_listen_address",
+    "alertmanager_receivers": "alertmanager_route alertmanager_slack_api_url",
+    "alertmanager_smtp": "alertmanager_smtp_host",
+    "alertmanager_urls": "prometheus_alertmanager_config prometheus_alertmanagers",
+    "grafana_admin_password": "grafana_password grafana_security",
+    "grafana_bind_address": "grafana_address grafana_http_addr",
+    "grafana_dashboard_files": "grafana_dashboards",
+    "grafana_port": "grafana_http_port",
+    "grafana_root_url": "grafana_domain grafana_url",
+    "grafana_settings": "grafana_admin_user grafana_ini grafana_smtp",
+    "host_kafka_gid": "kafka_gid",
+    "host_kafka_uid": "kafka_uid",
+    "host_sysctl": "kafka_sysctl",
+    "jmx_exporter_bind_address": "kafka_prometheus_bind_addr",
+    "jmx_exporter_port": "kafka_jmx_exporter_port kafka_jmx_port kafka_jmxexporter_port kafka_prometheus_port",
+    "kafka_app_log_dir": "amq_streams_broker_logs_dir kafka_broker_log_dir kafka_controller_log_dir",
+    "kafka_app_log_dir (for server.log) or kafka_log_dirs (for the data)": (
+        "kafka_log_dir kafka_log_path kafka_logs_dir"
+    ),
+    "kafka_artifacts": "amq_streams_common_download_url kafka_download_base_url kafka_download_url kafka_mirror",
+    "kafka_broker_properties": "kafka_broker_custom_properties",
+    "kafka_cluster_name": "kafka_cluster",
+    "kafka_controller_port": "kafka_peer_port",
+    "kafka_controller_port and kafka_address": "kafka_controller_listeners",
+    "kafka_controller_properties": "kafka_controller_custom_properties",
+    "kafka_exporter_arguments": "amq_streams_exporter_server_extra_args kafka_exporter_options",
+    "kafka_exporter_port": "amq_streams_exporter_server_port",
+    "kafka_firewall_enabled": "amq_streams_firewalld_enabled",
+    "kafka_gc_options": "kafka_java_performance_opts kafka_jvm_performance_opts",
+    "kafka_heap": "kafka_heap_opts kafka_heap_size kafka_java_heap kafka_java_heap_opts kafka_max_heap",
+    "kafka_heap and kafka_java_options": "kafka_service_environment_overrides",
+    "kafka_internal_port": "kafka_listener_internal_port",
+    "kafka_java_home": "custom_java_path",
+    "kafka_java_options": "kafka_custom_java_args kafka_java_args kafka_jvm_opts kafka_opts",
+    "kafka_log_dirs": "kafka_data kafka_data_dir kafka_data_dirs kafka_data_log_dirs kafka_data_path kafka_storage_dir",
+    "kafka_log_file_count": "kafka_max_log_files",
+    "kafka_log_levels": "kafka_log4j2_root_logger_level",
+    "kafka_metadata_log_dir": "kafka_metadata_dir",
+    "kafka_min_insync_replicas": "kafka_transaction_state_log_min_isr",
+    "kafka_node_id": "broker_id kafka_broker_id kafka_id kafka_seq kafka_server_id",
+    "kafka_port": "kafka_client_port",
+    "kafka_port and kafka_address": (
+        "amq_streams_broker_listeners amq_streams_kraft_listeners "
+        "kafka_advertised_listeners kafka_broker_listeners kafka_custom_listeners kafka_default_listeners"
+    ),
+    "kafka_properties": "kafka_parameters",
+    "kafka_rack": "kafka_rack_id",
+    "kafka_replication_factor": (
+        "kafka_default_internal_replication_factor kafka_default_replication_factor "
+        "kafka_offsets_topic_replication_factor kafka_replicas kafka_transaction_state_log_replication_factor"
+    ),
+    "kafka_security": (
+        "kafka_auth_enabled kafka_auth_scram_enabled kafka_sasl_enabled kafka_sasl_enabled_mechanisms "
+        "kafka_sasl_protocol kafka_security_protocol kafka_ssl_enabled kafka_tls_enabled"
+    ),
+    "kafka_tls_port": "kafka_listener_tls_port kafka_ssl_port",
+    "kafka_users": "kafka_listener_auth sasl_scram_users",
+    "kafka_version": "amq_streams_common_product_version",
+    "log_shipper_ca": "log_shipper_tls_ca",
+    "node_exporter_arguments": (
+        "node_exporter_collectors node_exporter_disabled_collectors node_exporter_enabled_collectors"
+    ),
+    "node_exporter_port and node_exporter_bind_address": "node_exporter_web_listen_address",
+    "prometheus_alert_rules_files": "prometheus_rule_files",
+    "prometheus_arguments": "prometheus_config_flags_extra",
+    "prometheus_data_dir": "prometheus_db_dir prometheus_storage_tsdb_path",
+    "prometheus_external_url": "prometheus_web_external_url",
+    "prometheus_port and prometheus_bind_address": "prometheus_web_listen_address",
+    "prometheus_retention_size": "prometheus_storage_retention_size",
+    "prometheus_retention_time": (
+        "prometheus_retention prometheus_retention_days prometheus_storage_retention prometheus_storage_retention_time"
+    ),
+    "prometheus_scrape_configs": "prometheus_scrape_config_files prometheus_static_targets_files prometheus_targets",
+    "prometheus_scrape_interval and prometheus_external_labels": "prometheus_global",
+    "the group kafka_controllers": "amq_streams_kraft_controller_quorum_voters kafka_controller_quorum_voters",
+    "the groups kafka_controllers and kafka_brokers": "kafka_process_roles kafka_role",
 }
-# Other projects' words for ours, and words that ours omit: kafka_broker_port, node_exporter_extra_args.
+ELSEWHERE = {name: ours for ours, names in OTHER_NAMES.items() for name in names.split()}
+ROLE_PREFIX = re.compile(r"^(kafka|amq_streams)_(broker|controller|kraft)_")
+# The words that other projects use in place of ours, as in node_exporter_args.
 WORDS: Mapping[str, str] = {
     "args": "arguments",
     "az": "rack",
@@ -138,84 +124,88 @@ WORDS: Mapping[str, str] = {
     "xmx": "heap",
     "zone": "rack",
 }
-SPARE = frozenset(
-    ["advertised", "broker", "client", "custom", "extra", "jvm", "listener", "mb", "server", "size", "tls"]
-)
+# Words that our names omit, as in kafka_server_port.
+SPARE = frozenset(["advertised", "broker", "custom", "extra", "jvm", "listener", "mb", "server", "size"])
 _RECEIVER = re.compile(r"mail|notif|opsgenie|pagerduty|receiver|route|slack|teams|telegram|victorops|webhook")
-# Prefixes that many others use too: only names close to one of ours are reported.
+# Many other roles use these prefixes too, so a name with one of them is reported only if there is a hint for it.
 SHARED = ("", "host_")
-CLOSE, ALIKE, ALMOST = 0.85, 0.72, 0.9
-NAMED = 3
-# More unknown names than this are passwords in a vault. It is then cheaper to leave out first those that templates use.
+# An inventory with more unknown names than this probably has many passwords in a vault. It is then cheaper to drop the names that
+# templates use before looking for hints.
 MANY = 200
 CHOICE = "kafka_cluster"
 RENAME = "Rename it, or use another prefix"
-# What an ignored variable breaks silently.
+# What breaks unnoticed if the inventory misspells one of these variables.
 MEANS = {"alertmanager_receivers": "so alerts reach no one"}
 
 
-def suggest_variables(name: str, known: Collection[str]) -> list[str]:
-    """Return the variables that a name may stand for, the closest first."""
-    if name.lower() in known:
-        return [name.lower()]
+def find_hint(name: str, known: Collection[str]) -> str:
+    """Return what to set instead of an unknown variable, or an empty string if nothing has the same meaning.
+
+    Similar spelling is not enough: kafka_java_heap is not kafka_java_home.
+    """
+    spellings = (name.lower(), ROLE_PREFIX.sub("kafka_", name.lower()))
+    for spelling in spellings:
+        if spelling in known:
+            return spelling
+        if spelling in ELSEWHERE:
+            return ELSEWHERE[spelling]
+    hints = (
+        find(spelling, known) for find in (_find_misspelt, _find_in_our_words, _find_property) for spelling in spellings
+    )
+    return next(filter(None, hints), "")
+
+
+def _find_misspelt(name: str, known: Collection[str]) -> str:
+    """Return the variable that differs from a name only in underscores, or by typos within its words."""
+    words = name.split("_")
+    for variable in sorted(known):
+        ours = variable.split("_")
+        if "".join(words) == "".join(ours) or (len(words) == len(ours) and all(map(_is_typo, words, ours))):
+            return variable
+    return ""
+
+
+def _is_typo(word: str, ours: str) -> bool:
+    """Return whether two words are the same, except for a missing or extra letter, or swapped letters.
+
+    In a short word, one wrong letter often gives another word (node and mode), so it counts as a typo only in a long one.
+    """
+    short, long = sorted((word, ours), key=len)
+    if len(short) < len(long):
+        return any(long[:index] + long[index + 1 :] == short for index in range(len(long)))
+    differences = sum(first != second for first, second in zip(word, ours))
+    return sorted(word) == sorted(ours) or (differences == 1 and len(word) > 4)
+
+
+def _find_in_our_words(name: str, known: Collection[str]) -> str:
+    """Return the variable that a name spells with other projects' words."""
     prefix = prefix_of(name)
-    if prefix in SHARED:
-        return difflib.get_close_matches(name, sorted(known), n=1, cutoff=ALMOST)
-    stem = name[len(prefix) :]
-    ranked = {
-        variable: _likeness(stem, variable[len(prefix) :])
-        for variable in sorted(known)
-        if prefix_of(variable) == prefix
-    }
-    best = max(ranked.values(), default=0.0)
-    ours = _in_our_words(prefix, stem, known) if best < ALMOST else ""
-    if ours:
-        return [ours]
-    return [
-        variable
-        for variable, likeness in sorted(ranked.items(), key=lambda item: (-item[1], item[0]))
-        if likeness >= ALIKE and (best < CLOSE or likeness == best)
-    ][:NAMED]
-
-
-def _in_our_words(prefix: str, stem: str, known: Collection[str]) -> str:
-    """Return our variable with the same words, or an empty string."""
-    words = [WORDS.get(word, word) for word in stem.lower().split("_")]
-    for variant in (words, [word for word in words if word not in SPARE]):
+    words = [WORDS.get(word, word) for word in name.removeprefix(prefix).split("_")]
+    for variant in (words, [word for word in words if word not in SPARE]) if prefix not in SHARED else ():
         if f"{prefix}{'_'.join(variant)}" in known:
             return f"{prefix}{'_'.join(variant)}"
-    return "alertmanager_receivers" if prefix == "alertmanager_" and _RECEIVER.search(stem) else ""
+    return "alertmanager_receivers" if prefix == "alertmanager_" and _RECEIVER.search(name) else ""
 
 
-def _as_property(name: str) -> list[str]:
+def _find_property(name: str, _known: Collection[str]) -> str:
     """Return where to set a Kafka property that a name spells with underscores, such as kafka_num_partitions."""
-    begin = next((prefix for prefix in ("kafka_", "amq_streams_broker_") if name.lower().startswith(prefix)), None)
-    if begin is None:
-        return []
-    dotted = name[len(begin) :].lower().replace("_", ".")
-    for stem in (dotted, dotted.removeprefix("broker."), dotted.removeprefix("server."), f"log.{dotted}"):
-        known = newest_definition(stem)
-        if known is not None and known.is_current and stem not in RESERVED:
-            return [f"kafka_properties[{stem}]"]
-    return []
-
-
-def _likeness(stem: str, other: str) -> float:
-    """Return how similar two names are without their prefix; a name whose words all occur in the other is similar."""
-    likeness = difflib.SequenceMatcher(None, stem, other).ratio()
-    words, others = ({word.rstrip("s") for word in name.split("_")} for name in (stem, other))
-    return max(likeness, ALIKE) if words <= others else likeness
+    dotted = name.removeprefix("kafka_").replace("_", ".")
+    for key in (dotted, dotted.removeprefix("server."), f"log.{dotted}") if name.startswith("kafka_") else ():
+        definition = newest_definition(key)
+        if definition is not None and definition.is_current and key not in RESERVED:
+            return f"kafka_properties[{key}]"
+    return ""
 
 
 def refuse_play_variables(names: Collection[str], findings: Findings) -> None:
-    """Refuse variables that a playbook sets beside the inventory; the model of the clusters is read from the hosts' variables alone."""
+    """Refuse variables that a playbook sets, because the model is built only from the variables of the hosts."""
     for name in sorted(names):
         why = "set by a playbook (vars or vars_files), where it would be ignored"
         findings.problem(("", name), None, why, "Set it in the inventory, or with -e")
 
 
 def refuse_cluster_choice(clusters: Mapping[str, str], readers: Mapping[str, HostReader], findings: Findings) -> None:
-    """Refuse `-e kafka_cluster=orders`, which looks as if it kept a run away from other clusters. `clusters` has that of each node."""
+    """Refuse `-e kafka_cluster=orders`, which seems to limit a run to one cluster. `clusters` maps each node to its cluster."""
     names = set(clusters.values())
     for host, cluster in clusters.items() if len(names) > 1 else ():
         if readers[host].has(CHOICE) and (chosen := str(readers[host].given(CHOICE))) != cluster:
@@ -225,29 +215,27 @@ def refuse_cluster_choice(clusters: Mapping[str, str], readers: Mapping[str, Hos
 
 
 def warn_unread(readers: Mapping[str, HostReader], known: Collection[str], findings: Findings) -> None:
-    """Warn about each unused variable with one of our prefixes, or almost one."""
+    """Warn about each unused variable that has one of our prefixes, or for which there is a hint."""
     hosts: dict[str, list[str]] = {}
-    # Most variables are set for a group, and each lookup compares all names.
+    # Look for each hint only once: most variables are set for a whole group, and a search compares all known names.
     unknown_names = {name for reader in readers.values() for name in reader.names() if name not in known}
     if len(unknown_names) > MANY:
         unknown_names &= {
             name for reader in readers.values() for name in {*reader.names()} - reader.used_in_templates()
         }
-    worth = {name for name in unknown_names if _is_worth_a_word(name, known)}
+    hints = {name: find_hint(name, known) for name in unknown_names if not name.startswith(("__", "ansible_"))}
+    reported = {name for name, hint in hints.items() if hint or prefix_of(name) not in SHARED}
     for host, reader in readers.items():
-        unread = [name for name in reader.names() if name in worth]
+        unread = [name for name in reader.names() if name in reported]
         used = reader.used_in_templates() if unread else set()
         for name in unread:
             if name not in used:
                 hosts.setdefault(name, []).append(host)
     others: dict[tuple[str, str], list[str]] = {}
     for name, where in hosts.items():
-        right = [ELSEWHERE[name]] if name in ELSEWHERE else suggest_variables(name, known) or _as_property(name)
-        if right:
-            why = ", ".join(
-                ["this variable is not used", *(MEANS[variable] for variable in right if variable in MEANS)]
-            )
-            findings.warning((list_hosts(where), name), None, why, f"Did you mean {' or '.join(right)}? {RENAME}")
+        if hint := hints[name]:
+            why = "this variable is not used" + (f", {MEANS[hint]}" if hint in MEANS else "")
+            findings.warning((list_hosts(where), name), None, why, f"Did you mean {hint}? {RENAME}")
         else:
             others.setdefault((list_hosts(where), prefix_of(name)), []).append(name)
     for (listed_hosts, _prefix), unknown in others.items():
@@ -258,11 +246,3 @@ def warn_unread(readers: Mapping[str, HostReader], known: Collection[str], findi
             why,
             f"Check {'its name' if len(unknown) == 1 else 'their names'} in the roles' documentation, or use another prefix",
         )
-
-
-def _is_worth_a_word(name: str, known: Collection[str]) -> bool:
-    if name.startswith(("__", "ansible_")):
-        return False
-    return (
-        name in ELSEWHERE or prefix_of(name) not in SHARED or bool(suggest_variables(name, known) or _as_property(name))
-    )
