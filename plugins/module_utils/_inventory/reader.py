@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any, Optional
 
@@ -12,7 +12,6 @@ from .._access.declared import USER_KEYS
 from .._base import values
 from .._base.problems import HIDDEN, Findings
 from .._base.secrets import SECRET_NAME
-from .._base.untag import words_behind
 from .._config.property_check import BadElementsError
 from . import consumer_variables, external_variables, firewall_variables, system_variables
 from . import reserved_properties as rules
@@ -20,6 +19,14 @@ from .alert_templates import read_with_templates
 from .components import COMPONENTS
 from .limits import check_size
 from .shared_values import SharedValues
+from .template_errors import (
+    ALERT_RULES,
+    PROPERTY_VARIABLES,
+    SECRET_HOLDERS,
+    USE_UNSAFE,
+    explain_unreadable,
+    find_cut_secrets,
+)
 
 # The parser of each variable, and the fallback for one with neither a valid value nor a default.
 Readable = Mapping[str, tuple[Callable[[Any], Any], Any]]
@@ -126,9 +133,6 @@ IN_MODEL = frozenset(
 IN_MODEL -= {"kafka_exporter_port"}
 # Texts in which a trailing line break is harmless.
 LINES = ("log_shipper_ca",)
-# Braces in it may be templates of Prometheus.
-ALERT_RULES = "prometheus_alert_rules"
-PROPERTY_VARIABLES = ("kafka_properties", "kafka_controller_properties", "kafka_broker_properties")
 SETTING = re.compile("[a-z_]+")
 OWN_ADDRESS = "Set it to the name or address that other hosts connect to, or use that as the inventory name"
 
@@ -210,7 +214,8 @@ class HostReader:
         """Add a problem for a variable or one of its keys (`kafka_properties[listeners]`); for a list, one for each invalid element."""
         self.refused.add(name.split("[", maxsplit=1)[0])
         for part, refused in bad.parts(value):
-            secret = refused.secret or (isinstance(part, (str, list)) and bool(SECRET_NAME.search(str(part))))
+            named = isinstance(part, (str, list)) and SECRET_NAME.search(str(part))
+            secret = refused.secret or named or (name in SECRET_HOLDERS and part not in (None, "null"))
             fix = refused.fix.replace(values.VARIABLE, name)
             self._findings.problem((self.host, name), HIDDEN if secret else part, refused.why, fix)
 
@@ -255,11 +260,9 @@ class HostReader:
                 checked[key] = rules.accept_property(values.property_key(key), value, version, beyond)
             except values.BadValueError as bad:
                 where = f"{name}[{key}]"
-                if (
-                    isinstance(bad, BadElementsError)
-                    and bad.elements != [value]
-                    and not self._findings.is_hidden(self.host, where)
-                ):
+                # Plug-ins have secrets with names such as azure.account.key.
+                bad.secret = bad.secret or key.endswith(".key") or self._findings.is_hidden(self.host, where)
+                if isinstance(bad, BadElementsError) and bad.elements != [value] and not bad.secret:
                     bad.why = f"{', '.join(bad.elements)}: {bad.why}"
                 self._refuse(where, value, bad)
         return checked
@@ -297,22 +300,29 @@ class HostReader:
         try:
             check_size(name, self.written(name))
             read = read_with_templates if name == ALERT_RULES else self.shared.read
-            value, is_secret = read(name, self._own)
-            if is_secret:
+            value, is_vaulted = read(name, self._own)
+            if is_vaulted:
                 self._findings.hide(self.host, name)
             check_size(name, value)
             self.shared.remember(("commas", name), value, partial(_check_commas, name))
+            if needed:
+                self._warn_cut_secrets(name, value)
             return True, value
         except values.BadValueError as bad:
             if needed:
                 self.report(name, None, bad)
         except Exception as error:  # whatever the templating raises, undefined variables and vaults included
             if needed:
-                why, fix = explain_unreadable(error, words_behind(name, getattr(self._own, "_vars", {})))
-                fix += UNSAFE if name == ALERT_RULES and fix in (DEFINE, CORRECT) else ""
+                why, fix = explain_unreadable(error, name, getattr(self._own, "_vars", self._own))
                 self._findings.problem((self.host, name), None, why, fix)
                 self.refused.add(name)
         return False, None
+
+    def _warn_cut_secrets(self, name: str, value: Any) -> None:
+        raw = getattr(self._own, "_vars", {})
+        for place in self.shared.remember(("comments", name), value, lambda _value: find_cut_secrets(name, raw)):
+            why = "Ansible takes the part between {# and #} for a comment, and removes it from the secret"
+            self._findings.warning((self.host, place), None, why, USE_UNSAFE)
 
     def _default(self, name: str) -> Any:
         parse, stand_in = self.readable[name]
@@ -366,44 +376,3 @@ def _check_ends(name: str, value: Any) -> None:
     if isinstance(value, str) and value.strip() and value != value.strip() and name not in (*IN_MODEL, *LINES):
         why = "has leading or trailing whitespace"
         raise values.BadValueError(why, "Remove it; in YAML, write |- instead of |")
-
-
-DEFINE = "Provide what it needs, or set the value directly"
-CORRECT = "Fix the template, or set the value directly"
-UNSAFE = ". If the braces are meant for Prometheus, write !unsafe before the text: summary: !unsafe '{{ ... }}'"
-
-
-def explain_unreadable(error: Exception, words: Iterable[str] = ()) -> tuple[str, str]:
-    """Return why a value is unreadable, without quoting it, and what to do; `words` are those of its template."""
-    message = str(error)
-    if "recursi" in message.lower():
-        return "its template refers to itself", CORRECT
-    undefined = re.search(r"'([A-Za-z_][A-Za-z0-9_]*)' is undefined", message)
-    # A variable that is undefined may well be called vault_something.
-    if not undefined and re.search(r"decrypt|vault (secret|password|format|id|exception)", message, re.IGNORECASE):
-        why = "encrypted, but no matching vault password was given"
-        return why, "Provide it with --ask-vault-pass or --vault-password-file"
-    if not undefined and _is_bad_template(error):
-        return "invalid template: check its brackets, quotes, and the names of filters and tests", CORRECT
-    name = undefined.group(1) if undefined else ""
-    if "ansible_facts" in words or _is_fact(name):
-        why = "needs host facts, which are not available: the inventory is checked before any host is contacted"
-        return why, "Set the value directly, or use inventory variables only"
-    return f"refers to {name}, which is undefined" if name else "refers to something undefined", DEFINE
-
-
-def _is_bad_template(error: Exception) -> bool:
-    """Return whether Jinja cannot parse a template, however Ansible wraps the error."""
-    seen: BaseException | None = error
-    while seen is not None:
-        if "Syntax" in type(seen).__name__ or re.search(
-            r"syntax error|no (filter|test) named|could not load", str(seen), re.I
-        ):
-            return True
-        seen = seen.__cause__
-    return False
-
-
-def _is_fact(name: str) -> bool:
-    """Return whether only fact gathering sets a variable; connection variables have the same prefix."""
-    return name.startswith("ansible_") and not name.startswith(("ansible_ssh_", "ansible_become", "ansible_host"))

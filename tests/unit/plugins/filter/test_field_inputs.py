@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.reader import explain_unreadable
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.template_errors import explain_unreadable
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.unread_variables import ELSEWHERE, OTHER_NAMES
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.variable_types import options_of
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import read_plain
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._role_specs import read_role_specs
 
 SIX = "controller-1, controller-2, controller-3 and 3 more"
 PLUGIN = "; list plug-in properties in kafka_extra_properties_allowed"
@@ -52,7 +56,7 @@ WRONG_PROPERTIES: list[tuple[str, Any, str]] = [
         " = 9: not read for a single listener: it would have no effect. Use log.retention.ms without the listener.",
     ),
     # Values.
-    ("log.retention.ms", None, " = null: no value. Set one, use '' for an empty string, or remove the key."),
+    ("log.retention.ms", None, " = null: no value. Set a value, use '' for an empty string, or remove the key."),
     ("num.io.threads", "", f" = '': {NUMBER}"),
     ("num.io.threads", "8\u00a0", f" = 8<U+00A0>: {NUMBER}"),
     ("num.io.threads", "\u200b8", f" = <U+200B>8: {NUMBER}"),
@@ -610,11 +614,49 @@ def test_empty_elements_of_a_list_are_shown(inventory: Any) -> None:
         ("node_exporter_enabled", "node_exporter_install"),
         ("log_shipper_username", "log_shipper_user"),
         ("amq_streams_broker_log_retention_hours", "kafka_properties[log.retention.hours]"),
+        ("amq_streams_broker_listener_tls_port", "kafka_tls_port"),
+        ("amq_streams_kraft_node_id", "kafka_node_id"),
+        ("kafka_java_heap", "kafka_heap"),
+        ("kafka_log_dir", "kafka_app_log_dir (for server.log) or kafka_log_dirs (for the data)"),
+        ("kafka_broker_log_dir", "kafka_app_log_dir"),
+        ("kafka_data_log_dirs", "kafka_log_dirs"),
+        ("kafka_controller_sysctl", "host_sysctl"),
+        ("kafka_seq", "kafka_node_id"),
+        ("kafka_nodeid", "kafka_node_id"),
+        ("kafak_version", "kafka_version"),
+        ("kafka_replicaton_facter", "kafka_replication_factor"),
     ],
 )
 def test_variable_that_nobody_reads(inventory: Any, name: str, right: str) -> None:
     said = f"{SIX}: {name}: this variable is not used. Did you mean {right}? Rename it, or use another prefix."
     assert inventory.set("all", **{name: "x"}).warnings() == [said]
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "kafka_user",
+        "kafka_broker_user",
+        "kafka_group",
+        "kafka_restart",
+        "kafka_install_dir",
+        "kafka_cluster_id",
+        "kafka_java_version",
+        "kafka_tls_cert",
+        "kafka_controller_ldap_password",
+        "kafka_connect_cluster_name",
+        "prometheus_remote_read",
+    ],
+)
+def test_a_similar_name_with_another_meaning_is_no_hint(inventory: Any, name: str) -> None:
+    [warning] = inventory.set("all", **{name: "x"}).warnings()
+    assert warning.startswith(f"{SIX}: {name}: this variable is not used by this collection. Check its name")
+
+
+def test_every_hint_names_variables_that_exist() -> None:
+    named = set(re.findall(r"\w+_\w+", " ".join(OTHER_NAMES))) - {"kafka_brokers", "kafka_controllers"}
+    options = options_of(read_role_specs())
+    assert (named - options.keys(), ELSEWHERE.keys() & options.keys()) == (set(), set())
 
 
 @pytest.mark.parametrize("name", ["alertmanager_slack_url", "alertmanager_pagerduty_key", "alertmanager_recievers"])
@@ -650,6 +692,6 @@ class BadSyntaxError(Exception):
     ],
 )
 def test_why_a_value_cannot_be_had(error: Exception, said: str) -> None:
-    why, fix = explain_unreadable(error)
+    why, fix = explain_unreadable(error, "kafka_heap", {})
     assert why.startswith(said)
     assert fix.endswith(("set the value directly", "--vault-password-file")) or "facts" in why
