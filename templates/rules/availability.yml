@@ -22,10 +22,9 @@ groups:
         for: 2m
         summary: "{{ $labels.instance }} of {{ $labels.cluster }} is down"
         description: >-
-          The Kafka process on {{ $labels.instance }} ({{ $labels.role }}, id {{ $labels.node_id }}) has not answered for 2 minutes, or is
-          not scraped at all.
-          {{ with printf `sum(up{job="kafka",cluster="%s"})` $labels.cluster | query }}{{ . | first | value }}{{ else }}0{{ end }} nodes of
-          the cluster answer.
+          The Kafka process on {{ $labels.instance }} ({{ $labels.role }}, id {{ $labels.node_id }}) has not answered for 2 minutes, or is not
+          scraped at all. Nodes of the cluster that still answer:
+          {{ with printf `sum(up{job="kafka",cluster="%s"})` $labels.cluster | query }}{{ . | first | value }}{{ else }}0{{ end }}.
       - alert: KafkaNoActiveController
         profile: core
         severity: critical
@@ -60,8 +59,8 @@ groups:
         for: 5m
         summary: "{{ $labels.cluster }} cannot lose another controller"
         description: >-
-          Only {{ $value }} controllers of {{ $labels.cluster }} are up. If one more fails, the cluster has no active controller and cannot
-          change.
+          Only {{ $value }} controllers of {{ $labels.cluster }} are up. If one more fails, the cluster has no active controller and cannot elect
+          leaders.
       - alert: KafkaOfflinePartitions
         profile: core
         severity: critical
@@ -91,10 +90,10 @@ groups:
         dashboard: kafka-brokers
         expr: kafka_server_kafkaserver_brokerstate != 3
         for: 10m
-        summary: "{{ $labels.instance }} is not in state running"
+        summary: "{{ $labels.instance }} has not reached the running state"
         description: >-
-          {{ $labels.instance }} has been in state {{ $value }} for 10 minutes (1 starting, 2 recovering its logs, 6 shutting down; 3 is
-          running).
+          {{ $labels.instance }} has not been in the running state for 10 minutes. Its state is {{ $value }} (1 is starting, 2 recovering its
+          logs, 3 running, 6 shutting down).
       - alert: KafkaBrokerHeartbeatLate
         profile: full
         severity: warning
@@ -113,7 +112,7 @@ groups:
         dashboard: kafka-kraft
         expr: max by (cluster) (increase(kafka_controller_kafkacontroller_timedoutbrokerheartbeatcount[10m])) > 0
         keep_firing_for: 5m
-        summary: "Brokers of {{ $labels.cluster }} miss heartbeats"
+        summary: "Broker heartbeats are timing out in {{ $labels.cluster }}"
         description: >-
           {{ $value | humanize }} broker heartbeats timed out within 10 minutes in {{ $labels.cluster }}.
       - alert: KafkaNodeRestarted

@@ -1,5 +1,5 @@
 ---
-# Whether the load is spread evenly. Small numbers never are, so skew matters only above a minimum average.
+# Whether the load is spread evenly. Small numbers are never even, so skew matters only above a minimum average.
 thresholds:
   leader_imbalance: {default: 0.1, unit: ratio, says: share of partitions not led by their preferred replica}
   skew: {default: 0.3, unit: ratio, says: how far a broker's leaders or replicas may deviate from the average}
@@ -98,7 +98,7 @@ groups:
         for: 1h
         summary: "{{ $labels.instance }} holds too many replicas"
         description: >-
-          {{ $labels.instance }} holds {{ $value }} replicas. Failover and restarts slow down.
+          {{ $labels.instance }} holds {{ $value }} replicas, which slows down failovers and restarts.
       - alert: KafkaReassignmentStuck
         profile: full
         severity: warning
@@ -121,7 +121,7 @@ groups:
           max by (cluster) (last_over_time(kafka_throttled_topics[5m]) + last_over_time(kafka_throttled_brokers[5m])) > 0
           unless on (cluster) sum by (cluster) (kafka_server_replicamanager_reassigningpartitions) > 0
         for: 15m
-        summary: "Replication throttles were left on {{ $labels.cluster }}"
+        summary: "Replication throttles were left in place in {{ $labels.cluster }}"
         description: >-
           {{ $value }} topics and brokers of {{ $labels.cluster }} have replication throttles, but no partition has been moved for 15
           minutes.

@@ -1,17 +1,17 @@
 ---
-# What a client gets: the canary's probes against an objective. None of these fires without kafka_canary_enabled.
+# The service that clients get: the canary's probes, compared with an objective. None of these fires without kafka_canary_enabled.
 #
 # A burn rate of 1 spends the error budget in exactly 30 days. 14.4 for an hour spends 2 % of it, and 6 for six hours 5 %. The short window
 # ends an alert soon after its cause.
 thresholds:
   canary_failures: {default: 0.001, unit: ratio, says: share of the canary's probes that may fail; 0.001 is an objective of 99.9 %}
-  canary_latency_ms: {default: 500, unit: milliseconds, says: time to write a message and read it back above which a probe is slow}
+  canary_latency_ms: {default: 500, unit: milliseconds, says: round-trip time of a message above which a probe counts as slow}
   canary_slow: {default: 0.01, unit: ratio, says: share of the canary's probes that may be slow}
   canary_age_seconds: {default: 300, unit: seconds, says: age of the canary's latest round}
 groups:
   - name: kafka_canary
     rules:
-      # The canary's series have the labels of the monitoring host. These have those of the broker, for silences and routes.
+      # The canary's series have the monitoring host's labels. These records have the broker's labels, which silences and routes match.
       - record: kafka:canary:probes:total
         expr: >-
           max by (cluster, instance) (label_replace(label_replace(kafka_canary_probes_total,
@@ -35,7 +35,7 @@ groups:
       - record: kafka:canary:age:seconds
         expr: >-
           min by (cluster) (label_replace(time() - kafka_canary_last_round_timestamp_seconds, "cluster", "$1", "kafka_cluster", "(.*)"))
-      # 0 ok, 1 not probed, 2 failed. An old round says nothing.
+      # 0 ok, 1 not probed, 2 failed. An outdated round gives no state.
       - record: kafka:canary:state
         expr: >-
           (2 * max by (cluster, instance) (kafka:canary:failed) or 1 - kafka:canary:probed)
@@ -72,9 +72,10 @@ groups:
         dashboard: kafka-overview
         expr: kafka:canary:failed > 0
         for: 45s
-        summary: "Clients cannot use {{ $labels.instance }}: {{ $labels.stage }} fails"
+        summary: "Clients cannot use {{ $labels.instance }}: the {{ $labels.stage }} stage fails"
         description: >-
-          The canary of {{ $labels.cluster }} fails at the stage {{ $labels.stage }} on {{ $value }} broker: {{ $labels.instance }}.
+          The canary of {{ $labels.cluster }} cannot use {{ $value }} broker, {{ $labels.instance }}. Its probe fails at the {{ $labels.stage }}
+          stage.
       - alert: KafkaCanaryErrorBudgetFastBurn
         profile: core
         severity: critical
@@ -82,7 +83,7 @@ groups:
         dashboard: kafka-overview
         expr: kafka:canary:failures:ratio1h > 14.4 * [[ canary_failures ]] and kafka:canary:failures:ratio5m > 14.4 * [[ canary_failures ]]
         for: 2m
-        summary: "Clients of {{ $labels.cluster }} fail often"
+        summary: "Client requests to {{ $labels.cluster }} fail frequently"
         description: >-
           {{ $value | humanizePercentage }} of the canary's probes of {{ $labels.cluster }} failed within an hour; the objective allows
           [[ percent canary_failures ]].
@@ -93,7 +94,7 @@ groups:
         dashboard: kafka-overview
         expr: kafka:canary:failures:ratio6h > 6 * [[ canary_failures ]] and kafka:canary:failures:ratio30m > 6 * [[ canary_failures ]]
         for: 15m
-        summary: "Clients of {{ $labels.cluster }} fail now and then"
+        summary: "Client requests to {{ $labels.cluster }} fail intermittently"
         description: >-
           {{ $value | humanizePercentage }} of the canary's probes of {{ $labels.cluster }} failed within six hours; the objective allows
           [[ percent canary_failures ]].
@@ -106,7 +107,7 @@ groups:
           avg_over_time(kafka:canary:slow:ratio[1h]) > 14.4 * [[ canary_slow ]]
           and avg_over_time(kafka:canary:slow:ratio[5m]) > 14.4 * [[ canary_slow ]]
         for: 5m
-        summary: "Clients of {{ $labels.cluster }} wait long"
+        summary: "Client requests to {{ $labels.cluster }} are slow"
         description: >-
           {{ $value | humanizePercentage }} of the canary's probes of {{ $labels.cluster }} took more than [[ canary_latency_ms ]] ms within an
           hour; the objective allows [[ percent canary_slow ]].
@@ -120,8 +121,8 @@ groups:
         for: 30m
         summary: "The canary does not probe {{ $labels.instance }}"
         description: >-
-          {{ $value }} broker of {{ $labels.cluster }} leads no partition of the canary's topic, so it is unknown whether clients can use it:
-          {{ $labels.instance }}.
+          The canary of {{ $labels.cluster }} cannot test {{ $value }} broker, {{ $labels.instance }}, because it leads no partition of the
+          canary's topic.
       - alert: KafkaCanaryStale
         profile: core
         severity: warning
@@ -129,7 +130,7 @@ groups:
         dashboard: kafka-overview
         expr: kafka:canary:expected unless on (cluster) kafka:canary:age:seconds < [[ canary_age_seconds ]]
         for: 5m
-        summary: "The canary of {{ $labels.cluster }} reports nothing"
+        summary: "The canary of {{ $labels.cluster }} has stopped reporting"
         description: >-
-          {{ $value }} canary should probe {{ $labels.cluster }}, but has not finished a round for [[ canary_age_seconds ]] s. Its alerts
-          cannot fire.
+          {{ $value }} canary should be probing {{ $labels.cluster }}, but it has not finished a round for [[ canary_age_seconds ]] s. The other
+          canary alerts cannot fire.

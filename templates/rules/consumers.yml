@@ -35,7 +35,7 @@ groups:
         expr: sum by (cluster, consumergroup, topic) (kafka:group_partition:backlog)
       - record: kafka:group_partition:backlog_start
         expr: last_over_time(kafka:group_partition:committed[5m]) and kafka:group_partition:backlog
-      # The messages that have waited for 15 minutes. The lag does not tell: it may be an old marker and a new burst. A head that was higher
+      # The messages that have waited for 15 minutes. The lag alone does not show this: it may be an old marker and a new burst. A head that was higher
       # belongs to a topic of the same name that was deleted.
       - record: kafka:group_partition:waiting15m
         expr: >-
@@ -95,7 +95,7 @@ groups:
           unless last_over_time(kafka:group_partition:committed[5m])
           == last_over_time(kafka:group_partition:committed[15m] offset [[ pause ]])
           [[ with_this_pause ]]
-      # This includes the time in which a job works off what has come in during its pause.
+      # This includes the time that a job needs to process the messages that arrived during its pause.
       - record: kafka:consumer:pausing
         needs: declared_pauses
         expr: kafka:consumer:max_pause_seconds unless on (cluster, consumergroup, topic) kafka:group_partition:overdue
@@ -133,8 +133,8 @@ groups:
         labels: {le: "900"}
         summary: "{{ $labels.consumergroup }} is more than 15 minutes behind in {{ $labels.topic }}"
         description: >-
-          In {{ $value }} partitions of {{ $labels.topic }}, group {{ $labels.consumergroup }} has not yet reached the position that was the
-          end 15 minutes ago.
+          In {{ $value }} partitions of {{ $labels.topic }}, group {{ $labels.consumergroup }} has not yet committed messages that were written
+          more than 15 minutes ago.
       - alert: KafkaConsumerLagHigh
         profile: full
         severity: warning
@@ -250,8 +250,8 @@ groups:
         for: 5m
         summary: "{{ $labels.consumergroup }} has lost messages of {{ $labels.topic }}"
         description: >-
-          Messages that group {{ $labels.consumergroup }} has not read in {{ $labels.topic }} have been deleted (its position:
-          {{ $value | humanizePercentage }}, where 0 % is the oldest message).
+          Messages in {{ $labels.topic }} were deleted before group {{ $labels.consumergroup }} had read them. The group's position is
+          {{ $value | humanizePercentage }}, where 0 % is the oldest remaining message.
       - alert: KafkaConsumerBeyondEnd
         profile: core
         severity: warning
@@ -266,7 +266,7 @@ groups:
         for: 15m
         summary: "{{ $labels.consumergroup }} has committed beyond the end of {{ $labels.topic }}"
         description: >-
-          In {{ $value }} partitions of {{ $labels.topic }}, the offset of group {{ $labels.consumergroup }} is above the end of the log. The
+          In {{ $value }} partitions of {{ $labels.topic }}, the offset of group {{ $labels.consumergroup }} is beyond the end of the log. The
           group may skip messages, and its lag is unknown.
       - alert: KafkaConsumerUncommittedPartitions
         profile: full
@@ -316,5 +316,5 @@ groups:
         for: 30m
         summary: "Consumer groups of {{ $labels.cluster }} keep rebalancing"
         description: >-
-          {{ $value | humanize }} rebalances within an hour in {{ $labels.cluster }}. Groups with the classic protocol read nothing while
-          they rebalance.
+          The groups of {{ $labels.cluster }} have rebalanced {{ $value | humanize }} times within an hour. Groups with the classic protocol read
+          nothing while they rebalance.

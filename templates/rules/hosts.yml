@@ -1,14 +1,14 @@
 ---
 # Network, disks, memory and clocks of the hosts. `kafka_log_dir_info` (docs/metrics.md) identifies Kafka's mounts.
 thresholds:
-  network_used: {default: 0.5, unit: ratio, says: share of a link's speed in normal operation}
-  network_used_critical: {default: 0.8, unit: ratio, says: share of a link's speed that is critical}
+  network_used: {default: 0.5, unit: ratio, says: utilisation of a network link (warning)}
+  network_used_critical: {default: 0.8, unit: ratio, says: utilisation of a network link (critical)}
   network_errors: {default: 1, unit: errors per second, says: errors of a network device}
-  log_dir_free: {default: 0.2, unit: ratio, says: free share of a log directory's filesystem (warning)}
-  log_dir_free_critical: {default: 0.1, unit: ratio, says: free share of a log directory's filesystem (critical)}
-  log_dir_fill_free: {default: 0.4, unit: ratio, says: free share above which the forecast is ignored}
-  log_dir_inodes: {default: 0.1, unit: ratio, says: free share of a log directory's inodes}
-  log_dir_spread: {default: 0.3, unit: ratio, says: difference in free share between the log directories of one host}
+  log_dir_free: {default: 0.2, unit: ratio, says: fraction of a log directory's filesystem that is free (warning)}
+  log_dir_free_critical: {default: 0.1, unit: ratio, says: fraction of a log directory's filesystem that is free (critical)}
+  log_dir_fill_free: {default: 0.4, unit: ratio, says: fraction of free space above which the forecast is ignored}
+  log_dir_inodes: {default: 0.1, unit: ratio, says: fraction of a log directory's inodes that are free}
+  log_dir_spread: {default: 0.3, unit: ratio, says: difference in the fraction of free space between the log directories of one host}
   disk_busy: {default: 0.9, unit: ratio, says: share of time that a disk is busy}
   disk_write_ms: {default: 50, unit: milliseconds, says: average duration of a write}
   io_waiting: {default: 0.4, unit: ratio, says: share of time that processes wait for a disk}
@@ -56,10 +56,10 @@ groups:
         expr: kafka:host:network_utilisation:ratio5m > [[ network_used ]]
         for: 15m
         keep_firing_for: 5m
-        summary: "The network of {{ $labels.instance }} has no reserve"
+        summary: "The network of {{ $labels.instance }} has too little spare capacity"
         description: >-
-          {{ $labels.device }} of {{ $labels.instance }} runs at {{ $value | humanizePercentage }} of its speed. Above
-          [[ percent network_used ]], too little is left for replication after the loss of a broker.
+          {{ $labels.device }} of {{ $labels.instance }} runs at {{ $value | humanizePercentage }} of its speed. Above [[ percent network_used ]],
+          too little bandwidth is left for replication if a broker fails.
       - alert: KafkaHostNetworkSaturated
         profile: full
         severity: critical
@@ -82,7 +82,7 @@ groups:
         for: 1h
         summary: "The network speed of {{ $labels.instance }} is unknown"
         description: >-
-          {{ $labels.device }} of {{ $labels.instance }} ({{ $value }} device) reports no speed, so its utilisation is unknown.
+          {{ $value }} network device of {{ $labels.instance }}, {{ $labels.device }}, reports no speed, so its utilisation is unknown.
       - alert: KafkaHostNetworkErrors
         profile: full
         severity: warning
@@ -119,15 +119,15 @@ groups:
         severity: warning
         since: "3.9"
         dashboard: kafka-hosts
-        # Also requires a low free share, so that the sawtooth pattern of retention pages no one.
+        # Also requires that little space is free, so that the sawtooth pattern of retention pages no one.
         expr: >-
           predict_linear(kafka:log_dir:free:ratio[6h], [[ seconds 24h ]]) < 0
           and kafka:log_dir:free:ratio < [[ log_dir_fill_free ]]
         for: 1h
         summary: "{{ $labels.mountpoint }} on {{ $labels.instance }} will be full within a day"
         description: >-
-          At the rate of the last 6 hours, {{ $labels.mountpoint }} on {{ $labels.instance }} will be full within 24 hours (forecast for
-          then: {{ $value | humanizePercentage }} free).
+          At the rate of the last 6 hours, {{ $labels.mountpoint }} on {{ $labels.instance }} will be full within 24 hours. The forecast for its
+          free space in 24 hours is {{ $value | humanizePercentage }}.
       - alert: KafkaLogDirReadOnly
         profile: full
         severity: critical
@@ -137,7 +137,8 @@ groups:
         for: 1m
         summary: "{{ $labels.mountpoint }} on {{ $labels.instance }} is read-only"
         description: >-
-          {{ $labels.mountpoint }} on {{ $labels.instance }} is mounted read-only ({{ $value }}), usually after a disk error.
+          {{ $value }} data filesystem on {{ $labels.instance }}, {{ $labels.mountpoint }}, is mounted read-only. This usually follows a disk
+          error.
       - alert: KafkaLogDirInodesLow
         profile: full
         severity: warning
@@ -158,7 +159,7 @@ groups:
         expr: >-
           max by (cluster, instance) (kafka:log_dir:free:ratio) - min by (cluster, instance) (kafka:log_dir:free:ratio) > [[ log_dir_spread ]]
         for: 6h
-        summary: "The disks of {{ $labels.instance }} fill unevenly"
+        summary: "The disks of {{ $labels.instance }} are filling unevenly"
         description: >-
           The free space of the log directories on {{ $labels.instance }} differs by {{ $value | humanizePercentage }}.
       - alert: KafkaHostDiskIoSaturated
@@ -181,7 +182,7 @@ groups:
           rate(node_disk_write_time_seconds_total[5m]) / (rate(node_disk_writes_completed_total[5m]) > 0) * 1000 > [[ disk_write_ms ]]
         for: 15m
         keep_firing_for: 10m
-        summary: "A disk of {{ $labels.instance }} is slow to write"
+        summary: "Writes to a disk of {{ $labels.instance }} are slow"
         description: >-
           A write to {{ $labels.device }} of {{ $labels.instance }} takes {{ $value | humanize }} ms on average.
       - alert: KafkaHostIoPressure
@@ -213,8 +214,8 @@ groups:
         for: 10m
         summary: "{{ $labels.instance }} is running out of memory"
         description: >-
-          {{ $value | humanizePercentage }} of the memory of {{ $labels.instance }} is available. When it runs out, the kernel kills the
-          largest process: Kafka.
+          {{ $value | humanizePercentage }} of the memory of {{ $labels.instance }} is available. When it runs out, the kernel kills the largest
+          process, which is Kafka.
       - alert: KafkaHostPageCacheSmall
         profile: full
         severity: info

@@ -13,7 +13,7 @@ groups:
         dashboard: kafka-brokers
         expr: max by (cluster, instance) (kafka_restart_pending) == 1
         for: 1h
-        summary: "{{ $labels.instance }} runs with outdated files"
+        summary: "{{ $labels.instance }} needs a restart to load its changed files"
         description: >-
           {{ $value }} restart is pending on {{ $labels.instance }}: its files changed at least an hour ago, and its process has not loaded
           them.
@@ -46,7 +46,7 @@ groups:
         dashboard: kafka-balance
         expr: max by (cluster) (last_over_time(kafka_placement_violated_partitions[5m])) > 0
         for: 30m
-        summary: "{{ $value }} partitions of {{ $labels.cluster }} share a rack"
+        summary: "{{ $value }} partitions of {{ $labels.cluster }} are spread over too few racks"
         description: >-
           {{ $value }} partitions of {{ $labels.cluster }} have replicas in fewer racks than possible. If one rack fails, they lose more
           than one replica.
@@ -72,8 +72,7 @@ groups:
         for: 5m
         summary: "The probe of {{ $labels.cluster }} has stopped"
         description: >-
-          The probe for placement and skew last succeeded {{ $value | humanizeDuration }} ago or earlier, or no node_exporter serves its
-          metrics.
+          The probe for placement and skew has not succeeded for at least {{ $value | humanizeDuration }}, or no node_exporter serves its metrics.
       - alert: KafkaNodeNotInInventory
         profile: full
         severity: warning

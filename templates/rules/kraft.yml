@@ -6,7 +6,7 @@ thresholds:
   quorum_lag_records: {default: 1000, unit: records, says: how far a controller may lag behind the metadata log}
   metadata_commit_ms: {default: 500, unit: milliseconds, says: average time to commit to the metadata log}
   controller_queue_ms: {default: 1000, unit: milliseconds, says: "time that an event waits in the controller's queue (99th percentile)"}
-  controller_idle: {default: 0.2, unit: ratio, says: idle share of the controller's single thread}
+  controller_idle: {default: 0.2, unit: ratio, says: fraction of time that the controller's single thread is idle}
   snapshot_age_hours: {default: 3, unit: hours, says: age of the last metadata snapshot; Kafka writes one per hour}
 groups:
   - name: kafka_kraft
@@ -52,9 +52,9 @@ groups:
         dashboard: kafka-kraft
         expr: kafka_server_raftmetrics_current_leader == -1
         for: 2m
-        summary: "{{ $labels.instance }} knows no quorum leader"
+        summary: "{{ $labels.instance }} does not know the quorum leader"
         description: >-
-          {{ $labels.instance }} has known no quorum leader for 2 minutes (leader id {{ $value }}).
+          {{ $labels.instance }} has not known the quorum leader for 2 minutes (it reports leader id {{ $value }}).
       - alert: KafkaQuorumLeaderDisagreement
         profile: full
         severity: critical
@@ -74,7 +74,7 @@ groups:
         keep_firing_for: 15m
         summary: "The active controller of {{ $labels.cluster }} keeps changing"
         description: >-
-          {{ $value | humanize }} elections within 30 minutes in {{ $labels.cluster }}.
+          {{ $labels.cluster }} has elected a new active controller {{ $value | humanize }} times within 30 minutes.
       - alert: KafkaQuorumFollowerBehind
         profile: full
         severity: warning
@@ -96,7 +96,7 @@ groups:
         for: 10m
         summary: "The metadata log of {{ $labels.cluster }} is slow"
         description: >-
-          {{ $labels.instance }} needs {{ $value | humanize }} ms on average to commit to the metadata log.
+          {{ $labels.instance }} takes {{ $value | humanize }} ms on average to commit to the metadata log.
       - alert: KafkaControllerQueueSlow
         profile: full
         severity: warning
@@ -126,10 +126,10 @@ groups:
           kafka_server_snapshotemitter_latestsnapshotgeneratedagems / 3600000 > [[ snapshot_age_hours ]]
           and on (cluster, instance) (time() - process_start_time_seconds{job="kafka"}) / 3600 > [[ snapshot_age_hours ]]
         for: 30m
-        summary: "{{ $labels.instance }} writes no metadata snapshots"
+        summary: "{{ $labels.instance }} has stopped writing metadata snapshots"
         description: >-
-          The last metadata snapshot of {{ $labels.instance }} is {{ $value | humanize }} hours old: its metadata log grows, and starts take
-          longer.
+          The last metadata snapshot of {{ $labels.instance }} is {{ $value | humanize }} hours old. Its metadata log keeps growing, and it will
+          take longer to start.
       - alert: KafkaVoterChangeStuck
         profile: full
         severity: warning

@@ -55,7 +55,7 @@ groups:
           sum by (cluster, instance) (kafka:log_events:increase5m{file="kafka-authorizer.log", level="INFO"}) / [[ seconds 5m ]] * 60
           > [[ log_denials_per_minute ]]
         for: 5m
-        summary: "{{ $labels.instance }} denies many requests"
+        summary: "{{ $labels.instance }} is denying many requests"
         description: >-
           The authorizer of {{ $labels.instance }} denies {{ $value | printf "%.1f" }} requests per minute.
       # Nodes with mtail disabled on purpose have no target.

@@ -4,8 +4,8 @@
 thresholds:
   log_check_age_seconds: {default: 600, unit: seconds, says: age of kafka-log-check's latest metrics on a host}
   log_beyond_bound: {default: 1.01, unit: times, says: "size of one of Kafka's own logs, as a multiple of its maximum"}
-  log_filesystem_fill_free: {default: 0.5, unit: ratio, says: "free share of the filesystem of Kafka's own logs above which the forecast is ignored"}
-  log_filesystem_free: {default: 0.05, unit: ratio, says: "free share of the filesystem of Kafka's own logs"}
+  log_filesystem_fill_free: {default: 0.5, unit: ratio, says: "fraction of free space for Kafka's own logs above which the forecast is ignored"}
+  log_filesystem_free: {default: 0.05, unit: ratio, says: "fraction of the filesystem of Kafka's own logs that is free"}
 groups:
   - name: kafka_log_levels
     rules:
@@ -17,7 +17,7 @@ groups:
       - record: kafka:log_filesystem:free:ratio
         expr: max by (cluster, instance) (kafka_log_filesystem_free_bytes / kafka_log_filesystem_size_bytes)
 
-      # Declared verbose levels and running temporary ones are no drift. The window bridges checks that a busy node did not answer, and a
+      # Declared verbose levels and active temporary ones do not count as drift. The window bridges checks that a busy node did not answer, and a
       # change from DEBUG to TRACE.
       - alert: KafkaLogLevelVerbose
         profile: core
@@ -26,7 +26,7 @@ groups:
         dashboard: kafka-logs
         expr: max by (cluster, instance, node_id, logger) (max_over_time(kafka_log_level_drift{live=~"DEBUG|TRACE"}[10m])) > 0
         for: 2h
-        summary: "A verbose log level was left on at {{ $labels.instance }}"
+        summary: "A verbose log level was left enabled on {{ $labels.instance }}"
         description: >-
           {{ $labels.logger }} of node {{ $labels.node_id }} ({{ $labels.instance }}) has been at DEBUG or TRACE for 2 hours. The inventory
           does not declare this level, and it is not a temporary one.
@@ -47,8 +47,8 @@ groups:
         for: 15m
         summary: "Logs and log levels of {{ $labels.instance }} are not checked"
         description: >-
-          The metrics of kafka-log-check on {{ $labels.instance }} are {{ $value | humanizeDuration }} old or missing, or Kafka does not
-          answer it.
+          The metrics of kafka-log-check on {{ $labels.instance }} are {{ $value | humanizeDuration }} old or missing, or Kafka does not answer
+          the check.
 
       - alert: KafkaLogBeyondBound
         profile: full
@@ -75,7 +75,7 @@ groups:
         description: >-
           Kafka's own logs on {{ $labels.instance }} may still grow by {{ $value | humanize1024 }}B, but their filesystem has less than that
           free.
-      # Also requires a low free share: on an almost empty filesystem, a day's logs look like a steep trend.
+      # Also requires that little space is free: on an almost empty filesystem, a day's logs look like a steep trend.
       - alert: KafkaLogFilesystemFilling
         profile: full
         severity: warning

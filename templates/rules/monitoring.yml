@@ -21,7 +21,7 @@ groups:
         expr: vector(1)
         summary: "Alerts are evaluated and sent"
         description: >-
-          This alert always fires ({{ $value }}). If it stops arriving, Prometheus or Alertmanager is down.
+          This alert always fires, with the value {{ $value }}. If it stops arriving, Prometheus or Alertmanager is down.
       - alert: KafkaExporterDown
         profile: core
         severity: critical
@@ -31,7 +31,7 @@ groups:
         for: 3m
         summary: "The consumer lag of {{ $labels.cluster }} is not monitored"
         description: >-
-          {{ $value }} lag exporter should answer for {{ $labels.cluster }}, but none does. Consumer alerts cannot fire.
+          {{ $labels.cluster }} should have {{ $value }} lag exporter, but none answers. Consumer alerts cannot fire.
       - alert: KafkaExporterBlind
         profile: full
         severity: warning
@@ -70,7 +70,7 @@ groups:
           time() - max by (cluster) (last_over_time(kafka_lag_exporter_last_update_timestamp_seconds[1d])) > [[ lag_age_seconds ]]
           and on (cluster) kafka_lag_exporter_up
         for: 2m
-        summary: "The lag of {{ $labels.cluster }} is outdated"
+        summary: "The lag metrics of {{ $labels.cluster }} are outdated"
         description: >-
           The lag exporter of {{ $labels.cluster }} last read offsets {{ $value | humanizeDuration }} ago.
       - alert: KafkaExporterLostGroups
@@ -106,10 +106,9 @@ groups:
         for: 5m
         summary: "The host {{ $labels.instance }} is not monitored"
         description: >-
-          node_exporter on {{ $labels.instance }} (id {{ $labels.node_id }}) does not answer: alerts about its disks, network and memory
-          cannot fire.
-          {{ with printf `sum(up{job="node",cluster="%s"})` $labels.cluster | query }}{{ . | first | value }}{{ else }}0{{ end }} hosts of
-          the cluster answer.
+          node_exporter on {{ $labels.instance }} (id {{ $labels.node_id }}) does not answer, so alerts about that host's disks, network and
+          memory cannot fire. Hosts of the cluster that still answer:
+          {{ with printf `sum(up{job="node",cluster="%s"})` $labels.cluster | query }}{{ . | first | value }}{{ else }}0{{ end }}.
       - alert: KafkaJmxScrapeError
         profile: full
         severity: warning
@@ -158,7 +157,7 @@ groups:
         expr: sum by (instance, rule_group) (increase(prometheus_rule_evaluation_failures_total[5m])) > 0
         for: 5m
         keep_firing_for: 5m
-        summary: "Rules fail on {{ $labels.instance }}"
+        summary: "Prometheus on {{ $labels.instance }} fails to evaluate rules"
         description: >-
           {{ $value | humanize }} evaluations of {{ $labels.rule_group }} failed within 5 minutes: its alerts cannot fire.
       - alert: PrometheusConfigReloadFailed
@@ -170,7 +169,7 @@ groups:
         for: 10m
         summary: "Prometheus on {{ $labels.instance }} rejects its configuration"
         description: >-
-          The last reload of Prometheus on {{ $labels.instance }} failed ({{ $value }}): it continues with the old configuration.
+          The last reload of Prometheus on {{ $labels.instance }} failed (status {{ $value }}). It continues with the old configuration.
       - alert: PrometheusNotificationsFailing
         profile: full
         severity: warning
@@ -178,6 +177,6 @@ groups:
         dashboard: kafka-monitoring
         expr: sum by (instance, alertmanager) (increase(prometheus_notifications_errors_total[5m])) > 0
         for: 10m
-        summary: "Alerts do not reach an Alertmanager"
+        summary: "Alerts are not reaching an Alertmanager"
         description: >-
           Prometheus on {{ $labels.instance }} failed to send {{ $value | humanize }} alerts within 5 minutes.

@@ -68,9 +68,9 @@ groups:
         expr: sum by (cluster, instance) (increase(kafka_server_replicamanager_isrshrinks_total[15m])) > [[ isr_shrinks ]]
         for: 15m
         keep_firing_for: 15m
-        summary: "Replicas on {{ $labels.instance }} keep falling out of sync"
+        summary: "Followers of {{ $labels.instance }} keep falling out of sync"
         description: >-
-          Replicas fell out of sync {{ $value | humanize }} times within 15 minutes on {{ $labels.instance }}.
+          The ISRs of partitions that {{ $labels.instance }} leads have shrunk {{ $value | humanize }} times within 15 minutes.
       - alert: KafkaFailedIsrUpdates
         profile: full
         severity: warning

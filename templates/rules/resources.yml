@@ -1,9 +1,9 @@
 ---
 # Whether each process has enough resources: threads, queues, latency, memory.
 thresholds:
-  handler_idle: {default: 0.3, unit: ratio, says: idle share of the request handlers (warning)}
-  handler_idle_critical: {default: 0.1, unit: ratio, says: idle share of the request handlers (critical)}
-  network_idle: {default: 0.3, unit: ratio, says: idle share of the network threads}
+  handler_idle: {default: 0.3, unit: ratio, says: fraction of time that the request handlers are idle (warning)}
+  handler_idle_critical: {default: 0.1, unit: ratio, says: fraction of time that the request handlers are idle (critical)}
+  network_idle: {default: 0.3, unit: ratio, says: fraction of time that the network threads are idle}
   acceptor_blocked: {default: 0.1, unit: ratio, says: share of time that new connections are kept waiting}
   request_queue: {default: 250, unit: requests, says: requests waiting for a handler; Kafka's limit is 500}
   produce_latency_ms: {default: 1000, unit: milliseconds, says: "time to answer a produce request (99th percentile)"}
@@ -93,7 +93,7 @@ groups:
         keep_firing_for: 5m
         summary: "{{ $labels.instance }} is slow to accept messages"
         description: >-
-          {{ $labels.instance }} needs {{ $value | humanize }} ms (99th percentile) to answer produce requests.
+          {{ $labels.instance }} takes {{ $value | humanize }} ms (99th percentile) to answer produce requests.
       - alert: KafkaRequestErrors
         profile: full
         severity: warning
@@ -101,9 +101,9 @@ groups:
         dashboard: kafka-brokers
         expr: kafka:request:error:ratio5m > [[ request_errors ]]
         for: 15m
-        summary: "Many {{ $labels.request }} requests of {{ $labels.cluster }} fail"
+        summary: "Many {{ $labels.request }} requests to {{ $labels.cluster }} are failing"
         description: >-
-          {{ $value | humanizePercentage }} of the {{ $labels.request }} requests of {{ $labels.cluster }} fail.
+          {{ $value | humanizePercentage }} of the {{ $labels.request }} requests to {{ $labels.cluster }} fail.
       - alert: KafkaFailedProduceRequests
         profile: full
         severity: warning
@@ -111,7 +111,7 @@ groups:
         dashboard: kafka-brokers
         expr: sum by (cluster, instance) (rate(kafka_server_brokertopicmetrics_failedproducerequests_total{topic=""}[5m])) > 0
         for: 10m
-        summary: "Produce requests fail on {{ $labels.instance }}"
+        summary: "Produce requests are failing on {{ $labels.instance }}"
         description: >-
           {{ $value | humanize }} produce requests per second fail on {{ $labels.instance }}.
       - alert: KafkaClientsThrottled
@@ -160,7 +160,8 @@ groups:
         for: 15m
         summary: "The heap of {{ $labels.instance }} is almost full"
         description: >-
-          {{ $value | humanizePercentage }} of the heap of {{ $labels.instance }} is in use, and garbage collection frees no memory.
+          {{ $value | humanizePercentage }} of the heap of {{ $labels.instance }} is in use, and garbage collection has not freed enough for 15
+          minutes.
       - alert: KafkaJvmGcTimeHigh
         profile: full
         severity: warning

@@ -37,7 +37,7 @@ groups:
         for: 1h
         summary: "{{ $labels.instance }} serves an outdated certificate"
         description: >-
-          {{ $value }} listeners of {{ $labels.instance }} have been serving another certificate than its file has for an hour.
+          For an hour, {{ $value }} listeners of {{ $labels.instance }} have been serving a different certificate from the one on disk.
       - alert: KafkaControllerLoginFailing
         profile: core
         severity: critical
@@ -48,7 +48,7 @@ groups:
         for: 5m
         summary: "{{ $labels.instance }} cannot log in to a controller"
         description: >-
-          {{ $value | humanize }} TLS handshakes of {{ $labels.instance }} with controllers failed within 2 minutes.
+          {{ $value | humanize }} TLS handshakes between {{ $labels.instance }} and the controllers failed within 2 minutes.
       - alert: KafkaAuthenticationFailures
         profile: full
         severity: warning
@@ -58,7 +58,7 @@ groups:
           sum by (cluster, instance, listener) (increase(kafka_server_socketservermetrics_failed_authentication_total[10m]))
           > [[ authentication_failures ]]
         for: 10m
-        summary: "Many logins to {{ $labels.instance }} fail"
+        summary: "Many logins to {{ $labels.instance }} are failing"
         description: >-
           {{ $value | humanize }} logins failed on listener {{ $labels.listener }} of {{ $labels.instance }} within 10 minutes.
       - alert: KafkaReauthenticationFailures

@@ -49,8 +49,8 @@ REQUESTS = (
     ),
     graph(
         "Errors by code",
-        "Responses with an error. Normal: none, or a few NOT_LEADER_OR_FOLLOWER while leaders move. "
-        "NOT_ENOUGH_REPLICAS: see min ISR on the overview.",
+        "Responses with an error. Normal: none, or a few NOT_LEADER_OR_FOLLOWER while leaders move. For "
+        "NOT_ENOUGH_REPLICAS, check Under min ISR on Kafka overview.",
         Query(
             f'sum by (request, error) (rate({NET}_errors_total{{{BROKER}, error!="NONE"}}[{RATE}]))',
             "{{request}} · {{error}}",
@@ -59,22 +59,22 @@ REQUESTS = (
     ),
     _latency(
         "Produce",
-        "The slowest broker. Normal: tens of milliseconds with acks=all. If it grows, the graph next to it shows "
-        "where the time goes.",
+        "The time that the slowest broker takes to answer. Normal: tens of milliseconds with acks=all. If it grows, "
+        "the graph next to it shows where the time goes.",
     ),
     _phases(
         "Produce",
-        "99th percentile of the slowest broker. If work on the broker grows: its disk. Wait for others: slow "
-        "followers (network, their disks). Wait for a thread: the broker is saturated.",
+        "99th percentile of the slowest broker. If 'work on the broker' grows, check its disk. If 'wait for others' "
+        "grows, check the followers' disks and network. If 'wait for a thread' grows, the broker is saturated.",
     ),
     _phases(
         "FetchConsumer",
-        "99th percentile of the slowest broker. Wait for others is mostly the long poll of idle consumers "
-        "(fetch.max.wait.ms, 500 ms), which is normal. If work on the broker grows, reads miss the page cache.",
+        "99th percentile of the slowest broker. 'Wait for others' is mostly the long poll of idle consumers "
+        "(fetch.max.wait.ms, 500 ms), which is normal. If 'work on the broker' grows, reads miss the page cache.",
     ),
     _phases(
         "FetchFollower",
-        "99th percentile of the slowest broker. Wait for others is the long poll of followers that have caught up, "
+        "99th percentile of the slowest broker. 'Wait for others' is the long poll of followers that have caught up, "
         "which is normal.",
     ),
 )
@@ -83,7 +83,7 @@ SATURATION = at_width(
     6,
     replace(
         graph(
-            "Idle share of request threads",
+            "Request thread idle ratio",
             "Normal: above 30 %. Below 10 %, requests queue up: spread leaders, find the client that causes the load, "
             "or raise num.io.threads.",
             each(f"kafka:broker:request_handler_idle:ratio5m{{{BROKER}}}", function="min"),
@@ -94,8 +94,9 @@ SATURATION = at_width(
     ),
     replace(
         graph(
-            "Idle share of network threads",
-            "Normal: above 30 %. Below: too many connections, or too much TLS traffic, for num.network.threads.",
+            "Network thread idle ratio",
+            "Normal: above 30 %. Below that, there are too many connections, or too much TLS traffic, for "
+            "num.network.threads.",
             each(f"kafka_network_socketserver_networkprocessoravgidle_percent{{{BROKER}}}", function="min"),
             unit="percentunit",
         ),
@@ -128,7 +129,7 @@ CONNECTIONS = at_width(
     ),
     graph(
         "New connections",
-        "Connections opened per second. Normal: few. Hundreds: a client opens a connection for each message.",
+        "Connections opened per second. Normal: few. Hundreds mean that a client opens a connection for each message.",
         each(f"kafka_server_socketservermetrics_connection_creation_rate{{{BROKER}}}", "instance, listener", "sum"),
         unit="cps",
     ),

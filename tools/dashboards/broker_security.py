@@ -26,7 +26,8 @@ SECURITY = at_width(
     ),
     graph(
         "Failed login renewals per minute",
-        "Connected clients log in again every hour. Normal: 0. Above: a password was changed, or a user deleted.",
+        "Connected clients log in again every hour. Normal: 0. Failures mean that a password was changed or a user was "
+        "deleted.",
         each(
             f"rate(kafka_server_socketservermetrics_failed_reauthentication_total{{{BROKER}}}[{RATE}]) * 60",
             function="sum",
@@ -35,31 +36,36 @@ SECURITY = at_width(
     ),
     graph(
         "Failed logins to controllers",
-        "Per minute, of all nodes. Normal: 0. Above: the node and a controller reject each other's certificates.",
+        "Failures per minute, for all nodes. Normal: 0. Otherwise, the node and a controller reject each other's "
+        "certificates.",
         each(f"rate(kafka_server_raftchannelmetrics_failed_authentication_total{{{CLUSTER}}}[{RATE}]) * 60"),
         unit="cpm",
     ),
     graph(
         "Certificates: time left",
-        "Until the first certificate or authority that a node uses expires. Normal: above 30 days; site.yml renews them.",
+        "Time until the first certificate or authority that a node uses expires. Normal: above 30 days. The site "
+        "playbook renews them.",
         each(f"kafka_tls_certificate_expiry_timestamp_seconds{{{CLUSTER}}} - time()", function="min"),
         unit="s",
     ),
     graph(
         "Served certificates: time left",
-        "What clients see, by listener. Normal: above 30 days; certificates.yml renews them without a restart.",
+        "Time until the certificate that each listener serves expires. Normal: above 30 days. The certificates "
+        "playbook renews them without a restart.",
         each(f"kafka_tls_listener_expiry_timestamp_seconds{{{CLUSTER}}} - time()", "listener", "min"),
         unit="s",
     ),
     graph(
         "Outdated listeners",
-        "Listeners that serve another certificate than the file has. Normal: 0. Above: run certificates.yml.",
+        "Listeners that serve a different certificate from the one on disk. Normal: 0. Otherwise, run the certificates "
+        "playbook.",
         each(f"kafka_tls_listener_outdated{{{CLUSTER}}}", function="sum"),
         unit="none",
     ),
     graph(
         "Connections without TLS",
-        "Clients that have not moved yet, between steps 2 and 3 of security.yml. Normal: falls to 0 before step 3.",
+        "Clients that have not moved to TLS yet, between steps 2 and 3 of the security playbook. Normal: falls to 0 "
+        "before step 3.",
         each(f"kafka_plaintext_connections{{{BROKER}}}", function="sum"),
         unit="none",
     ),

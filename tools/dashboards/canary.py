@@ -31,8 +31,8 @@ CANARY = (
         replace(
             number(
                 "Error budget left",
-                "What is left of the failures that the objective allows in the selected time range. Normal: above 0. "
-                "Otherwise, Failed probes has the brokers and stages.",
+                "The unused part of the failures that the objective allows in the selected time range. Normal: above "
+                "0. Otherwise, the panel Failed probes shows the brokers and stages.",
                 f"1 - {FAILED} / max({_record('failures_allowed:ratio')})",
                 "percentunit",
                 LEFT,
@@ -41,7 +41,7 @@ CANARY = (
         ),
         replace(
             number(
-                "Fast enough",
+                "Within latency objective",
                 "Share of the canary's round trips within the objective, by default 500 ms, in the selected time range. "
                 "Normal: above 99 %.",
                 f"1 - {SLOW}",
@@ -52,8 +52,8 @@ CANARY = (
         replace(
             number(
                 "Latency budget left",
-                "What is left of the slow round trips that the objective allows in the selected time range. Normal: "
-                "above 0. Otherwise, Round trip shows the slow broker.",
+                "The unused part of the slow round trips that the objective allows in the selected time range. Normal: "
+                "above 0. Otherwise, the panel Round trip shows the slow broker.",
                 f"1 - {SLOW} / max({_record('slow_allowed:ratio')})",
                 "percentunit",
                 LEFT,

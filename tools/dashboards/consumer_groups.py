@@ -36,9 +36,9 @@ COMMITS = f"max by (consumergroup) (kafka:group_topic:messages_consumed:rate5m:s
 MEMBERS = replace(
     table(
         "Consumer groups",
-        "Shows whether each group is running. Normal: stable or active, with members. Empty, dead or no members: "
-        "start its consumers. Rebalancing for minutes: a member keeps joining and leaving. Click a name to open the "
-        "group.",
+        "Shows whether each group is running. Normal: stable or active, with members. If a group is empty, dead or has "
+        "no members, start its consumers. If it rebalances for minutes, a member keeps joining and leaving. Click a "
+        "name to open the group.",
         (("consumergroup", "Group"),),
         Query(f"sum by (consumergroup) (kafka:group_topic:lag{{{GROUP}}})", "Lag"),
         Query(
@@ -68,7 +68,7 @@ COORDINATORS = at_width(
         unit="none",
     ),
     graph(
-        "Groups of the new protocol by state",
+        "KIP-848 groups by state",
         "KIP-848 groups by state. Normal: stable; empty groups have no members. Available from Kafka 4.0 on.",
         Query(f"sum by (state) ({COORDINATOR}_consumer_group_count{{{CLUSTER}}})", "{{state}}"),
         unit="none",
@@ -84,8 +84,8 @@ COORDINATORS = at_width(
     ),
     graph(
         "Commits",
-        "Offset commits that each broker handles as coordinator. Normal: a steady rate. Zero while there is lag: no "
-        "group is reading.",
+        "Offset commits that each broker handles as coordinator. Normal: a steady rate. If it is zero while there is "
+        "lag, no group is reading.",
         Query(f"sum by (instance) (rate({COORDINATOR}_offset_commit_total{{{CLUSTER}}}[{RATE}]))", "{{instance}}"),
         unit="cps",
     ),
@@ -97,9 +97,9 @@ COORDINATORS = at_width(
         unit="none",
     ),
     graph(
-        "Coordinator's queue",
-        "How long group requests wait for the coordinator thread (99th percentile). Normal: below 100 ms. Above: too "
-        "many groups on one broker, or clients that commit after every message. Available from Kafka 4.0 on.",
+        "Coordinator queue time",
+        "How long group requests wait for the coordinator thread (99th percentile). Normal: below 100 ms. Above that, "
+        "one broker has too many groups, or clients commit after every message. Available from Kafka 4.0 on.",
         Query(f"max by (instance) ({COORDINATOR}_event_queue_time_ms_p99{{{CLUSTER}}})", "{{instance}}"),
         unit="ms",
     ),

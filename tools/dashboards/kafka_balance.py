@@ -38,12 +38,13 @@ def _each(expr: str, legend: str = "{{instance}}") -> Query:
 
 NOW = (
     number(
-        "Off preferred",
+        "Leader imbalance",
         "Share of partitions that are not led by their preferred replica. Normal: 0. Kafka corrects this every five "
         "minutes (auto.leader.rebalance.enable). If it remains above 10 %, run a preferred leader election.",
         f"max({CTL}_preferredreplicaimbalancecount{{{CLUSTER}}}) / max({CTL}_globalpartitioncount{{{CLUSTER}}})",
         "percentunit",
         high(0.1, 0.3),
+        width=5,
     ),
     number(
         "Leader skew",
@@ -55,7 +56,8 @@ NOW = (
     ),
     number(
         "Replica skew",
-        "The same for replicas. Normal: below 30 %. A new broker has no replicas until partitions are moved to it.",
+        "The largest deviation of a broker from the average number of replicas. Normal: below 30 %. A new broker has "
+        "no replicas until partitions are moved to it.",
         f"max(abs(kafka:broker:replica_skew:ratio{{{CLUSTER}}}))",
         "percentunit",
         high(0.3, 1),
@@ -73,11 +75,12 @@ NOW = (
         "is down. Restart nothing until it is 0.",
         f'max(kafka_partitions_at_risk{{{CLUSTER}, loss="broker"}})',
         steps=WARN,
+        width=3,
     ),
     number(
         "First disk full in",
-        "Time until the first data disk of the cluster is full, at the rate of the last hours. No value: no disk is "
-        "filling up. Normal: weeks.",
+        "Time until the first data disk of the cluster is full, at the rate of the last hours. There is no value if no "
+        "disk is filling up. Normal: weeks.",
         f"min(node_filesystem_avail_bytes{{{CLUSTER}}} / (- deriv(node_filesystem_avail_bytes{{{CLUSTER}}}[6h]) > 0) "
         f"{DATA})",
         "s",
@@ -96,7 +99,7 @@ EVEN = (
         ),
         graph(
             "Replicas, by broker",
-            "Replicas on each broker. Normal: even, and below 4000: more make restarts slow.",
+            "Replicas on each broker. Normal: even, and below 4000, because more replicas slow down restarts.",
             _each(f"{RM}_partitioncount{{{CLUSTER}}}"),
             unit="none",
         ),
@@ -128,9 +131,9 @@ EVEN = (
     replace(
         table(
             "Uneven topics",
-            "The 20 most uneven topics: how far the broker with most of a topic is above the even share. Normal: "
-            "small; topics with few partitions are never even. The total over all topics can be even although each "
-            "topic is not.",
+            "The 20 most uneven topics: how far the broker with the most leaders or replicas of a topic is above its "
+            "even share. Normal: small; topics with few partitions are never even. The total over all topics can be "
+            "even although each topic is not.",
             (("topic", "Topic"),),
             Query(f"topk(20, max by (topic) (kafka_topic_leader_skew_ratio{{{CLUSTER}}}))", "Leaders", "percentunit"),
             Query(f"topk(20, max by (topic) (kafka_topic_replica_skew_ratio{{{CLUSTER}}}))", "Replicas", "percentunit"),
@@ -149,7 +152,7 @@ MOVES = (
     ),
     graph(
         "Bytes moved by reassignments",
-        "Normal: 0, or the throttle. Zero while partitions are being moved: the reassignment is stuck.",
+        "Normal: 0, or the throttle rate. If it is zero while partitions are being moved, the reassignment is stuck.",
         _each(f"rate({BTM}_reassignmentbytesin_total{{{ALL_TOPICS}}}[{RATE}])", "{{instance}} in"),
         _each(f"rate({BTM}_reassignmentbytesout_total{{{ALL_TOPICS}}}[{RATE}])", "{{instance}} out"),
         unit="Bps",
@@ -159,8 +162,8 @@ MOVES = (
 DISKS = (
     replace(
         graph(
-            "Free share of data disks",
-            "Normal: above 20 %, and similar within a broker. Below 10 %: shorten the retention of the largest topics "
+            "Percent free on data disks",
+            "Normal: above 20 %, and similar within a broker. Below 10 %, shorten the retention of the largest topics "
             "(this deletes data), move replicas away, or add disks.",
             Query(f"min by (instance, mountpoint) ({FREE} {DATA})", "{{instance}} {{mountpoint}}"),
             unit="percentunit",
@@ -190,7 +193,7 @@ DISKS = (
     ),
     replace(
         graph(
-            "Free share in 24 hours",
+            "Percent free in 24 hours",
             "Forecast for each data disk at the rate of the last six hours. Normal: above 20 %. Below 0, the disk "
             "will be full by then.",
             Query(
@@ -220,12 +223,12 @@ NETWORK = (
         graph(
             "Network use after losing a broker",
             "Average link utilisation if one broker failed and the others took over its traffic. Normal: below 80 %. "
-            "Above, the loss of one broker slows down the whole cluster: add brokers or links.",
+            "Above that, the loss of one broker slows down the whole cluster: add brokers or links.",
             Query(
                 f"sum(max by (instance) (kafka:host:network_utilisation:ratio5m{{{CLUSTER}}}) and on (instance) "
                 f"{BROKERS}) "
                 f"/ (count({BROKERS}) - 1 > 0)",
-                "average of those left",
+                "average of the remaining brokers",
             ),
             unit="percentunit",
         ),
@@ -260,7 +263,7 @@ DASHBOARD = Dashboard(
     rows=(
         Row("", NOW),
         Row("Distribution", EVEN),
-        Row("Racks, losses and reassignments", at_width(6, *PLACEMENT, *MOVES)),
+        Row("Racks, failure tolerance and reassignments", at_width(6, *PLACEMENT, *MOVES)),
         Row("Disks", DISKS),
         Row("Network", NETWORK),
     ),

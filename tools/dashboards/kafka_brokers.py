@@ -50,8 +50,8 @@ STATE = (
         table(
             "Versions and pending restarts",
             "All nodes of the cluster. Normal: one version, and no pending restart (0). If a restart is pending, the "
-            "files differ from what the process has loaded: plan.yml shows the differences, site.yml "
-            "restarts the nodes one at a time.",
+            "files differ from what the process has loaded: the plan playbook shows the differences, and the site "
+            "playbook restarts the nodes one at a time.",
             (("instance", "Node"), ("role", "Role"), ("version", "Version")),
             Query(
                 f"max by (instance, role, version) (kafka_node_info{{{CLUSTER}}} * on (instance) group_left () "
@@ -72,7 +72,7 @@ TRAFFIC = at_width(
     graph(
         "Replicated between brokers",
         "What each broker replicates from leaders on other brokers. Normal: bytes written times (replication factor - "
-        "1), evenly spread. A peak: a broker is catching up.",
+        "1), evenly spread. A peak means that a broker is catching up.",
         _bytes("replicationbytesin"),
         unit="Bps",
     ),
@@ -96,9 +96,9 @@ REPLICATION = (
         unit="none",
     ),
     graph(
-        "ISR changes in a minute",
-        "Replicas that fall out of sync and catch up again. Normal: 0, except around restarts. If it persists: a slow "
-        "disk, long GC pauses, or a saturated link.",
+        "ISR changes per minute",
+        "Replicas that fall out of sync and catch up again. Normal: 0, except around restarts. If it persists, look "
+        "for a slow disk, long GC pauses, or a saturated link.",
         _churn("isrshrinks", "{{instance}} fell out"),
         _churn("isrexpands", "{{instance}} came back"),
         _churn("failedisrupdates", "{{instance}} update failed"),
@@ -134,7 +134,7 @@ REPLICATION = (
             unit="ms",
         ),
         graph(
-            "Cleaner",
+            "Log cleaner",
             "Dead cleaner threads, and partitions that cannot be compacted. Normal: 0. Otherwise compacted topics, "
             "including __consumer_offsets, grow until the disk is full: find the reason in the log of "
             "kafka.log.LogCleaner, then restart the broker.",
@@ -176,7 +176,7 @@ JVM = at_width(
     ),
     graph(
         "CPU of the process",
-        "CPU cores used by Kafka. Normal: well below the number of cores of the host, see Hosts.",
+        "CPU cores used by Kafka. Normal: well below the number of cores of the host (see Kafka hosts).",
         Query(f'sum by (instance) (rate(process_cpu_seconds_total{{job="kafka", {BROKER}}}[{RATE}]))', "{{instance}}"),
         unit=CORES,
     ),

@@ -96,8 +96,8 @@ GROUP_NUMBERS = (
     ),
     number(
         "Stuck partitions",
-        "Partitions with lag but without a commit for 20 minutes. Normal: 0. A single partition: usually a message "
-        "that the consumer cannot process. All partitions: the group is not running.",
+        "Partitions with lag but without a commit for 20 minutes. Normal: 0. If one partition is stuck, it usually has "
+        "a message that the consumer cannot process. If all are, the group is not running.",
         if_complete(f"sum(({LAG} > bool 0) * (changes({COMMITTED}[20m]) == bool 0) * ({KNOWN} or {COMMITTED} * 0))"),
         "none",
         BAD,
@@ -106,7 +106,7 @@ GROUP_NUMBERS = (
         "Nearest to data loss",
         "Position of the worst partition between the oldest kept message (0 %) and the newest (100 %). Normal: near "
         "100 %. At 0 %, messages are deleted before they are read: raise the topic's retention.ms now, then speed up "
-        "the group. No value: retention has not deleted anything yet.",
+        "the group. There is no value if retention has not deleted anything yet.",
         f"min({PLACE})",
         "percentunit",
         low(0.1, 0.3),
@@ -121,8 +121,8 @@ GROUP_NUMBERS = (
     ),
     number(
         "Never committed",
-        "Partitions of consumed topics in which a group has never committed: their lag is unknown and in no total. "
-        "Normal: 0, or only empty partitions. auto.offset.reset decides where such a consumer starts.",
+        "Partitions of consumed topics in which a group has never committed: their lag is unknown, and missing from "
+        "every total. Normal: 0, or only empty partitions. auto.offset.reset decides where such a consumer starts.",
         if_complete(
             f"sum(kafka:topic:partitions_seen{{{TOPIC}}} - on (cluster, topic) group_right () "
             f"count by (cluster, consumergroup, topic) ({COMMITTED}))"
@@ -134,9 +134,9 @@ GROUP_NUMBERS = (
 NOW = (
     *(replace(panel, missing=("-", "transparent")) for panel in GROUP_NUMBERS),
     number(
-        "Partitions that lag does not see",
-        "Partitions that the lag exporter cannot see, usually because their leader is down. Normal: 0. Otherwise, lag "
-        "has gaps until it sees them again.",
+        "Partitions without lag data",
+        "Partitions that the lag exporter cannot see, usually because their leader is down. Normal: 0. Otherwise, the "
+        "lag graphs have gaps until the exporter sees them again.",
         f"sum(kafka:cluster:partitions_unseen{{{CLUSTER}}})",
         "none",
         WARN,
@@ -178,25 +178,25 @@ BEHIND = (
     ),
     graph(
         "Lag of the worst partition",
-        "The same for the partition with the largest lag. Far above the average: a hot key, a slow consumer, or a "
-        "message that it cannot process.",
+        "Messages not committed yet in the partition with the largest lag. If it is far above the average, look for a "
+        "hot key, a slow consumer, or a message that it cannot process.",
         Query(pair("max", each("kafka:group_topic:lag_partition_max")), NAMES),
     ),
     replace(
         graph(
             "Lag in time, estimated",
-            "Lag divided by the rate of incoming messages, for the worst partition. Normal: seconds. Too high while "
-            "producers pause; the graph next to it is correct then.",
+            "Lag divided by the rate of incoming messages, for the worst partition. Normal: seconds. The estimate is "
+            "too high while producers pause; use the graph next to this one then.",
             Query(pair("max", each("kafka:group_topic:lag_seconds_estimate")), NAMES, "s"),
             unit="s",
         ),
         steps=high(300, 900),
     ),
     graph(
-        "Partitions behind by more than",
+        "Lagging partitions, by age of the lag",
         "Partitions in which a group has not committed what already existed that long ago (1, 5, 15, 60 minutes). "
-        "Measured from offsets, not estimated. Normal: 0 from five minutes on. No data until Prometheus has that much "
-        "history.",
+        "Measured from offsets, not estimated. Normal: 0 for five minutes and more. There is no data until Prometheus "
+        "has that much history.",
         Query(
             f"sum by (consumergroup, topic, le) (kafka:group_topic:lag_older_than_seconds{{{GROUP}}})",
             "{{consumergroup}} · {{topic}}: {{le}} s",
@@ -205,7 +205,7 @@ BEHIND = (
     ),
     graph(
         "The 20 partitions with the most lag",
-        "How the lag is distributed. Normal: evenly. One partition far above the others: a hot key or a stuck "
+        "How the lag is distributed. Normal: evenly. One partition far above the others means a hot key or a stuck "
         "consumer; look for the partition number in the consumer's log.",
         Query(
             f"topk(20, sum by (consumergroup, topic, partition) ({LAG}))", "{{consumergroup}} · {{topic}}/{{partition}}"
@@ -225,8 +225,8 @@ FLOW = (
     ),
     graph(
         "Time to drain",
-        "Time until the lag is gone at the current rate. No line: the group is less than a minute behind, or no "
-        "faster than its producers, and never catches up.",
+        "Time until the lag is gone at the current rate. There is no line if the group is less than a minute behind, "
+        "or if it is no faster than its producers and so never catches up.",
         Query(pair("max", DRAIN), NAMES),
         unit="s",
     ),

@@ -47,7 +47,7 @@ CPU = (
         replace(
             graph(
                 "CPU in use",
-                "Share of all cores that is not idle. Normal: below 70 %. If it remains above 80 %: add cores, reduce "
+                "Share of all cores that is not idle. Normal: below 70 %. If it remains above 80 %, add cores, reduce "
                 "partitions, or find the client that causes the load.",
                 Query(
                     f'1 - avg by (instance) (rate(node_cpu_seconds_total{{{HOST}, mode="idle"}}[{RATE}]))',
@@ -61,8 +61,8 @@ CPU = (
     replace(
         graph(
             "CPU by mode",
-            "All selected hosts together, in cores. High iowait: disks. High system: network or many small requests. "
-            "Steal: the hypervisor is overloaded.",
+            "All selected hosts together, in cores. High iowait points to the disks, and high system time to the "
+            "network or many small requests. Steal means that the hypervisor is overloaded.",
             Query(f'sum by (mode) (rate(node_cpu_seconds_total{{{HOST}, mode!="idle"}}[{RATE}]))', "{{mode}}"),
             unit=CORES,
         ),
@@ -80,7 +80,7 @@ CPU = (
     graph(
         "Waiting for a resource",
         "Share of time that processes on the host wait for disk, CPU or memory (pressure stall information). Normal: "
-        "below 10 %. Disk above 40 %: it is the bottleneck.",
+        "below 10 %. If they wait for the disk more than 40 % of the time, it is the bottleneck.",
         _host(f"rate(node_pressure_io_waiting_seconds_total{{{HOST}}}[{RATE}])", "{{instance}} disk"),
         _host(f"rate(node_pressure_cpu_waiting_seconds_total{{{HOST}}}[{RATE}])", "{{instance}} CPU"),
         _host(f"rate(node_pressure_memory_waiting_seconds_total{{{HOST}}}[{RATE}])", "{{instance}} memory"),
@@ -119,7 +119,7 @@ RAM = at_width(
     ),
     graph(
         "Swap",
-        "Pages swapped in and out per second. Normal: 0. Swapping stops the JVM for long: reduce the heap, or add "
+        "Pages swapped in and out per second. Normal: 0. Swapping causes long JVM pauses: reduce the heap, or add "
         "memory.",
         _host(f"rate(node_vmstat_pswpin{{{HOST}}}[{RATE}])", "{{instance}} in"),
         _host(f"rate(node_vmstat_pswpout{{{HOST}}}[{RATE}])", "{{instance}} out"),
@@ -175,7 +175,7 @@ DISK = at_width(
     _share(
         replace(
             graph(
-                "Free share of data disks",
+                "Percent free on data disks",
                 "Filesystems that hold Kafka's data. Normal: above 20 %.",
                 Query(
                     f"min by (instance, mountpoint) (node_filesystem_avail_bytes{{{HOST}}} / "
@@ -201,8 +201,8 @@ NETWORK = (
     ),
     graph(
         "Errors and drops",
-        "Corrupt and dropped packets per second. Normal: 0. Errors: cable, port or duplex mode. Drops: too much "
-        "traffic for the host.",
+        "Corrupt and dropped packets per second. Normal: 0. For errors, check the cable, port and duplex mode. Drops "
+        "mean too much traffic for the host.",
         _host(
             f"rate(node_network_receive_errs_total{{{DEVICES}}}[{RATE}]) + "
             f"rate(node_network_transmit_errs_total{{{DEVICES}}}[{RATE}])",

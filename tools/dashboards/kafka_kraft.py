@@ -52,8 +52,9 @@ NOW = (
     replace(
         number(
             "Active controller",
-            "The node that leads the metadata quorum. Normal: one name. None: no metadata can change, no topic can be "
-            "created, and no leader elected. Two, in red, for longer than a minute: a node is cut off.",
+            "The node that leads the metadata quorum. Normal: one name. Without one, no metadata can change, no topic "
+            "can be created, and no leader can be elected. If two names are shown in red for longer than a minute, a "
+            "node is cut off.",
             "",
             steps=(("green", BELOW), ("red", 2.0)),
         ),
@@ -83,7 +84,7 @@ NOW = (
     ),
     number(
         "Fenced brokers",
-        "Brokers that are registered but do not serve. Normal: 0.",
+        "Brokers that are registered but serve no clients. Normal: 0.",
         f"max({CTL}_fencedbrokercount{{{CLUSTER}}})",
         steps=WARN,
     ),
@@ -119,8 +120,8 @@ QUORUM = (
     ),
     timeline(
         "Leader seen by each node",
-        "The id of the leader. Normal: the same on all nodes. None: the node knows no leader. Two ids at the same "
-        "time: the network is partitioned.",
+        "The id of the leader. Normal: the same on all nodes. 'none' means that the node does not know the leader. Two "
+        "ids at the same time mean that the network is partitioned.",
         _each(f"{RAFT}_current_leader"),
         NO_LEADER,
     ),
@@ -136,9 +137,9 @@ LOG = at_width(
     ),
     replace(
         graph(
-            "Idle share of the Raft thread",
-            "Normal: above 80 %. Below 20 %, the metadata log alone keeps the node busy: a slow disk, or too many "
-            "changes.",
+            "Raft thread idle ratio",
+            "Normal: above 80 %. Below 20 %, the metadata log alone keeps the node busy: its disk is slow, or there "
+            "are too many changes.",
             _each(f"{RAFT}_poll_idle_ratio_avg", "min"),
             unit="percentunit",
         ),
@@ -148,13 +149,13 @@ LOG = at_width(
     graph(
         "Commit latency",
         "Time from the leader's append to the majority's acknowledgement, the slowest within the last half minute. "
-        "Normal: below 50 ms. Above 500 ms: a controller has a slow disk or link. Only the leader reports it.",
+        "Normal: below 50 ms. Above 500 ms, a controller has a slow disk or link. Only the leader reports it.",
         Query(f"max by (instance) ({RAFT}_commit_latency_avg{{{VOTERS}}} > 0)", "{{instance}} average"),
-        Query(f"max by (instance) ({RAFT}_commit_latency_max{{{VOTERS}}} > 0)", "{{instance}} most"),
+        Query(f"max by (instance) ({RAFT}_commit_latency_max{{{VOTERS}}} > 0)", "{{instance}} maximum"),
         unit="ms",
     ),
     graph(
-        "Records behind the newest",
+        "Metadata log lag",
         "How far each node's metadata log is behind the most advanced one. Normal: a few records. A controller that "
         "is more than 1000 behind cannot take over.",
         Query(
@@ -165,8 +166,8 @@ LOG = at_width(
     ),
     graph(
         "Metadata records",
-        "Records appended by the leader per second, including heartbeats. Normal: a few. Thousands: topics are being "
-        "created or moved in bulk, or a client creates topics in a loop.",
+        "Records appended by the leader per second, including heartbeats. Normal: a few. Thousands mean that topics "
+        "are being created or moved in bulk, or a client creates topics in a loop.",
         Query(f"max by (instance) (rate({RAFT}_log_end_offset{{{VOTERS}}}[{RATE}]))", "{{instance}}"),
         unit="cps",
     ),
@@ -188,7 +189,8 @@ APPLY = at_width(
     ),
     graph(
         "Controllers: age of the metadata",
-        "The same for controllers; the active one has no value. Normal: below a second.",
+        "Age of the metadata that a standby controller uses; the active controller has no value. Normal: below a "
+        "second.",
         _each(f"{CTL}_lastappliedrecordlagms"),
         unit="ms",
     ),
@@ -220,7 +222,8 @@ SEEN = (
     ),
     timeline(
         "Active controller seen by each node",
-        "The id of the active controller. Normal: the same on all nodes. None: the node knows no controller.",
+        "The id of the active controller. Normal: the same on all nodes. 'none' means that the node does not know the "
+        "active controller.",
         _each("kafka_server_metadataloader_currentcontrollerid"),
         NO_LEADER,
     ),
@@ -242,7 +245,7 @@ CONTROLLER = at_width(
     ),
     replace(
         graph(
-            "Idle share of the controller thread",
+            "Controller thread idle ratio",
             "Normal: above 80 %. Below 20 %, the single thread that changes metadata is the bottleneck. Available "
             "from Kafka 4.2 on.",
             Query(f"min by (instance) ({QUEUE}_avgidleratio{{{CLUSTER}}})", "{{instance}}"),
@@ -264,7 +267,7 @@ BROKERS = at_width(
     8,
     graph(
         "Active and fenced brokers",
-        "Active brokers, and those that are registered but do not serve (fenced). Normal: all are active.",
+        "Active brokers, and those that are registered but serve no clients (fenced). Normal: all are active.",
         Query(f"max({CTL}_activebrokercount{{{CLUSTER}}})", "active"),
         Query(f"max({CTL}_fencedbrokercount{{{CLUSTER}}})", "fenced"),
         unit="none",
@@ -277,8 +280,9 @@ BROKERS = at_width(
         unit="ms",
     ),
     graph(
-        "Late heartbeats, 10 min",
-        "Normal: 0. Each one is a broker that was fenced: a long GC pause, a saturated link, or a broker that is down.",
+        "Heartbeat timeouts, 10 min",
+        "Normal: 0. Broker heartbeats that timed out can get a broker fenced. Look for a long GC pause, a saturated "
+        "link, or a broker that is down.",
         Query(f"round(max(increase({CTL}_timedoutbrokerheartbeatcount{{{CLUSTER}}}[10m])))", "too late"),
         unit="none",
     ),

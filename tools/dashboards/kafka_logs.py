@@ -36,7 +36,7 @@ EVENT_NUMBERS = (
     number(
         "Errors, 1 h",
         "ERROR and FATAL events on all selected hosts; a stack trace counts as one. Normal: few. If there are many, "
-        "logs.yml shows them, grouped.",
+        "the logs playbook shows them, grouped.",
         f"round(sum(increase({ERRORS}[1h]))) or sum({COUNTED}) * 0",
         steps=(("orange", 1.0), ("red", 100.0)),
         width=6,
@@ -100,8 +100,8 @@ EVENT_PANELS = (
     replace(
         table(
             "Loggers with errors and warnings",
-            "The 20 loggers with the most errors and warnings in the selected time range; logs.yml shows "
-            "the messages. No logger: a message with several lines.",
+            "The 20 loggers with the most errors and warnings in the selected time range. The logs playbook shows the "
+            "messages. The logger is empty for messages with several lines.",
             (("level", "Level"), ("logger", "Logger"), ("file", "Log")),
             Query(
                 "topk(20, round(sum by (level, logger, file) "
@@ -113,7 +113,7 @@ EVENT_PANELS = (
     ),
     replace(
         table(
-            "Loudest loggers",
+            "Noisiest loggers",
             "The 20 loggers with the most events of any level in the selected time range: they fill the logs.",
             (("level", "Level"), ("logger", "Logger"), ("file", "Log")),
             Query(f"topk(20, round(sum by (level, logger, file) (increase({COUNTS}[$__range]))) > 0)", "Events"),
@@ -150,8 +150,8 @@ NOW = (
     ),
     number(
         "Least free space",
-        "Free share of the filesystem with the logs, on the worst host. Normal: above 20 %. When it is full, logging "
-        "stops, and so does Kafka if its data is on the same filesystem.",
+        "Percentage of free space on the filesystem with the logs, on the worst host. Normal: above 20 %. When it is "
+        "full, logging stops, and so does Kafka if its data is on the same filesystem.",
         f"min({FREE})",
         "percentunit",
         low(0.1, 0.2),
@@ -159,8 +159,8 @@ NOW = (
     ),
     number(
         "Growth in 1 h",
-        "How much the logs of all selected hosts grew within an hour. Normal: steady. Far more: a logger was left at "
-        "DEBUG, or something keeps failing.",
+        "How much the logs of all selected hosts grew within an hour. Normal: steady. If it is far more than usual, a "
+        "logger was left at DEBUG, or something keeps failing.",
         f"sum(clamp_min(delta({BYTES}[1h]), 0))",
         "bytes",
         PLAIN,
@@ -171,15 +171,15 @@ NOW = (
 VOLUME = (
     graph(
         "Growth of logs, by host",
-        "Bytes per second, over ten minutes. Normal: near zero on a quiet cluster. A jump on one host: check its "
-        "server.log. On all hosts: check the log levels.",
+        "Bytes per second, over ten minutes. Normal: near zero on a quiet cluster. If it jumps on one host, check its "
+        "server.log. If it jumps on all hosts, check the log levels.",
         Query(f"sum by (instance) (clamp_min(deriv({BYTES}[10m]), 0))", "{{instance}}"),
         unit="Bps",
     ),
     graph(
         "Growth of logs, by file",
-        "The same for each type of log, for all selected hosts together. request.log grows with every request if its "
-        "level is DEBUG.",
+        "Bytes per second for each type of log, for all selected hosts together. kafka-request.log grows with every "
+        "request if its level is DEBUG.",
         Query(f"sum by (file) (clamp_min(deriv({BYTES}[10m]), 0))", "{{file}}"),
         unit="Bps",
     ),
@@ -192,7 +192,7 @@ VOLUME = (
     replace(
         graph(
             "Free space for logs",
-            "Free share of the filesystem with the logs. Normal: above 20 %.",
+            "Percentage of free space on the filesystem with the logs. Normal: above 20 %.",
             Query(f"min by (instance) ({FREE})", "{{instance}}"),
             unit="percentunit",
         ),
@@ -219,9 +219,10 @@ VOLUME = (
 
 LEVELS = (
     number(
-        "Loggers off their level",
+        "Loggers at an undeclared level",
         "Loggers whose live level is neither declared in the inventory nor temporary, on all selected hosts. Normal: "
-        "0. Someone changed them by hand: log_levels.yml restores the declared levels; or declare the new ones.",
+        "0. Otherwise, someone changed them by hand. Restore the declared levels with the log_levels playbook, or "
+        "declare the new ones.",
         f"sum(kafka_log_level_drifted_loggers{{{HOST}}})",
         steps=WARN,
         width=12,

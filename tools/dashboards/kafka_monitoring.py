@@ -49,7 +49,8 @@ NOW = (
     ),
     number(
         "Series",
-        "Series that the targets return at each scrape. Normal: steady. A jump: a label contains user names or ids.",
+        "Series that the targets return at each scrape. Normal: steady. A jump means that a label contains user names "
+        "or ids.",
         f"sum(scrape_samples_post_metric_relabeling{{{CLUSTER}}})",
         "short",
         PLAIN,
@@ -64,8 +65,8 @@ NOW = (
     replace(
         number(
             "Configuration",
-            "Whether Prometheus accepted its configuration at the last reload. Refused: it continues with the old "
-            "one; its log shows the reason.",
+            "Whether Prometheus accepted its configuration at the last reload. If it refused the new one, it continues "
+            "with the old one, and its log shows the reason.",
             f"min(prometheus_config_last_reload_successful{{{OURS}}})",
             steps=(("red", BELOW), ("green", 1.0)),
         ),
@@ -98,12 +99,12 @@ SCRAPES = (
     graph(
         "Duration of scrapes",
         "Normal: below a second. The JMX exporter takes longer with many topics; from a few thousand partitions per "
-        "broker on, use the profile large.",
+        "broker on, set jmx_exporter_profile to large.",
         _target("scrape_duration_seconds"),
         unit="s",
     ),
     graph(
-        "Series of targets",
+        "Series per target",
         "Normal: steady, growing with topics and partitions.",
         _target("scrape_samples_scraped"),
     ),

@@ -76,8 +76,8 @@ HEALTH = (
         "Brokers",
         "broker",
         "kafka-brokers",
-        "Brokers that answer, out of those in the inventory. Normal: all. Otherwise, see the names in Nodes that do "
-        "not serve, below.",
+        "Brokers that answer, out of those in the inventory. Normal: all. Otherwise, the table Unavailable nodes below "
+        "names them.",
     ),
     _nodes(
         "Controllers",
@@ -105,7 +105,7 @@ HEALTH = (
     _small(
         "Under-replicated",
         "Partitions with an out-of-sync replica. Normal: 0, except for a few minutes after a broker has come back. If "
-        "it persists, look for a slow disk or network on Hosts, and at replica lag on Brokers.",
+        "it persists, look for a slow disk or network on Kafka hosts, and at the lag of followers on Kafka brokers.",
         _unhealthy(_sum("kafka_server_replicamanager_underreplicatedpartitions"), ".+"),
         WARN,
         "kafka-brokers",
@@ -125,13 +125,13 @@ FLOW = (
         "Message in per second",
         "Messages written to each topic, from the growth of its offsets over five minutes (transaction markers "
         "included; for a topic younger than that, up to a fifth too high). Normal: the usual pattern, as yesterday "
-        "(dashed). A sudden drop to zero: check the producers.",
+        "(dashed). If it suddenly drops to zero, check the producers.",
         Query(f"sum by (topic) (kafka:topic:messages_in:rate5m{{{TOPIC}}})", "{{topic}}"),
         unit="mps",
     ),
     graph(
         "Message in per minute",
-        "The same, per minute. Normal: the usual pattern, as yesterday (dashed).",
+        "Messages written to each topic per minute. Normal: the usual pattern, as yesterday (dashed).",
         Query(f"sum by (topic) (kafka:topic:messages_in:rate5m{{{TOPIC}}}) * 60", "{{topic}}"),
         unit="mpm",
     ),
@@ -182,7 +182,7 @@ ACTIVE_ALERTS = replace(
 
 WARNINGS = (
     _small(
-        "Partitions that lag does not see",
+        "Partitions without lag data",
         "Partitions that the lag exporter cannot see, usually because their leader is down. Normal: 0. Otherwise, "
         "graphs of lag and messages have gaps until it sees them again.",
         _sum("kafka:cluster:partitions_unseen"),
@@ -200,7 +200,7 @@ WARNINGS = (
     ),
     _small(
         "Fenced brokers",
-        "Brokers that are registered but do not serve: they are starting, or send no heartbeats. Normal: 0.",
+        "Brokers that are registered but serve no clients: they are starting, or send no heartbeats. Normal: 0.",
         f"max(kafka_controller_kafkacontroller_fencedbrokercount{{{CLUSTER}}})",
         WARN,
         "kafka-kraft",
@@ -241,7 +241,7 @@ REQUESTS = (
             graph(
                 "Produce, 99th percentile",
                 "Duration of produce requests, by broker. Normal: tens of milliseconds with acks=all. If it grows, "
-                "Brokers shows where the time goes.",
+                "Kafka brokers shows where the time goes.",
                 _slowest("Produce", ("total",)),
                 unit="ms",
             ),
@@ -278,7 +278,7 @@ ROOM = (
             graph(
                 "Failed requests",
                 "Produce and fetch requests that brokers rejected. Normal: 0, or a few while leaders move. See Errors "
-                "by code on Brokers for the reason.",
+                "by code on Kafka brokers for the reason.",
                 Query(
                     f"sum(rate(kafka_server_brokertopicmetrics_failedproducerequests_total{{{ALL_TOPICS}}}[{RATE}])) * 60",
                     "produce",
@@ -295,7 +295,8 @@ ROOM = (
             graph(
                 "Busiest network link",
                 "Received or sent traffic, whichever is higher, as a share of the link's speed. Normal: below 50 %, "
-                "which leaves room to catch up after a broker was down. Above: move leaders, or add brokers or links.",
+                "which leaves room to catch up after a broker was down. Above that, move leaders, or add brokers or "
+                "links.",
                 Query(f"max by (instance) (kafka:host:network_utilisation:ratio5m{{{CLUSTER}}})", "{{instance}}"),
                 unit="percentunit",
             ),
@@ -306,8 +307,8 @@ ROOM = (
     replace(
         graph(
             "Free space for data",
-            "Free share of the filesystem of each data directory. Normal: above 20 %. Below 10 %, act: shorten the "
-            "retention of the largest topics (this deletes data), or add disks.",
+            "Percentage of free space on the filesystem of each data directory. Normal: above 20 %. Below 10 %, "
+            "shorten the retention of the largest topics (this deletes data), or add disks.",
             Query(
                 f"min by (instance, mountpoint) (node_filesystem_avail_bytes{{{CLUSTER}}} / "
                 f"node_filesystem_size_bytes{{{CLUSTER}}} "
@@ -322,7 +323,7 @@ ROOM = (
     ),
     replace(
         graph(
-            "Idle share of request threads",
+            "Request thread idle ratio",
             "Share of time that a broker's request threads are idle. Normal: above 30 %. Below 10 %, requests queue "
             "up: spread leaders, find the client that causes the load, or raise num.io.threads.",
             Query(

@@ -60,7 +60,7 @@ NOW = (
         PLAIN,
     ),
     number(
-        "On all disks",
+        "Total size",
         "Size of the selected topics on all brokers together.",
         f"sum({SIZE})",
         "bytes",
@@ -127,13 +127,13 @@ ERRORS = (
     graph(
         "Failed requests",
         "Produce and fetch requests that brokers rejected, for all topics together. Normal: 0. See Errors by code on "
-        "Brokers.",
+        "Kafka brokers.",
         Query(_errors("failedproducerequests"), "produce"),
         Query(_errors("failedfetchrequests"), "fetch"),
         unit="cps",
     ),
     graph(
-        "Records refused",
+        "Rejected records",
         "Records that were corrupt, out of order, without a key in a compacted topic, or too large (bytes). Normal: "
         "0. The broker's log names the topic.",
         Query(_errors("invalidmessagecrcrecords"), "bad checksum"),
@@ -181,8 +181,8 @@ ROOM = (
 SPREAD = (
     graph(
         "The 20 busiest partitions",
-        "Messages per second. Normal: the partitions of a topic are close together. One far above the others: a hot "
-        "key, whose load is on a single broker and a single consumer.",
+        "Messages per second. Normal: the partitions of a topic are close together. One far above the others means a "
+        "hot key, whose load falls on a single broker and a single consumer.",
         Query(
             f"topk(20, sum by (topic, partition) (kafka:partition:messages_in:rate5m{{{TOPIC}}}))",
             "{{topic}}/{{partition}}",
@@ -203,8 +203,8 @@ SPREAD = (
     replace(
         graph(
             "Bytes written, by broker",
-            "What producers write to the leaders of the selected topics on each broker. Normal: even. Otherwise, run "
-            "a preferred leader election, see Balance and capacity.",
+            "What producers write to the leaders of the selected topics on each broker. Normal: even. Otherwise, run a "
+            "preferred leader election (see Kafka balance and capacity).",
             Query(f"sum by (instance) (rate({BTM}_bytesin_total{{{TOPIC}}}[{RATE}]))", "{{instance}}"),
             unit="Bps",
         ),

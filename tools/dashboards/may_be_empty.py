@@ -12,17 +12,17 @@ _NO_YESTERDAY = "Prometheus has no data from yesterday"
 _NO_ALERT = "No alert is pending or firing"
 _NO_TLS = "No node reports a certificate"
 _NONE_DRAINS = "No group is catching up with a lag"
-_NO_CANARY = "No canary runs: see kafka_canary_enabled"
+_NO_CANARY = "No canary is running: see kafka_canary_enabled"
 MAY_BE_EMPTY: Mapping[tuple[str, str], str] = {
     (OVERVIEW, "Availability"): "no canary",
     (OVERVIEW, "Error budget left"): "no canary",
-    (OVERVIEW, "Fast enough"): "no canary",
+    (OVERVIEW, "Within latency objective"): "no canary",
     (OVERVIEW, "Latency budget left"): "no canary",
     (OVERVIEW, "Probes, by broker"): _NO_CANARY,
-    (OVERVIEW, "Failed probes"): "No probe has failed, or no canary runs",
+    (OVERVIEW, "Failed probes"): "No probe has failed, or no canary is running",
     (OVERVIEW, "Round trip"): _NO_CANARY,
     (OVERVIEW, "Alerts"): _NO_ALERT,
-    (OVERVIEW, "Nodes that do not serve"): "All nodes serve",
+    (OVERVIEW, "Unavailable nodes"): "All nodes are available",
     (OVERVIEW, "Unhealthy partitions"): "None at the last check",
     (OVERVIEW, "Message in per second: {{topic}}, yesterday"): _NO_YESTERDAY,
     (OVERVIEW, "Message in per minute: {{topic}}, yesterday"): _NO_YESTERDAY,
@@ -35,7 +35,7 @@ MAY_BE_EMPTY: Mapping[tuple[str, str], str] = {
     (BROKERS, "Certificates: time left"): _NO_TLS,
     (BROKERS, "Served certificates: time left"): _NO_TLS,
     (BROKERS, "Outdated listeners"): _NO_TLS,
-    (BROKERS, "Connections without TLS"): "The cluster is not on its way to TLS",
+    (BROKERS, "Connections without TLS"): "The cluster is not migrating to TLS",
     (CONSUMERS, "Partitions 15 min behind"): "not known yet",
     (CONSUMERS, "Nearest to data loss"): "no risk known",
     (CONSUMERS, "Distance from data loss"): "Not known, or retention has not deleted anything yet",
@@ -54,14 +54,14 @@ MAY_BE_EMPTY: Mapping[tuple[str, str], str] = {
 
 # Kafka 3.9 lacks some of their metrics; their descriptions say from which version on they are available.
 NOT_ON_3_9 = {
-    (OVERVIEW, "Nodes that do not serve"),  # those without heartbeats
+    (OVERVIEW, "Unavailable nodes"),  # those without heartbeats
     (CONSUMERS, "Groups by protocol"),
-    (CONSUMERS, "Groups of the new protocol by state"),
+    (CONSUMERS, "KIP-848 groups by state"),
     (CONSUMERS, "Rebalances per minute"),
     (CONSUMERS, "Coordinator partitions by state"),
-    (CONSUMERS, "Coordinator's queue"),
+    (CONSUMERS, "Coordinator queue time"),
     ("kafka-kraft", "Voters"),
-    ("kafka-kraft", "Idle share of the controller thread"),
+    ("kafka-kraft", "Controller thread idle ratio"),
     ("kafka-kraft", "Age of the last heartbeat"),
 }
 
@@ -69,7 +69,7 @@ NOT_ON_3_9 = {
 NOT_ON_LARGE = {
     ("kafka-balance", "Data, by broker"),
     ("kafka-balance", "Growth of data"),
-    ("kafka-topics", "On all disks"),
+    ("kafka-topics", "Total size"),
     ("kafka-topics", "All topics"),  # its column Size
     ("kafka-topics", "Size on disk"),
     ("kafka-topics", "Growth by topic"),
@@ -94,21 +94,21 @@ _STEADY: Mapping[tuple[str, str], tuple[str, ...]] = {
         "Offline log dirs",
         "Unclean elections, 1 h",
         "Targets down",
-        "Partitions that lag does not see",
+        "Partitions without lag data",
         "Failed requests",
     ),
     (OVERVIEW, _PLAN): ("Partitions per topic",),
     (CONSUMERS, _QUIET): (
         "Groups",
         "Groups by protocol",
-        "Groups of the new protocol by state",
+        "KIP-848 groups by state",
         "Rebalances per minute",
         "Coordinator partitions by state",
-        "Partitions behind by more than",
+        "Lagging partitions, by age of the lag",
     ),
-    (CONSUMERS, _HEALTHY): ("Stuck partitions", "Lost messages", "Never committed", "Partitions that lag does not see"),
+    (CONSUMERS, _HEALTHY): ("Stuck partitions", "Lost messages", "Never committed", "Partitions without lag data"),
     ("kafka-topics", _PLAN): ("Topics", "Partitions", "Replicas, by broker"),
-    ("kafka-topics", _HEALTHY): ("Offline partitions", "Under-replicated", "Failed requests", "Records refused"),
+    ("kafka-topics", _HEALTHY): ("Offline partitions", "Under-replicated", "Failed requests", "Rejected records"),
     (BROKERS, _STATE): ("State", "Connections"),
     (BROKERS, _RUN): ("Versions and pending restarts",),
     (BROKERS, _MOVES): ("Moved by reassignments",),
@@ -119,10 +119,10 @@ _STEADY: Mapping[tuple[str, str], tuple[str, ...]] = {
         "Failed logins to controllers",
         "Outdated listeners",
         "Replicas out of sync",
-        "ISR changes in a minute",
+        "ISR changes per minute",
         "Lag of followers",
         "Dead fetchers",
-        "Cleaner",
+        "Log cleaner",
         "Requests in the queue",
     ),
     (BROKERS, "99th percentile of flushes, which are rare with the demo's small segments"): ("Log flush time",),
@@ -136,10 +136,10 @@ _STEADY: Mapping[tuple[str, str], tuple[str, ...]] = {
         "Epoch",
         "Active controller seen by each node",
     ),
-    ("kafka-kraft", _HEALTHY): ("Fenced brokers", "Metadata errors", "Late heartbeats, 10 min"),
+    ("kafka-kraft", _HEALTHY): ("Fenced brokers", "Metadata errors", "Heartbeat timeouts, 10 min"),
     ("kafka-kraft", "Kafka writes a snapshot once an hour"): ("Size of the newest snapshot",),
     ("kafka-balance", _MOVES): (
-        "Off preferred",
+        "Leader imbalance",
         "Leader skew",
         "Replica skew",
         "Leaders, by broker",
@@ -163,11 +163,11 @@ _STEADY: Mapping[tuple[str, str], tuple[str, ...]] = {
         "Configuration",
         "Alertmanagers",
     ),
-    ("kafka-monitoring", _PLAN): ("Series", "Series of targets"),
+    ("kafka-monitoring", _PLAN): ("Series", "Series per target"),
     ("kafka-monitoring", _RUN): ("JMX: rules loaded",),
     ("kafka-monitoring", "no alert fires, so none is sent"): ("Notifications to receivers",),
     (LOGS, _HEALTHY): (
-        "Loggers off their level",
+        "Loggers at an undeclared level",
         "Hosts that report no levels",
         "Hosts without counters",
         "Errors, 1 h",
@@ -181,7 +181,7 @@ _STEADY: Mapping[tuple[str, str], tuple[str, ...]] = {
         "Growth in 1 h",
         "Events, by host",
         "Events, by level",
-        "Loudest loggers",
+        "Noisiest loggers",
         "Growth of logs, by host",
         "Growth of logs, by file",
         "Log files",

@@ -1,4 +1,4 @@
-"""Tables that list problems by name: alerts, nodes that do not serve, unhealthy partitions. All are empty on a healthy cluster."""
+"""Tables that list problems by name: alerts, unavailable nodes, unhealthy partitions. All are empty on a healthy cluster."""
 
 from __future__ import annotations
 
@@ -44,10 +44,10 @@ def alerts(title: str, description: str, selector: str) -> Panel:
 
 NODES = replace(
     table(
-        "Nodes that do not serve",
-        "Nodes of the inventory that do not answer, and brokers that are starting, stopping, or without heartbeats "
-        "for 9 seconds (available from Kafka 4.1 on). Normal: none, or one during a rolling restart. Down: check the "
-        "journal of kafka.service on that host.",
+        "Unavailable nodes",
+        "Nodes of the inventory that do not answer, and brokers that are starting, stopping, or without heartbeats for "
+        "9 seconds (available from Kafka 4.1 on). Normal: none, or one during a rolling restart. If a node is down, "
+        "check the journal of kafka.service on its host.",
         (("instance", "Node"), ("role", "Role")),
         Query(
             f'max by (instance, role) (-1 * (kafka:node:expected{{{CLUSTER}}} unless on (instance) (up{{job="kafka", {CLUSTER}}} == 1)) '

@@ -86,7 +86,7 @@ SPOILT: list[tuple[str, str, Callable[[Panel], None], str]] = [
     (KRAFT, "Epoch", expr("kafka_server_raftmetrics_current_leader"), "draws ids or states as heights"),
     (OVERVIEW, "Brokers", lambda one: one["targets"].append(one["targets"][0]), "leaves it to the reader to compare"),
     (OVERVIEW, "Unclean elections, 1 h", expr(LOW), f"counts fractions of events: {LOW}"),
-    (LOGS, "Loudest loggers", expr(f"topk(20, {LOW})"), f"counts fractions of events: topk(20, {LOW})"),
+    (LOGS, "Noisiest loggers", expr(f"topk(20, {LOW})"), f"counts fractions of events: topk(20, {LOW})"),
     (OVERVIEW, "Message in per second", defaults("unit", "cps"), "counts messages in cps: use mps or mpm"),
     (OVERVIEW, "Alerts", plain_columns, "does not lead from an alert to the page that says what to do"),
     (OVERVIEW, "Alerts", plain_columns, "its column Alert is as wide as all others"),
