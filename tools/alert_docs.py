@@ -11,66 +11,57 @@ from tools import rule_render
 OUTPUT = rule_render.ROOT / "docs" / "alerts.md"
 HEAD = """# Alerts
 
-`prometheus_alert_profile: core` (the default) contains the alerts that matter to someone on call; `full` contains all of them. Each alert
-shows its value, carries the first step of its [runbook](runbooks) in the annotation `first_step`, and links to that runbook and to a
-dashboard.
+`prometheus_alert_profile: core` (the default) installs the alerts that matter to someone on call, and `full` installs all of them. Each
+alert states its current value, and links to its [runbook](runbooks) and to a dashboard. Its annotation `first_step` holds the first step of
+the runbook.
 
-Severities: `critical` pages someone, `warning` can wait for working hours, `info` is for information, and `none` is the Watchdog, which
-always fires.
+A `critical` alert pages someone, a `warning` can wait for working hours, and `info` is only for information. The Watchdog, which always
+fires, has the severity `none`.
 
-"Since" is the first Kafka release line with the metrics that an alert needs. It never fires on older ones: {late}.
+The column "since" gives the first Kafka release that has the metrics which an alert needs. The alert never fires on older releases. These
+alerts need a release newer than 3.9: {late}.
 
-`python -m tools.alert_docs` generates this page from `templates/rules`.
+`python -m tools.alert_docs` generates this page from `templates/rules`. To add an alert to the collection, see
+[Add an alert](../CONTRIBUTING.md#add-an-alert). To add one to your own installation, see
+[Add rules, jobs and remote write](monitoring.md#add-rules-jobs-and-remote-write).
 
 ## Consumer groups
 
-A partition counts only if its lag is above `lag_ignored`, and if the group is not waiting for an open transaction there. A group pages
-as stalled about 20 minutes after its last commit, so one that commits every ten minutes is never even pending.
+The alerts count a partition only if the group's lag there is above `lag_ignored`, and the group is not waiting for an open transaction in
+it. A stalled group pages about 20 minutes after its last commit. For a group that commits every ten minutes, the alert never even becomes
+pending.
 
-Critical alerts are only warnings for a group that looks abandoned: one that has not advanced in three five-minute steps of the last day,
-or, if it has members, not at all. `kafka_consumer_policies` declares what the rules cannot see. The first policy that matches a group
-and topic applies:
+If a group looks abandoned, its critical alerts are only warnings. A group looks abandoned if its offsets advanced in fewer than three
+five-minute intervals of the last day, or in none if it has members. Use [`kafka_consumer_policies`](monitoring.md#consumer-groups) to tell
+the alerts how a group is meant to behave. The first policy that matches a group and a topic applies:
 
 | key | effect on the alerts |
 | --- | --- |
-| `max_pause` | Lag alerts are quiet until messages have waited longer than this. The group never counts as abandoned. |
-| `severity` | `warning` or `info` is the highest severity of the group's alerts. With `critical`, it never counts as abandoned. |
-| `ignore` | The group raises no alert, and stays on the dashboards. |
+| `max_pause` | Lag alerts do not fire until messages have waited longer than this. The group never counts as abandoned. |
+| `severity` | `warning` or `info` caps the severity of the group's alerts. With `critical`, the group never counts as abandoned. |
+| `ignore` | The group raises no alerts, but stays on the dashboards. |
 
 Alerts about lost data also fire during a pause. Prometheus must keep its data for longer than the longest `max_pause`.
 
-Share groups have alerts from Kafka 4.2 on, which reports their lag. Applications that commit no offsets, such as Spark Structured
-Streaming, have none.
+Share groups have alerts from Kafka 4.2 on, the first release that reports their lag. Applications that commit no offsets, such as Spark
+Structured Streaming, have no alerts.
 
 ## Thresholds
 
-Change them by name, for example `prometheus_alert_thresholds: {{lag_messages: 5000, log_dir_free: 0.3}}`. Unknown names are rejected before
-any host is changed. `prometheus_time_scale` scales every duration (windows, `for`, scrape intervals).
+Override thresholds by name, for example `prometheus_alert_thresholds: {{lag_messages: 5000, log_dir_free: 0.3}}`. An unknown name is
+rejected before any host is changed. `prometheus_time_scale` scales every duration: query windows, `for` and scrape intervals.
 
 | name | default | unit | meaning |
 | --- | --- | --- | --- |
 """
 
 
-TAIL = """
-## A new alert
-
-1. Add it to `templates/rules/<topic>.yml`, a Prometheus rule file with `profile`, `severity`, `since`, `dashboard`, `summary` and
-   `description` instead of labels and annotations. Make every number that users may want to change a threshold: declare it at the top of
-   the file and write `[[ its_name ]]`. Write a duration in seconds as `[[ seconds 5m ]]`. Compare counts with `kafka:node:expected`,
-   `kafka:brokers:expected`, `kafka:controllers:expected` or `kafka:cluster:expected`, never with the number of nodes that report.
-2. Add its cases to `tests/unit/rules/cases/<topic>.yml`: it fires just above the threshold and is quiet just below it.
-   For an alert about consumers, also add a healthy application and its fault to `tests/unit/rules/applications/patterns.yml`.
-3. Write its runbook `docs/runbooks/<Alert>.md`: meaning, impact, look at, do. The first item of "Look at" becomes `first_step`.
-4. Run `python -m tools.alert_docs`, then `tools/promtool-check` and `pytest tests/unit/rules`; they report what is missing.
-
-Plain Prometheus rule files are used unchanged, in every profile.
-"""
-
-
 def rows(rules: list[dict[str, str]]) -> list[str]:
     """Return the table for some alerts."""
-    lines = ["| alert | profile | severity | holds for | since | dashboard |", "| --- | --- | --- | --- | --- | --- |"]
+    lines = [
+        "| alert | profile | severity | fires after | since | dashboard |",
+        "| --- | --- | --- | --- | --- | --- |",
+    ]
     for rule in rules:
         name = rule["alert"]
         cells = [f"[{name}](runbooks/{name}.md)", rule["profile"], rule["severity"]]
@@ -92,7 +83,7 @@ def text() -> str:
         if any("alert" in rule for group in yaml.safe_load(content)["groups"] for rule in group["rules"]):
             page += ["", f"## {name.removesuffix('.yml').replace('_', ' ').capitalize()}", ""]
             page += rows([rule for rule in alerts.values() if rule["file"] == name])
-    return "\n".join(page) + "\n" + TAIL
+    return "\n".join(page) + "\n"
 
 
 def main() -> int:

@@ -99,7 +99,8 @@ tests:
               summary: reporting has a high lag in orders
               description: Group reporting is 171.6k messages behind in orders.
               first_step: >-
-                Look at: Dashboard Kafka consumers: lag in seconds, time to drain.
+                Look at: ansible-playbook -i inventory kraftops.kafka.doctor says whether the group is just behind, is stalled, or is
+                slowed down by a quota.
               runbook_url: http://grafana:3000/d/kafka-runbooks?viewPanel=795968463
               dashboard: http://grafana:3000/d/kafka-consumers?var-cluster=a
 
@@ -156,8 +157,8 @@ tests:
                 The lag exporter does not see 1 partitions of a, so the lag of their topics is not shown. Most affected topics:
                 orders.
               first_step: >-
-                Look at: Do partitions have no leader? kafka_partition_unhealthy and ansible-playbook -i inventory kraftops.kafka.status
-                name up to 20, the worst first.
+                Look at: ansible-playbook -i inventory kraftops.kafka.doctor says whether a broker is down or partitions have no
+                leader, and why.
               runbook_url: http://grafana:3000/d/kafka-runbooks?viewPanel=732945829
               dashboard: http://grafana:3000/d/kafka-consumers?var-cluster=a
 

@@ -128,6 +128,7 @@ tests:
               summary: 5 partitions of a are offline
               description: 5 partitions of a have no leader. Clients can neither write nor read them.
               first_step: >-
-                Look at: ansible-playbook -i inventory kraftops.kafka.status: partitions without a leader, brokers that are down.
+                Look at: ansible-playbook -i inventory kraftops.kafka.doctor says which brokers are down and why, and whether
+                starting one of them would lose messages.
               runbook_url: http://grafana:3000/d/kafka-runbooks?viewPanel=842314729
               dashboard: http://grafana:3000/d/kafka-overview?var-cluster=a

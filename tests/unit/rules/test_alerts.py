@@ -13,7 +13,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.runbook
 from ansible_collections.kraftops.kafka.plugins.module_utils._run import tools as _tools
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import host_metrics
 from tools import alert_cases, alert_docs, rule_render
-from tools.dashboards import check, metrics
+from tools.dashboards import check, metrics, queries
 
 ROOT = Path(__file__).resolve().parents[3]
 RUNBOOKS = ROOT / "docs" / "runbooks"
@@ -33,6 +33,7 @@ PLAYBOOKS = {path.stem for path in ROOT.glob("playbooks/*.yml")}
 COMMANDS = {tool.name for tool in _tools.TOOLS}
 OLD = ("jmx-broker-3.9.2", "jmx-controller-3.9.2")
 NEW = ("jmx-broker-4.3.1", "jmx-controller-4.3.1")
+CHECKS = ("textfile", "textfile-tls", "kafka-log-check", "kafka-log-shipper", "kafka-canary")
 EITHER_EXPORTER = ("kafka_exporter-1.9.0", "klag-exporter-0.1.29")
 
 
@@ -128,6 +129,20 @@ def test_page(alert: str) -> None:
     assert set(re.findall(r"\b(Kafka[A-Z]\w+|Prometheus[A-Z]\w+)\b", text)) <= set(ALERTS)
 
 
+@pytest.mark.parametrize("alert", ALERTS)
+def test_a_runbook_that_names_the_doctor_begins_with_it(alert: str) -> None:
+    text, doctor = (RUNBOOKS / f"{alert}.md").read_text(encoding="utf-8"), "kraftops.kafka.doctor"
+    assert (doctor in text) == (doctor in rendered(alert)["annotations"]["first_step"])
+
+
+def test_the_panels_that_runbooks_quote_exist() -> None:
+    titles = {panel["title"] for board in queries.dashboards() for panel in board["panels"]}
+    prose = re.sub(r"`[^`]*`", "", "".join(path.read_text(encoding="utf-8") for path in RUNBOOKS.glob("*.md")))
+    quoted = {" ".join(title.split()) for title in re.findall(r'"([^"]+)"', prose)}
+    assert quoted
+    assert quoted - titles == set()
+
+
 def test_what_others_name_exists() -> None:
     inhibitions = yaml.safe_load((ROOT / "templates" / "alertmanager" / "inhibitions.yml").read_text(encoding="utf-8"))
     named = {one["source"] for one in inhibitions} | {name for one in inhibitions for name in one["hides"]}
@@ -175,7 +190,8 @@ def test_either_lag_exporter_is_enough(exporter: str, record: str) -> None:
 
 def test_our_own_metrics_are_explained() -> None:
     text = (ROOT / "docs" / "metrics.md").read_text(encoding="utf-8")
-    assert {name for name in recorded("textfile", "textfile-tls") if f"`{name}`" not in text} == set()
+    ours = {name for name in recorded(*CHECKS, "mtail-3.0.9", "quotas-4.3.2") if name.startswith("kafka_")}
+    assert {name for name in ours if f"| `{name}`" not in text and f", `{name}` |" not in text} == set()
 
 
 def test_every_threshold_is_documented_and_used() -> None:

@@ -7,10 +7,9 @@ import re
 from ansible_collections.kraftops.kafka.plugins.filter.prometheus_rules import prometheus_rules
 from tests.unit.plugins.filter.test_external_input import check
 from tests.unit.plugins.staged import staged
-from tests.unit.rules.test_alerts import ALERTS, EITHER_EXPORTER, NEW, OLD, ROOT, needs, recorded, rendered
+from tests.unit.rules.test_alerts import ALERTS, CHECKS, EITHER_EXPORTER, NEW, OLD, ROOT, needs, recorded, rendered
 from tools import alert_cases, rule_render
 
-CHECKS = ("textfile", "textfile-tls", "kafka-log-check", "kafka-log-shipper", "kafka-canary")
 # The role node_exporter writes these.
 OF_THE_HOST = {"kafka_log_dir_info", "kafka_host_network_speed_bytes"}
 
