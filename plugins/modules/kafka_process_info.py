@@ -94,6 +94,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils._base.secrets import use_key
 from ..module_utils._host import process_state
 from ..module_utils._host.process_report import report_process
+from ..module_utils._steps.step import report_errors
 
 
 def main() -> None:
@@ -108,7 +109,8 @@ def main() -> None:
         supports_check_mode=True,
     )
     use_key(module.params["digest_key"])
-    state = report_process(module, process_state.FOLDER, process_state.CONFIG_FOLDER, module.params["secrets"])
+    with report_errors(module):
+        state = report_process(module, process_state.FOLDER, process_state.CONFIG_FOLDER, module.params["secrets"])
     module.exit_json(changed=False, state=state)
 
 

@@ -93,6 +93,7 @@ from ..module_utils._deprecated.log_config import describe_log_config
 from ..module_utils._host.info import read_text
 from ..module_utils._host.process_report import report_process
 from ..module_utils._host.process_state import CONFIG_FOLDER, FOLDER
+from ..module_utils._steps.step import report_errors
 
 
 def main() -> None:
@@ -107,7 +108,8 @@ def main() -> None:
         supports_check_mode=True,
     )
     params = module.params
-    state = report_process(module, params["folder"], params["config_folder"], reveal=params["reveal"])
+    with report_errors(module):
+        state = report_process(module, params["folder"], params["config_folder"], reveal=params["reveal"])
     if state["log_config"]:
         file = state["log_config"]["file"]
         text = read_text(os.path.join(params["folder"], file)) if file else ""

@@ -9,10 +9,10 @@ from collections.abc import Callable, Iterable, Iterator
 from ipaddress import ip_network
 from itertools import groupby
 
-from .._base.programs import run_program
+from .._base.programs import ProgramError, run_program
 from .._host.hardening import is_active
 from .._host.info import read_text
-from .rules import LAST_PORT, TIMEOUT, Entry, Firewall, FirewallError, Rule, Zone, parse_network, show_network
+from .rules import LAST_PORT, TIMEOUT, Entry, Firewall, Rule, Zone, parse_network, show_network
 
 NAME = "firewalld"
 # Each has its own rules: those in force, and those for the next start.
@@ -31,10 +31,10 @@ Ports = list[tuple[int, int, str]]
 
 
 def run_firewall_cmd(*arguments: str) -> str:
-    """Return what firewall-cmd prints."""
+    """Return what firewall-cmd prints. An error names only the first arguments, because there may be hundreds of rules."""
     done = run_program("firewall-cmd", *arguments, timeout=TIMEOUT)
     if done.code:
-        raise FirewallError(f"firewall-cmd {' '.join(arguments[:3])}: {' '.join(done.text.split())}")
+        raise ProgramError(f"firewall-cmd {' '.join(arguments[:3])}: {' '.join(done.text.split())}")
     return done.text
 
 

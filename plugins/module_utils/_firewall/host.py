@@ -11,7 +11,7 @@ from typing import Any
 
 from .._host.info import parse_kernel_address, read_text, resolve_name
 from . import firewalld, ufw
-from .rules import FirewallError, parse_network
+from .rules import parse_network
 
 KINDS = (firewalld, ufw)
 
@@ -51,6 +51,6 @@ def report_firewalls(sources: Iterable[str]) -> dict[str, Any]:
     """Return the firewalls that are `running`, with `routes` and `sources`; or the `error` of one. Nothing if none runs."""
     try:
         running = [asdict(kind.read_rules()) for kind in KINDS if kind.is_running()]
-    except (FirewallError, OSError) as problem:
+    except OSError as problem:
         return {"error": str(problem)}
     return {"running": running, "routes": read_routes(), "sources": resolve_sources(sources)} if running else {}

@@ -19,10 +19,6 @@ TIMEOUT = 300
 LAST_PORT = 65535
 
 
-class FirewallError(Exception):
-    """A firewall runs, and does not answer or refuses a change."""
-
-
 class Entry(NamedTuple):
     """One rule of the collection: it lets a network reach a port."""
 

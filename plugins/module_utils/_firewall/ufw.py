@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 
 from .._base.programs import run_program
 from .._host.info import parse_assignments, read_text
-from .rules import LAST_PORT, TIMEOUT, Entry, Firewall, FirewallError, Rule, Zone, parse_network, show_network
+from .rules import LAST_PORT, TIMEOUT, Entry, Firewall, Rule, Zone, parse_network, show_network
 
 NAME = "ufw"
 PROGRAM = "/usr/sbin/ufw"
@@ -25,10 +25,7 @@ TUPLE = re.compile(
 
 def run_ufw(*arguments: str) -> str:
     """Return what ufw prints."""
-    done = run_program(PROGRAM, *arguments, timeout=TIMEOUT)
-    if done.code:
-        raise FirewallError(f"ufw {' '.join(arguments)}: {' '.join(done.text.split())}")
-    return done.text
+    return run_program(PROGRAM, *arguments, check=True, timeout=TIMEOUT).text
 
 
 def is_running() -> bool:

@@ -151,10 +151,7 @@ def socket_owners(sockets: dict[str, tuple[int, int]]) -> dict[int, int]:
     """Return {port: process id} for the sockets. In a container even root may not see other users' processes."""
     owners: dict[int, int] = {}
     for descriptor in glob.glob("/proc/[0-9]*/fd/*") if sockets else []:
-        try:
-            target = os.readlink(descriptor)
-        except OSError:
-            continue
+        target = read_link(descriptor)
         if target in sockets:
             owners[sockets[target][0]] = int(descriptor.split("/")[2])
     return owners
@@ -208,13 +205,7 @@ def find_groups(names: list[str]) -> dict[str, dict[str, Any]]:
 
 def read_namespaces() -> str:
     """Return what distinguishes this system from others on the same kernel, such as containers; namespaces(7)."""
-    found = []
-    for kind in ("net", "pid", "uts"):
-        try:
-            found.append(os.readlink(f"/proc/self/ns/{kind}"))
-        except OSError:
-            continue
-    return " ".join(found)
+    return " ".join(filter(None, (read_link(f"/proc/self/ns/{kind}") for kind in ("net", "pid", "uts"))))
 
 
 def hardware_addresses() -> list[str]:

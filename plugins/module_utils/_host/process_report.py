@@ -25,15 +25,6 @@ LOG4J = "log4j.properties"
 LOADED = ("properties", "jvm_options", "log_config", "java", "kafka", "files")
 
 
-def read_unit(module: AnsibleModule) -> dict[str, str]:
-    """Return the unit's properties in systemd; empty without systemd."""
-    try:
-        return show_unit(module.params["unit"], SHOWN, check=True) if module.get_bin_path("systemctl") else {}
-    except OSError as problem:
-        module.fail_json(msg=str(problem))
-        return {}
-
-
 def why_unknown(running: bool, loaded: dict[str, Any], invocation: str) -> str:
     """Return why the copies do not belong to the running process; empty if they do."""
     if not running:
@@ -61,7 +52,7 @@ def report_process(
     module: AnsibleModule, copies: str, folder: str, secrets: Collection[str] = (), reveal: bool = False
 ) -> dict[str, Any]:
     """Read the unit in the option `unit`, the `copies` from its start, and the files in `folder` that its next start would load."""
-    state = read_unit(module)
+    state = show_unit(module.params["unit"], SHOWN, check=True) if module.get_bin_path("systemctl") else {}
     # A node that runs as a controller only has to be started like a stopped one.
     pid = 0 if read_hold() else int(state.get("MainPID") or 0)
     monotonic = int(state.get("ExecMainStartTimestampMonotonic") or 0)

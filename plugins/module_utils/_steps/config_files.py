@@ -4,7 +4,6 @@
 from __future__ import annotations
 
 import glob
-import grp
 import json
 import os
 import pwd
@@ -13,7 +12,6 @@ import shlex
 import shutil
 import stat
 import tempfile
-from collections.abc import Callable
 from dataclasses import replace
 from typing import Any
 
@@ -25,6 +23,7 @@ from .._files.atomic import owner_ids, replace_file
 from .._files.compare import Difference, compare_file, read_bytes, read_text
 from .._files.marked_yaml import has_secrets, hide_marked, hide_quoted
 from .._host.comments import rewrite_comments
+from .._host.info import group_name, user_name
 
 OCTAL = re.compile("[0-7]{3,5}")
 # Beside the backups: for which process they are, and how to restore them.
@@ -136,16 +135,9 @@ def keep_file(folder: str, path: str) -> dict[str, Any]:
         "path": path,
         "copy_of": copy,
         "mode": f"{stat.S_IMODE(found.st_mode):04o}",
-        "owner": _name(pwd.getpwuid, found.st_uid),
-        "group": _name(grp.getgrgid, found.st_gid),
+        "owner": user_name(found.st_uid),
+        "group": group_name(found.st_gid),
     }
-
-
-def _name(look_up: Callable[[int], Any], number: int) -> str:
-    try:
-        return str(look_up(number)[0])
-    except KeyError:
-        return str(number)
 
 
 def validate_file(module: AnsibleModule, entry: dict[str, Any]) -> None:

@@ -9,9 +9,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from .._base.programs import ProgramError
 from .._base.text import shorten_names
 from .._firewall.host import KINDS, read_routes, resolve_sources
-from .._firewall.rules import Entry, FirewallError, list_own, place_rule, show_network
+from .._firewall.rules import Entry, list_own, place_rule, show_network
 from .._host.info import listening_sockets, user_name
 from .step import Result
 
@@ -87,7 +88,7 @@ def settle_rules(module: AnsibleModule) -> Result:
     """Add and remove our rules; nothing happens where no firewall runs."""
     try:
         results = [settle_firewall(kind, module.params, module.check_mode) for kind in KINDS if kind.is_running()]
-    except (FirewallError, TimeoutError) as problem:
+    except (ProgramError, TimeoutError) as problem:
         module.fail_json(msg=f"{problem}. Repair the firewall, and run again.")
     actions = [line for done, _waiting, _warnings in results for line in done]
     held = [line for _done, waiting, _warnings in results for line in waiting]

@@ -11,6 +11,7 @@ from ansible.module_utils.basic import AnsibleModule
 from .._base import local_http as _local_http
 from .._base.waiting import Wait
 from .._files.atomic import replace_file
+from .._files.compare import read_text
 from .._files.directories import make_directory
 from .._monitoring import jmx_rules as _jmx_rules
 
@@ -78,21 +79,13 @@ def apply_rules(module: AnsibleModule, old: Optional[str]) -> str:
     return ""
 
 
-def read_rules(path: str) -> Optional[str]:
-    """Return the text of a file, or None."""
-    if not os.path.exists(path):
-        return None
-    with open(path, encoding="utf-8") as handle:
-        return handle.read()
-
-
 def write_rules(module: AnsibleModule) -> dict[str, Any]:
     """Write the rules if they differ, and return the module's result."""
     path, content = module.params["path"], module.params["content"]
     errors = _jmx_rules.find_errors(module.params["rules"])
     if errors:
         module.fail_json(msg=f"{path}: invalid rules, nothing was written: " + "; ".join(errors))
-    old = read_rules(path)
+    old = read_text(path)
     changed, proof = old != content, "unchanged"
     if changed and not module.check_mode:
         proof = apply_rules(module, old)

@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.programs import ProgramError
 from ansible_collections.kraftops.kafka.plugins.module_utils._firewall import host
 from ansible_collections.kraftops.kafka.plugins.module_utils._firewall.rules import (
     Entry,
     Firewall,
-    FirewallError,
     Zone,
     with_own,
 )
@@ -118,7 +118,7 @@ def test_nothing_happens_where_no_firewall_runs(settle: Any, firewall: Memory) -
 
 def test_an_error_of_the_firewall_is_passed_on(run_module: Any, firewall: Memory) -> None:
     def refuse() -> None:
-        raise FirewallError("firewall-cmd: DBUS_ERROR")
+        raise ProgramError("firewall-cmd: DBUS_ERROR")
 
     firewall.read_rules = refuse
     assert run_module(firewall_rules.main, {})["msg"] == "firewall-cmd: DBUS_ERROR. Repair the firewall, and run again."
