@@ -12,8 +12,8 @@ version_added: 0.1.0
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Prints one line for each play that contacts a host, and one for the changes of each role.
-  - After ten seconds of silence, says which task runs on which hosts, and for how long. In a rolling restart, says which node of how many.
-  - Prints failures whole, and once if several hosts have the same. Never hides a warning, an unreachable host, a diff or a debug message.
+  - After ten seconds of silence, says which task runs on which hosts, and for how long. In a rolling restart, also counts the nodes.
+  - Prints each failure in full, once for all hosts that share it. Never hides a warning, an unreachable host, a diff or a debug message.
   - With C(-v), the output is that of P(ansible.builtin.default#callback).
 extends_documentation_fragment:
   - kraftops.kafka.audience.public
@@ -64,7 +64,7 @@ LOCAL = frozenset(
 )
 # The groups of playbooks/stages/change.yml, whose plays are one rolling restart.
 ROLL = ("kafka_roll_first", "kafka_roll_last")
-# What a failed result says twice, or what says nothing about the failure.
+# The keys of a failed result that repeat the message, or say nothing about the failure.
 REPEATED = frozenset(
     [
         "ansible_facts",
@@ -91,7 +91,7 @@ def read_part(result: Any, name: str) -> Any:
 
 
 def unless_verbose(method: Callable[..., None]) -> Callable[..., None]:
-    """Leave an event to Ansible's own output with -v. Otherwise handle it, never at the same time as a line of progress."""
+    """With -v, pass an event to Ansible's default output. Otherwise handle it under the lock, so that no progress line interrupts it."""
 
     @wraps(method)
     def handle(self: CallbackModule, *arguments: Any, **options: Any) -> None:
@@ -165,7 +165,7 @@ class CallbackModule(DefaultCallback):
         return "" if task.run_once and task.action.rpartition(".")[2] in LOCAL else self.host_label(result)
 
     def _describe(self, values: Mapping[str, Any]) -> str:
-        """Return the message of a result, and all else that it has."""
+        """Return the message of a result, followed by its other values."""
         rest = {key: value for key, value in values.items() if key not in REPEATED and value not in ("", None, [], {})}
         more = self._dump_results(rest, indent=2).strip("\n")
         message = values.get("msg", "")
@@ -228,12 +228,12 @@ class CallbackModule(DefaultCallback):
 
     @unless_verbose
     def v2_runner_on_skipped(self, result: Any) -> None:
-        """Wait no longer for the host."""
+        """Stop waiting for the host."""
         self._output.end_host(self._now, self._read(result)[0], ran=False)
 
     @unless_verbose
     def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
-        """Print a failure, unless its items have. Ansible does not count what a component has changed before it failed."""
+        """Print a failure, unless its loop items already did. Ansible does not count what a component has changed before it failed."""
         host, task, values = self._read(result)
         steps = values.get("changed_steps", ())
         self._output.end_host(self._now, host, changed=bool(steps), steps=steps)
@@ -242,7 +242,7 @@ class CallbackModule(DefaultCallback):
 
     @unless_verbose
     def v2_runner_on_unreachable(self, result: Any) -> None:
-        """Print why a host cannot be reached, also if the run goes on."""
+        """Print why a host cannot be reached, even if the run continues."""
         host, task, values = self._read(result)
         self._output.end_host(self._now, host)
         if not (task.loop and "results" in values):

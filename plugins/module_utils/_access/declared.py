@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Declared users, ACLs and quotas. Data, and checks that need no cluster. No message shows a password.
 
-Kafka accepts much that has no effect or is dangerous, without a word: an empty password, a host name in an ACL (it is compared with the
-client's address), an operation that a resource does not have. All of it is refused here.
+Kafka silently accepts many settings that are useless or dangerous: an empty password, a host name in an ACL (which it compares with the
+client's address), an operation that a resource does not have. All of these are refused here.
 """
 
 from __future__ import annotations
@@ -98,18 +98,18 @@ class Access:
     users: tuple[User, ...]
     acls: frozenset[Acl]
     quotas: Mapping[QuotaEntity, Mapping[str, float]] = field(default_factory=dict)
-    """Besides those of `users`; empty for an entity whose quotas are to be removed."""
+    """The quotas that are not declared in `users`; empty for an entity whose quotas are to be removed."""
 
     @property
     def principals(self) -> set[str]:
-        """The principals whose ACLs are declared here, also if they have none."""
+        """The principals whose ACLs are declared here, including users without any ACL."""
         return {f"User:{user.name}" for user in self.users} | {acl.principal for acl in self.acls}
 
 
 def parse_access(
     users: Mapping[str, Any], acls: Iterable[Mapping[str, Any]], quotas: Iterable[Mapping[str, Any]] = ()
 ) -> Access:
-    """Return users, ACLs and quotas without problems (find_problems)."""
+    """Parse users, ACLs and quotas that find_problems has accepted."""
     users = {spell_name(str(name)): item for name, item in users.items()}
     found = [
         User(name, str(item.get("password", "")), item.get("state", PRESENT), _parse_quotas(item.get("quota") or {}))
@@ -161,7 +161,7 @@ def parse_acl(given: Mapping[str, Any]) -> Acl:
 
 
 def _spell_address(text: str) -> str:
-    """Return an address as Java writes that of a client: the authorizer compares the texts."""
+    """Return an address in the form that Java uses for a client's address, because the authorizer compares strings."""
     address = ip_of(text)
     if address is None or address.version == 4:
         return text
@@ -180,7 +180,7 @@ def find_problems(users: Any, acls: Any, quotas: Iterable[Any] = ()) -> list[str
     taken: set[QuotaEntity] = set()
     for name in map(str, users):
         entity = QuotaEntity(_spell_if_valid(name))
-        found += [f"{name}: is declared already, in another spelling. Keep one"] if entity in taken else []
+        found += [f"{name}: is declared twice, spelled differently. Keep one entry"] if entity in taken else []
         taken.add(entity)
     for number, item in enumerate(quotas, 1):
         found += [f"kafka_quotas[{number}]: {why}" for why in _check_entity(item, taken)]
@@ -189,7 +189,7 @@ def find_problems(users: Any, acls: Any, quotas: Iterable[Any] = ()) -> list[str
 
 
 def _find_contradictions(users: Mapping[str, Any], acls: list[Any], quotas: Iterable[Any]) -> Iterator[str]:
-    """Yield which declarations, each valid by itself, cannot all hold."""
+    """Yield the contradictions between declarations that are each valid on their own."""
     absent = {spell_name(str(name)) for name, item in users.items() if item.get("state") == ABSENT}
     numbers = {parse_acl(given): number for number, given in enumerate(acls, 1)}
     for acl, number in numbers.items():
@@ -203,7 +203,7 @@ def _find_contradictions(users: Mapping[str, Any], acls: list[Any], quotas: Iter
 
 
 def _show_name(name: str) -> str:
-    """Return a user's name; without a blank after its colon, YAML takes the password for a part of it."""
+    """Return a user name that is safe to print: if the space after the colon is missing, YAML makes the password part of the name."""
     return name if is_subject(name.partition(":")[0]) else re.sub(":.+", ":...", name)
 
 
@@ -216,7 +216,7 @@ def _check_entity(item: Any, taken: set[QuotaEntity]) -> Iterator[str]:
     if not names or (entity.ip and len(names) > 1):
         yield "does not say whom it limits. Use user, client_id, both of them, or only ip"
     elif not all(isinstance(name, str) and name and not _is_pattern(name) for name in names):
-        yield 'needs names as text, and Kafka has no patterns for them. Use one name, or "*" for each that has no quota of its own'
+        yield 'names must be strings, not patterns. Use one name, or "*" for everyone who has no quota of their own'
     elif entity.ip not in ("", DEFAULT) and ip_of(entity.ip) is None:
         yield f'ip {entity.ip} is not an IP address. Use one address, or "*"'
     elif entity.user.startswith("User:"):
@@ -231,14 +231,14 @@ def _check_entity(item: Any, taken: set[QuotaEntity]) -> Iterator[str]:
 
 
 def _is_pattern(name: str) -> bool:
-    """Return whether a name has a * that Kafka would not take for "all". In a subject it is that of a wildcard certificate."""
+    """Return whether a name has a * that Kafka would not read as "all". The * in a wildcard certificate's subject does not count."""
     return name != DEFAULT and "*" in (name.replace("=*.", "") if is_subject(name) else name)
 
 
 def _check_user(name: str, item: Any) -> Iterator[str]:
     yield from _check_name(name)
     if not isinstance(item, Mapping):
-        yield "must be a mapping. Set at least its password or, for the subject of a certificate, what it may do"
+        yield "must be a mapping. Set at least the user's password or, for a certificate subject, the permissions"
         return
     yield from _check_keys(item, USER_KEYS, may_be_secret="password" in item)
     if item.get("state", PRESENT) not in (PRESENT, ABSENT):
@@ -273,7 +273,7 @@ def _check_subject(name: str) -> Iterator[str]:
 
 
 def _check_keys(item: Mapping[str, Any], known: Collection[str], may_be_secret: bool = False) -> Iterator[str]:
-    """Yield the unknown keys. Beside a password, one may be its end, so only typing errors are shown."""
+    """Yield the unknown keys. Next to a password, a key may be the end of that password, so only likely typos are quoted."""
     for key in sorted(str(key) for key in item if key not in known):
         if may_be_secret and not difflib.get_close_matches(key, known, cutoff=0.7):
             yield f"unknown key, which may be a part of its password. Quote the password, and use {', '.join(known)}"
@@ -308,7 +308,7 @@ def _check_patterns(key: str, names: Any, are_topics: bool) -> Iterator[str]:
         elif name == ".*":
             yield f"{key}: {name} means names that start with a dot, because Kafka has no regular expressions. Use * for all"
         elif are_topics and name != "*" and not TOPIC_NAME.fullmatch(name.removesuffix("*")):
-            yield f"{key}: no topic can have the name '{name}'. Name each topic by itself, with letters, digits, `.`, `_` and `-`"
+            yield f"{key}: no topic can have the name '{name}'. List each topic separately, using letters, digits, `.`, `_` and `-`"
 
 
 def _check_quotas(quotas: Any, known: tuple[str, ...] = QUOTAS) -> Iterator[str]:
@@ -342,10 +342,10 @@ def _check_acl(acl: Any) -> Iterator[str]:
     if resource != CLUSTER:
         yield from _check_patterns(resource, [target], are_topics=resource == TOPIC)
     elif str(target).lower() in NO:
-        yield f"cluster: {target} does not switch it off. Remove the ACL, or use cluster: true"
+        yield f"cluster: {target} does not disable the ACL. Remove the ACL, or use cluster: true"
     is_denied_text = acl.get("permission") == DENY and resource in (GROUP, TRANSACTIONAL_ID) and isinstance(target, str)
     if is_denied_text and ("," in target or target != target.strip()):
-        yield f"{resource}: '{target}' is one name to Kafka, with its commas and blanks. Write one ACL for each"
+        yield f"{resource}: '{target}' is a single name to Kafka, including its commas and spaces. Write one ACL for each name"
     host = str(acl.get("host", "*"))
     if host != "*" and (ip_of(host) is None or "%" in host or host in (ANY_IPV4, ANY_IPV6)):
         yield f"host {host} must be one IP address or *. Kafka compares it with the client's address, not with a name or network"

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Plan the changes that bring the users of a cluster to their declaration.
+"""Plan the changes that make the users of a cluster match the inventory.
 
 Users and ACLs of principals that the inventory does not name are never changed. An undeclared ACL of a declared principal is reported, and
 removed only if the operator asks for it, because a client may depend on it.
@@ -40,11 +40,11 @@ class AccessPlan:
     revoke: tuple[Acl, ...] = ()
     lock_out: tuple[str, ...] = ()
     extra: tuple[Acl, ...] = ()
-    """Undeclared ACLs of declared users that stay."""
+    """The undeclared ACLs of declared users that the plan leaves in place."""
 
     @property
     def lines(self) -> list[str]:
-        """The changes for people."""
+        """The changes as readable lines."""
         return [
             *(f"create user {user.name}" for user in self.create),
             *(f"change the password of {user.name}" for user in self.change),
@@ -64,7 +64,7 @@ def plan_access(declared: Access, seen: Seen, remove_acls: bool = False) -> Acce
     present = [user for user in declared.users if user.state == PRESENT and not user.has_certificate]
     gone = [user.name for user in declared.users if user.state == ABSENT]
     locked_out, principals = {f"User:{name}" for name in gone}, declared.principals
-    # A declared denial stays: it keeps a certificate from what everyone may do.
+    # A declared denial stays: it overrides wildcard grants for this certificate.
     of_gone = {acl for acl in seen.acls - declared.acls if acl.principal in locked_out}
     extra = {acl for acl in seen.acls - declared.acls if acl.principal in principals} - of_gone
     revoked = of_gone | (extra if remove_acls else set())

@@ -1,5 +1,5 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Compare the properties of a found node with those that this collection would give it."""
+"""Compare the properties of a found node with the properties that this collection would set."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from .java_options import find_metrics_agent
 ABSENT = "(not set)"
 OWN_USER, OWN_UNIT, OWN_FILE = "kafka", "kafka.service", "/etc/kafka/server.properties"
 LOG_CONFIGS = ("-Dlog4j2.configurationFile=", "-Dlog4j.configurationFile=", "-Dlog4j.configuration=")
-METRICS = "dashboards and alerts of the old rules may lose theirs"
+METRICS = "dashboards and alerts that rely on the old rules may lose their metrics"
 LEVELS = "declare log levels in kafka_log_levels"
 PROTOCOLS = "listener.security.protocol.map"
 # How Kafka's definitions say that a property has no default.
@@ -41,7 +41,7 @@ def compare_installation(node: FoundNode, version: str, app_log_dir: str) -> lis
     logs = node.find_option("-Dkafka.logs.dir=") or ABSENT
     pairs = [
         ("version", node.process["version"], version, ""),
-        ("user", node.process["user"], OWN_USER, "it must own the directories of Kafka"),
+        ("user", node.process["user"], OWN_USER, "the new user must own Kafka's directories"),
         ("unit", node.unit, OWN_UNIT, ""),
         ("file", node.process["path"], OWN_FILE, ""),
         ("log configuration", config or ABSENT, "/etc/kafka", LEVELS),
@@ -71,7 +71,7 @@ def _order_map(key: str, value: Optional[str]) -> Optional[str]:
 
 
 def _find_default(key: str, version: str) -> Optional[str]:
-    """Return Kafka's default as it compares with other values, or None."""
+    """Return Kafka's default, normalised for comparison, or None."""
     if key in FAMILY_DEFAULTS:
         return FAMILY_DEFAULTS[key]
     definition = find_definition(key, version)
@@ -87,7 +87,7 @@ def _show_value(value: Optional[str], default: Optional[str]) -> str:
 
 
 def format_changes(changes: Iterable[Change]) -> list[str]:
-    """Return changes as lines; hosts with the same change share one."""
+    """Return changes as lines; hosts with the same change share a line."""
     hosts: dict[tuple[str, str, str, str], list[str]] = {}
     for change in changes:
         hosts.setdefault((change.key, change.before, change.after, change.why), []).append(change.host)

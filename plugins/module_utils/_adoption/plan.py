@@ -1,5 +1,5 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Turn what the hosts of a running cluster have answered into an inventory of this collection, and say what it cannot keep."""
+"""Turn the reports from a running cluster's hosts into an inventory, and list the settings that this collection cannot keep."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ from .variables import describe_cluster, describe_node, find_voters, split_prope
 
 # Checks an inventory: groups and the variables of each host, as `inventory_check` takes them.
 Check = Callable[[Mapping[str, list[str]], Mapping[str, Variables]], Mapping[str, Any]]
-# A takeover demands what the nodes have, so no edit of the inventory solves a problem with one of these.
+# For a takeover these variables must match the nodes, so editing the inventory cannot fix a problem with them.
 OF_THE_NODES = ("kafka_log_dirs", "kafka_metadata_log_dir", "kafka_listener_names", "kafka_quorum_voters")
 
 
 @dataclass(frozen=True)
 class Adoption:
-    """What becomes of a cluster: `files` of the inventory by path, and `lines` for people. With `problems` there are no files."""
+    """The result for a cluster: the inventory's `files` by path, and `lines` to print. With `problems` there are no files."""
 
     problems: list[str] = field(default_factory=list)
     lines: list[str] = field(default_factory=list)
@@ -39,7 +39,7 @@ class Adoption:
 def plan_adoption(
     name: str, answers: Mapping[str, Mapping[str, Any]], connections: Mapping[str, Variables], check: Check
 ) -> Adoption:
-    """Return the inventory of a cluster that will have this name, or everything that is in the way."""
+    """Return the inventory of a cluster that will have this name, or all problems that prevent its adoption."""
     problems = _check_name(name) + [
         problem for host, answer in answers.items() for problem in check_answer(host, answer)
     ]
@@ -58,7 +58,7 @@ def _check_name(name: str) -> list[Problem]:
     try:
         cluster_name(name)
     except BadValueError as bad:
-        why = f"the cluster gets the name of the folder, and {name} is {bad.why}"
+        why = f"the cluster is named after the folder, and {name} is {bad.why}"
         return [Problem("", "kafka_adopt_inventory", "", why, bad.fix)]
     return []
 
@@ -77,12 +77,12 @@ def _describe(name: str, nodes: Sequence[FoundNode], check: Check) -> Adoption:
     checked = check(groups, {host: _without_questions(variables) for host, variables in hosts.items()})
     lasting = [problem for problem in checked["problems"] if problem["variable"] in OF_THE_NODES]
     if lasting:
-        return Adoption([format_finding({**problem, "fix": "Change that on the nodes first"}) for problem in lasting])
+        return Adoption([format_finding({**problem, "fix": "Change it on the nodes first"}) for problem in lasting])
     changes = _find_changes(nodes, found, checked["model"], common["kafka_version"])
     lines = [
         _describe_cluster(nodes),
         *_list_section("What would change if this collection managed these nodes", format_changes(changes)),
-        *_list_section("What only you can answer", find_questions(name, nodes, found)),
+        *_list_section("What you need to decide or fill in", find_questions(name, nodes, found)),
         *_list_section("What validate.yml will ask you to correct", map(format_finding, checked["problems"])),
     ]
     return Adoption(lines=lines, files=arrange_files(groups, hosts))

@@ -1,5 +1,5 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""What only a person can answer before an inventory of found nodes is complete."""
+"""The questions that a person must answer to complete the inventory of an adopted cluster."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ Question = tuple[str, str]
 
 
 def find_questions(name: str, nodes: Sequence[FoundNode], found: Mapping[str, SortedProperties]) -> list[str]:
-    """Return the questions as lines; hosts with the same one share a line."""
+    """Return the questions as lines; hosts with the same question share a line."""
     about_hosts = [question for node in nodes for question in _ask_about(node, found[node.host])]
     hosts: dict[str, list[str]] = {}
     for host, text in about_hosts:
         hosts.setdefault(text, []).append(host)
-    named = f"kafka_cluster_name: it is {name}, like the folder. Change it now if you prefer another one."
+    named = f"kafka_cluster_name: set to {name}, the name of the folder. Change it now if you prefer another name."
     return [
         named,
         *_ask_for_racks(nodes),
@@ -32,9 +32,9 @@ def find_questions(name: str, nodes: Sequence[FoundNode], found: Mapping[str, So
 def _ask_for_racks(nodes: Sequence[FoundNode]) -> Iterable[str]:
     without = [node.host for node in nodes if not node.properties.get("broker.rack")]
     if len(without) == len(nodes):
-        yield "kafka_rack: no node has one. Set it on all hosts if they are in different failure zones."
+        yield "kafka_rack: no node has a rack. Set it on all hosts if they are in different failure zones."
     elif without:
-        yield f"kafka_rack: Kafka knows none for {shorten_names(without)}. Set it, as on the other hosts."
+        yield f"kafka_rack: no rack is set for {shorten_names(without)}. Set it, as on the other hosts."
 
 
 def _ask_for_replicas(nodes: Sequence[FoundNode]) -> Iterable[str]:
@@ -49,7 +49,7 @@ def _ask_about(node: FoundNode, found: SortedProperties) -> Iterable[Question]:
     for key in found.secret:
         yield node.host, f"{key}: may be secret, so its value stayed on the host. Set it in {variable}, from a vault."
     for key in found.extra:
-        yield node.host, f"{key}: not a property of Kafka, and kept for plug-ins. Remove it if none reads it."
+        yield (node.host, f"{key}: not a Kafka property; kept for plug-ins. Remove it if no plug-in reads it.")
     for option in find_hidden(node.process["jvm_options"]):
         yield (
             node.host,
@@ -58,12 +58,12 @@ def _ask_about(node: FoundNode, found: SortedProperties) -> Iterable[Question]:
     if node.properties.get("config.providers"):
         yield (
             node.host,
-            "config.providers: make sure that kafka.service has what they read, such as environment variables.",
+            "config.providers: make sure that kafka.service supplies the providers' inputs, such as environment variables.",
         )
     if find_heap(node.process["jvm_options"]) is None:
         yield node.host, "kafka_heap: no option sets the size of the heap. Set it; the default is 1g."
     if node.process["changed"]:
         yield (
             node.host,
-            f"{node.process['path']}: changed after Kafka had read it. Check that its next start may load it.",
+            f"{node.process['path']}: changed after Kafka had read it. Check that it is safe to load at the next start.",
         )

@@ -1,5 +1,5 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Find out why nodes cannot be adopted: no Kafka, another one, parts of several clusters, or only a part of one."""
+"""Find out why nodes cannot be adopted: Kafka is not running or not supported, or the hosts are not exactly one whole cluster."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from .found_node import FoundNode
 CONFLUENT_AHEAD = 4
 CONFLUENT = re.compile(r"(\d+)\.(\d+)\.\d+-ccs")
 SERVER = re.compile(r".+-ce")
-# Ansible would take what is in them for a template.
+# Ansible would read the text between these braces as a template.
 BRACES = re.compile(r"\{[{%#]")
 OUT = "leave the host out of kafka_adopt_hosts"
 
@@ -34,7 +34,7 @@ def find_version(running: str) -> str:
 
 
 def check_answer(host: str, answer: Mapping[str, Any]) -> list[Problem]:
-    """Return why what a host has answered is not one Kafka node; none if it is."""
+    """Return the problems of a host whose report does not show exactly one Kafka node."""
     if "processes" not in answer:
         why = " ".join(str(answer.get("msg") or "it was not read").split())
         return [Problem(host, "", "", f"cannot be read: {why}", f"Make it reachable, or {OUT}")]
@@ -45,7 +45,7 @@ def check_answer(host: str, answer: Mapping[str, Any]) -> list[Problem]:
         return [Problem(host, "", "", "no Kafka is running", f"Start it, or {OUT}")]
     listed = " and ".join(f"{process['pid']} ({process['path']})" for process in processes)
     why = f"several Kafka processes are running: {listed}"
-    return [Problem(host, "", "", why, "Only hosts with one node can be adopted")]
+    return [Problem(host, "", "", why, "Only hosts that run a single Kafka node can be adopted")]
 
 
 def check_node(node: FoundNode) -> list[Problem]:
@@ -71,9 +71,7 @@ def _check_kind(node: FoundNode) -> list[Problem]:
     if not node.metas:
         listed = ", ".join(node.process["directories"])
         why = f"none of the node's directories has a meta.properties: {listed}"
-        return [
-            Problem(node.host, node.process["path"], "", why, "Correct the file: Kafka was started with another one")
-        ]
+        return [Problem(node.host, node.process["path"], "", why, "Restore the file that Kafka was started with")]
     return []
 
 
@@ -84,7 +82,7 @@ def _check_takeover(node: FoundNode) -> list[Problem]:
     if not problems and len({normalize_host(host) for host in node.advertised_hosts.values()}) > 1:
         value = ", ".join(f"{name} at {host}" for name, host in node.advertised_hosts.items())
         why = "a takeover advertises one address for all listeners of a node"
-        problems.append(Problem(node.host, ADVERTISED, value, why, "Advertise the same one first"))
+        problems.append(Problem(node.host, ADVERTISED, value, why, "Advertise the same address on all of them first"))
     return problems
 
 
@@ -101,7 +99,7 @@ def _check_version(node: FoundNode) -> list[Problem]:
         return []
     oldest, newest = (".".join(map(str, line)) for line in (min(LINES), max(LINES)))
     fix = f"Upgrade it to one of {', '.join(SUPPORTED)} first"
-    return [Problem(node.host, "version", version, f"not supported, only {oldest} to {newest} are", fix)]
+    return [Problem(node.host, "version", version, f"only {oldest} to {newest} are supported", fix)]
 
 
 def check_cluster(nodes: Iterable[FoundNode]) -> list[Problem]:
@@ -114,7 +112,7 @@ def check_cluster(nodes: Iterable[FoundNode]) -> list[Problem]:
     if len(clusters) > 1:
         listed = "; ".join(f"{cluster_id} on {list_hosts(hosts)}" for cluster_id, hosts in sorted(clusters.items()))
         return [
-            Problem("", "kafka_adopt_hosts", "", f"belong to several clusters: {listed}", "Adopt one after the other")
+            Problem("", "kafka_adopt_hosts", "", f"belong to several clusters: {listed}", "Adopt one cluster at a time")
         ]
     return [*_check_versions(found), *_check_voters(found)]
 
@@ -130,13 +128,13 @@ def _check_versions(nodes: list[FoundNode]) -> list[Problem]:
 
 
 def _check_voters(nodes: list[FoundNode]) -> list[Problem]:
-    """Report voters of the quorum that no host is."""
+    """Report the quorum's voters that run on none of the hosts."""
     present = {node.node_id for node in nodes if node.is_controller}
     voters = {voter for node in nodes for voter in (*node.process["voters"], *list_static_voters(node))}
     missing = sorted(voters - present)
     if not missing:
         return []
-    why = f"no host of kafka_adopt_hosts is controller {', '.join(map(str, missing))}, which votes in the quorum"
+    why = f"controller {', '.join(map(str, missing))} votes in the quorum, but runs on none of these hosts"
     return [Problem("", "kafka_adopt_hosts", "", why, "Add all nodes of the cluster")]
 
 

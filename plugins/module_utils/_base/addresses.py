@@ -24,7 +24,7 @@ IPAddress = Union[ipaddress.IPv4Address, ipaddress.IPv6Address]
 
 
 class AddressError(ValueError):
-    """Why a text is not an address, and what to use instead, without the text: it may be a secret. `secret`: it is one."""
+    """Why a text is not an address, and what to use instead. The text is never quoted; `secret` is true if it contains a secret."""
 
     def __init__(self, why: str, fix: str, secret: bool = False) -> None:
         """Keep both halves of the message."""
@@ -103,7 +103,7 @@ def parse_web_address(text: str, schemes: tuple[str, ...] = ("http", "https")) -
     """Return the web address that a text names; raise AddressError."""
     found = _split(text)
     if "@" in found.netloc:
-        raise AddressError("an address that contains a name or password", "Use one without", secret=True)
+        raise AddressError("an address that contains a name or password", "Use an address without them", secret=True)
     if found.scheme not in schemes or not found.netloc:
         raise AddressError(
             "not a web address", f"Start it with {' or '.join(f'{scheme}://' for scheme in schemes)} and a host"
@@ -158,7 +158,7 @@ def parse_bound(text: str) -> str:
 
 
 def parse_bound_ip(text: str) -> str:
-    """Return what a program binds to that accepts only IP addresses."""
+    """Return the bind address of a program that accepts only IP addresses."""
     host = parse_bound(text)
     if host and ip_of(host) is None:
         raise AddressError("a name, but this program binds to IP addresses only", "Use an IP address of the host")

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 # How a value is written. NAME: hosts or a cluster, so it is never ambiguous. SWITCH: true, or names of clusters. TEXT and LIST: each
 # item may begin with `<cluster>:`. CHOICE: a word, for the one cluster of the run. REQUEST: true, for all clusters; it risks nothing.
 NAME, SWITCH, TEXT, LIST, CHOICE, REQUEST = "name", "switch", "text", "list", "choice", "request"
-# What Ansible takes for a truth value.
+# The words that Ansible reads as booleans.
 TRUE, FALSE = ("true", "yes", "on", "1", "y", "t"), ("false", "no", "off", "0", "n", "f")
 
 
@@ -23,7 +23,7 @@ class Confirmation(NamedTuple):
     unset: Any = ""
     """The value that confirms nothing."""
     is_task: bool = False
-    """Whether it is what the run is for, so that the run must not skip it."""
+    """Whether it is the purpose of the run, which therefore must not skip it."""
 
 
 CONFIRMATIONS = {
@@ -34,9 +34,9 @@ CONFIRMATIONS = {
     "kafka_balance_cancel": Confirmation(SWITCH, "orders", "revert the moves in progress", False, is_task=True),
     "kafka_balance_execute": Confirmation(SWITCH, "orders", "move replicas as planned", False, is_task=True),
     "kafka_break_lock": Confirmation(SWITCH, "orders", "take the lock from another run", False),
-    "kafka_change_roles": Confirmation(NAME, "node-1", "turn combined nodes into brokers without a vote", []),
+    "kafka_change_roles": Confirmation(NAME, "node-1", "turn combined nodes into broker-only nodes", []),
     "kafka_confirm_data_loss": Confirmation(
-        LIST, "orders:log.retention.ms", "lose messages through a property, of a topic, or with a host's disk", []
+        LIST, "orders:log.retention.ms", "lose messages through a property change, in a topic, or on a host's disk", []
     ),
     "kafka_confirm_old_clients": Confirmation(NAME, "orders", "upgrade although old clients are cut off"),
     "kafka_confirm_security": Confirmation(NAME, "orders", "open a secured cluster, or cut off clients without TLS"),
@@ -46,7 +46,7 @@ CONFIRMATIONS = {
     ),
     "kafka_recover_from": Confirmation(NAME, "broker-1", "restore the quorum from a host's metadata log", is_task=True),
     "kafka_recover_without": Confirmation(
-        NAME, "broker-3", "give up a broker's copies, and elect the best of the others", [], is_task=True
+        NAME, "broker-3", "give up a broker's copies, and elect the best remaining copies", [], is_task=True
     ),
     "kafka_remove": Confirmation(NAME, "broker-4", "remove nodes from their cluster", [], is_task=True),
     "kafka_replace": Confirmation(NAME, "broker-3", "start a node with new disks", is_task=True),
@@ -73,7 +73,7 @@ def list_given(name: str, value: Any) -> list[str]:
 
 
 def select_confirmed(name: str, value: Any, cluster: str = "") -> Any:
-    """Return what a value confirms for one cluster. Without `cluster`, a switch is on if it is for any, and items keep their prefix."""
+    """Return what a value confirms for one cluster. Without `cluster`, a switch is on if set for any, and items keep their prefix."""
     known, items = CONFIRMATIONS[name], list_given(name, value)
     if known.form in (SWITCH, REQUEST):
         return any(item in ("true", cluster or item) for item in items)
@@ -102,4 +102,7 @@ def check_confirmed(
         elif not named and len(chosen) > 1 and item not in hosts:
             example = "<cluster>" if form == SWITCH else f"<cluster>:{item}"
             other = "" if form == CHOICE else f", or use -e {name}={example}"
-            yield f"{name} = {item}: names no cluster, and this run has {len(chosen)}: {', '.join(chosen)}. Choose one with --limit{other}."
+            yield (
+                f"{name} = {item}: names no cluster, and this run has {len(chosen)} clusters: {', '.join(chosen)}. "
+                f"Choose one with --limit{other}."
+            )

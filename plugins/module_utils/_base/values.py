@@ -65,7 +65,7 @@ _OWN_LISTENERS = ("client", "client_tls", "controller", "controller_tls", "inter
 _CATALOGUE_FIX = (
     "Use the format of packaging/catalogue.yml: {kafka: {versions: {'4.3.2': {digests: {any: 'sha512:...'}}}}}"
 )
-# Placeholder in an advice for the name of the variable, which a parser does not know.
+# Stands for the variable's name in a message, because a parser does not know that name.
 VARIABLE = "<variable>"
 
 
@@ -200,7 +200,7 @@ def bind_address(value: Any) -> str:
 
 
 def bind_ip(value: Any) -> str:
-    """Return what a program binds its port to that accepts only IP addresses."""
+    """Return the bind address of a program that accepts only IP addresses."""
     return _parsed(addresses.parse_bound_ip, parse_text(value))
 
 
@@ -319,7 +319,7 @@ def quorum_sizes(value: Any) -> list[int]:
 def _quorum_size(value: Any) -> int:
     size = parse_integer(value, 1)
     if size % 2 == 0:
-        why = "an even number of controllers tolerates no more losses than one fewer"
+        why = "an even number of controllers tolerates no more failures than the odd number below it"
         raise BadValueError(why, "List odd numbers only")
     return size
 
@@ -397,7 +397,7 @@ def parse_directory(value: Any) -> str:
         raise BadValueError("a relative path", "Use an absolute path")
     if not re.fullmatch(r"[A-Za-z0-9/._@+-]+", path):
         raise BadValueError(
-            "a path with characters that Kafka or systemd would split at", "Use letters, digits and . _ - @ +"
+            "a path with characters that Kafka or systemd would read as separators", "Use letters, digits and . _ - @ +"
         )
     if ".." in path.split("/"):
         raise BadValueError("a path with .. in it", "Use the path that it resolves to")
@@ -450,13 +450,13 @@ def parse_listener_names(value: Any) -> dict[str, str]:
     """Return what the listeners CLIENT and CONTROLLER are called on the nodes of an adopted cluster."""
     found = {name.upper(): parse_text(item) for name, item in parse_mapping(value).items()}
     names = {"CLIENT": "CLIENT", "CONTROLLER": "CONTROLLER", **found}
-    # Two roles, with a name each.
+    # There must be exactly two roles, with different names.
     if (len(names), len({*names.values()})) != (2, 2) or not all(map(_KAFKA_LISTENER.fullmatch, found.values())):
         fix = "Use what adopt.yml has written, such as {client: PLAINTEXT, controller: CONTROLLER}"
         raise BadValueError("not the names of the two listeners without TLS", fix)
     taken = {*found.values()} & {"CLIENT_TLS", "CONTROLLER_TLS", "INTERNAL"}
     if taken:
-        why = f"{', '.join(taken)} is a listener with TLS of this collection"
+        why = f"{', '.join(taken)} is the name of one of this collection's TLS listeners"
         raise BadValueError(why, "Rename the listener on the nodes before this collection manages them")
     return found
 
@@ -473,7 +473,7 @@ def _listener_name(name: str) -> str:
     if not _LISTENER.fullmatch(name) or name in _OWN_LISTENERS:
         why = "the name of one of the collection's own listeners" if name in _OWN_LISTENERS else "not a name"
         raise BadValueError(
-            f"{name}: {why}", "Use another one of lower-case letters, digits and underscores, such as external"
+            f"{name}: {why}", "Use another name, made of lower-case letters, digits and underscores, such as external"
         )
     return name.upper()
 
@@ -487,7 +487,7 @@ def _listener(name: str, value: Any) -> dict[str, Any]:
         )
     protocol = str(found.get("protocol", "SASL_SSL")).upper()
     if protocol not in ("SASL_SSL", "SSL"):
-        why = f"{name}: {protocol} is not a protocol of listeners for clients"
+        why = f"{name}: {protocol} is not a valid protocol for a client listener"
         raise BadValueError(why, "Use SASL_SSL (clients with passwords) or SSL (clients with certificates)")
     address = parse_address(found["address"]) if "address" in found else ""
     port = parse_port(found["port"])
@@ -568,7 +568,7 @@ def property_value(value: Any) -> str:
     if isinstance(value, list) and all(isinstance(item, (str, int, float)) for item in value):
         return ",".join(property_value(item).strip() for item in value)
     if value is None:
-        raise BadValueError("no value", "Set one, use '' for an empty string, or remove the key")
+        raise BadValueError("no value", "Set a value, use '' for an empty string, or remove the key")
     if isinstance(value, dict):
         raise BadValueError("a mapping, not a value", "Use Kafka's full property name, such as log.retention.ms")
     if not isinstance(value, (str, int, float)):

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The listeners of a node that another installation runs, and what of them a takeover could not keep."""
+"""The listeners of a node that another installation runs, and which of their settings a takeover could not keep."""
 
 from __future__ import annotations
 
@@ -50,10 +50,10 @@ def read_advertised(properties: Mapping[str, str]) -> dict[str, Listener]:
 
 
 def find_losses(properties: Mapping[str, str]) -> Iterator[Loss]:
-    """Yield all that no inventory can describe."""
+    """Yield the settings that no inventory can describe."""
     bound, advertised = read_bound(properties), read_advertised(properties)
     of_controllers = _name_controller_listeners(properties)
-    # Kafka's default gives each protocol's own name to a listener, and no security to those of controllers.
+    # By default, a listener that is named after a protocol uses that protocol, and controller listeners use plaintext.
     protocols = {name: name for name in ("SSL", "SASL_PLAINTEXT", "SASL_SSL")}
     protocols |= {name.upper(): protocol.strip().upper() for name, protocol in parse_protocols(properties).items()}
     used = dict.fromkeys(name.upper() for name in (*advertised, *of_controllers))
@@ -66,7 +66,7 @@ def find_losses(properties: Mapping[str, str]) -> Iterator[Loss]:
         names = [listener.name for listener in bound if (listener.name in of_controllers) == is_controller]
         if len(names) > 1:
             why = f"a takeover keeps only one listener for {role}"
-            yield Loss("listeners", ",".join(names), why, "Move everyone to one of them, and close the others first")
+            yield Loss("listeners", ",".join(names), why, "First move all traffic to one listener, and close the rest")
     for listener in bound:
         outside = advertised[listener.name]
         if outside.port != listener.port:

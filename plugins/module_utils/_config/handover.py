@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The way from combined nodes to dedicated controllers.
+"""The migration from combined nodes to dedicated controllers.
 
 Step 1 adds the dedicated controllers to the quorum. Step 2 takes the combined nodes out of it, and restarts them as brokers.
 """
@@ -14,7 +14,7 @@ from .._model.model import Cluster
 
 
 def is_quorum_size(cluster: Cluster, voters: int) -> bool:
-    """Return whether a cluster may have so many controllers for good."""
+    """Return whether a cluster may permanently have this number of controllers."""
     return voters % 2 == 1 and voters in cluster.quorum_sizes
 
 
@@ -36,5 +36,5 @@ def is_between_steps(cluster: Cluster) -> bool:
 
 def advise_first_step(hosts: Iterable[str]) -> NextStep:
     """Return the way out for hosts that were taken out of kafka_controllers too early."""
-    back = f"Put {', '.join(hosts)} back into kafka_controllers, beside the other controllers"
+    back = f"Put {', '.join(hosts)} back into kafka_controllers, alongside the other controllers"
     return NextStep(f"{back}, and take them out again only after this run", "site")

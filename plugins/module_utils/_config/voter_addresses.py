@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Compare the controllers' addresses in a copy of the metadata log with the inventory, for a cluster that has no quorum to ask.
 
-Nodes dial the addresses in the log, only a quorum can change them (KIP-853), and with TLS the certificate must have the address that is
-dialled. So the way back is to make the recorded addresses work again, and then to move one controller at a time.
+Nodes connect to the addresses in the log, only a quorum can change them (KIP-853), and with TLS the certificate must contain the address
+in use. So the remedy is to make the recorded addresses work again, and then to move one controller at a time.
 """
 
 from __future__ import annotations
@@ -23,14 +23,14 @@ ADDRESS, PAGE = "kafka_address", "docs/addresses.md"
 
 @dataclass(frozen=True)
 class Move:
-    """A controller that is recorded elsewhere. `recorded` and `declared` have the variables that differ."""
+    """A controller whose recorded address or port differs from the inventory. `recorded` and `declared` have the variables that differ."""
 
     host: str
     recorded: Mapping[str, str]
     declared: Mapping[str, str]
 
     def __str__(self) -> str:
-        """Return the difference for people."""
+        """Return the difference as readable text."""
         values = (
             f"{name} is {self.declared[name]}, but the metadata log has {value}"
             for name, value in self.recorded.items()
@@ -52,7 +52,7 @@ def compare_voter(node: Node, endpoints: Iterable[Mapping[str, Any]]) -> Move:
 
 
 def find_moves(nodes: Iterable[Node], logs: Iterable[Mapping[str, Any]]) -> list[Move]:
-    """Return the voters that the best copy of the log has elsewhere; none if the others are a majority, and so find each other."""
+    """Return the voters that have other addresses in the best copy of the log; none if the remaining voters still form a majority."""
     best = max(filter(None, logs), key=lambda log: (log["epoch"], log["offset"]), default=None)
     voters = {voter["node_id"]: voter["endpoints"] for voter in best["voters"]} if best else {}
     compared = (compare_voter(node, voters[node.node_id]) for node in nodes if node.node_id in voters)
@@ -61,14 +61,14 @@ def find_moves(nodes: Iterable[Node], logs: Iterable[Mapping[str, Any]]) -> list
 
 
 def plan_return(moves: Sequence[Move], has_lost_logs: bool = False) -> NextStep:
-    """Return how the controllers find each other again. With lost logs, a recovery starts them, and site.yml cannot have changed them."""
+    """Return the step that reconnects the controllers. If logs are lost, a recovery starts them, and site.yml cannot have changed them."""
     settings = (f"{name}: {value} for {move.host}" for move in moves for name, value in move.recorded.items())
     sentences = [*describe_detours(moves), f"In the inventory, set {', '.join(settings)}"]
     if not has_lost_logs:
         # Without a quorum, no gate lets them restart with the certificates and listeners that they had.
         sentences.append(
-            "If a run has given them certificates or files for the new addresses, stop Kafka on these controllers; stop it also on "
-            "brokers that have lost their address"
+            "If a run has given these controllers certificates or files for the new addresses, stop Kafka on them. Also stop it on "
+            "brokers whose old address is gone"
         )
     sentences.append(f"Once the quorum is back, move one controller at a time ({PAGE})")
     if has_lost_logs:
@@ -77,7 +77,7 @@ def plan_return(moves: Sequence[Move], has_lost_logs: bool = False) -> NextStep:
 
 
 def describe_detours(moves: Sequence[Move]) -> Iterator[str]:
-    """Yield how the recorded names and IP addresses come to lead to their hosts again."""
+    """Yield the instructions that make the recorded names and IP addresses reach their hosts again."""
     places = {move.host: move.recorded[ADDRESS] for move in moves if ADDRESS in move.recorded}
     ips = {host: found for host, place in places.items() if (found := ip_of(place))}
     if names := [f"the name {place} to the host {host}" for host, place in places.items() if host not in ips]:
@@ -85,16 +85,16 @@ def describe_detours(moves: Sequence[Move]) -> Iterator[str]:
     if ips:
         program = "ip6tables" if any(found.version == 6 for found in ips.values()) else "iptables"
         yield (
-            f"Give {', '.join(f'{found} back to {host}' for host, found in ips.items())}. If you cannot, redirect each on every node "
-            f"and monitoring host: sudo {program} -t nat -A OUTPUT -d <recorded> -j DNAT --to-destination <present>; with "
-            "kafka_firewall_enabled, also add the present addresses to kafka_firewall_nodes"
+            f"Give {', '.join(f'{found} back to {host}' for host, found in ips.items())}. If you cannot, redirect each address on "
+            f"every node and monitoring host: sudo {program} -t nat -A OUTPUT -d <recorded> -j DNAT --to-destination <present>; "
+            "with kafka_firewall_enabled, also add the present addresses to kafka_firewall_nodes"
         )
 
 
 def refuse_moves(nodes: Iterable[Node], logs: Iterable[Mapping[str, Any]], has_lost_logs: bool) -> Iterator[Refusal]:
     """Yield a refusal if the controllers cannot find each other, whatever a recovery does to their disks."""
     if moves := find_moves(nodes, logs):
-        why = "nodes find the controllers only at the addresses in the metadata log, and without a quorum these cannot change"
+        why = "nodes find the controllers only at the addresses in the metadata log, and those addresses cannot change without a quorum"
         yield Refusal(f"{why} ({'; '.join(map(str, moves))})", plan_return(moves, has_lost_logs))
 
 
@@ -102,7 +102,7 @@ def advise_names(controllers: Iterable[Node]) -> Iterator[Problem]:
     """Yield a warning for each controller of a new cluster whose IP address was only meant for Ansible."""
     why = (
         "is not set, so the metadata log will record the IP address by which Ansible reaches this controller; if most controllers get "
-        "other addresses at once, the quorum is lost"
+        "new addresses at the same time, the quorum is lost"
     )
     fix = f"Set it to a DNS name before the first start, or to that address if it never changes ({PAGE})"
     for node in controllers:

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Find what is wrong with the additions to Prometheus, as far as that needs neither a host nor promtool."""
+"""Find the errors in the additions to Prometheus that can be detected without a host or promtool."""
 
 from __future__ import annotations
 
@@ -53,8 +53,8 @@ def find_faults(added: Additions, taken: Taken) -> Iterator[Fault]:
     for why, fix in _check_rules(added.rules):
         yield Fault(RULES, None, why, fix)
     if added.rules and (INLINE_FILE in taken.files or INLINE_GROUP in taken.groups):
-        why = f"prometheus_content_dir has a file {INLINE_FILE} or a group {INLINE_GROUP}, which these rules need"
-        yield Fault(RULES, None, why, "Rename it there")
+        why = f"these rules need the file name {INLINE_FILE} and the group name {INLINE_GROUP}, but prometheus_content_dir uses one"
+        yield Fault(RULES, None, why, "Rename that file or group in prometheus_content_dir")
     yield from _check_files(added, taken)
     yield from _check_jobs(added.jobs, taken)
     yield from _check_remote_write(added.remote_write)
@@ -122,7 +122,7 @@ def _find_wrong_form(file: RuleFile) -> str:
     if not isinstance(file.document, dict) or not isinstance(file.document.get("groups"), list):
         return "it has no list `groups`"
     if len(file.document) > 1:
-        return "it has other keys beside `groups`"
+        return "it has keys other than `groups`"
     for number, group in enumerate(file.document["groups"], 1):
         if not isinstance(group, dict) or not group.get("name") or not isinstance(group.get("rules") or [], list):
             return f"group {number} has no `name`, or its `rules` are not a list"

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Decide which dashboards Grafana gets, and what is wrong with those of the user."""
+"""Decide which dashboards Grafana gets, and find the errors in the user's dashboards."""
 
 from __future__ import annotations
 
@@ -70,13 +70,13 @@ def parse_dashboard(text: str) -> dict[str, Any]:
         raise BadValueError("not a dashboard, because it has no title", EXPORT_FIX)
     if not _is_resource(data) and not any(isinstance(content.get(key), list) for key in ("panels", "rows")):
         raise BadValueError(
-            "not a dashboard, because it has no panels", "Export it from Grafana with the model Classic"
+            "not a dashboard, because it has no panels", "Export it from Grafana with the Classic model"
         )
     return dict(data)
 
 
 def _is_resource(data: Any) -> bool:
-    """Return whether data is a dashboard in the form of Kubernetes, which is the only one for Grafana's schema v2."""
+    """Return whether data is a dashboard in Kubernetes resource format, the only format for Grafana's schema v2."""
     is_dashboard = isinstance(data, dict) and str(data.get("apiVersion")).startswith("dashboard.grafana.app/")
     return is_dashboard and all(isinstance(data.get(key), dict) for key in ("metadata", "spec"))
 
@@ -94,7 +94,7 @@ def select_dashboards(
     selection = Selection(taken=dict(RESERVED))
     for path, text in ours.items():
         selection.texts[posixpath.basename(path)] = text
-        # Only additions need their names, and most runs have none.
+        # These names are needed only to check added dashboards, and most runs add none.
         if added:
             selection.taken |= {(key, value.lower()): OF_COLLECTION for key, value in _identify(path, json.loads(text))}
     for path, text in replacing.items():
@@ -129,9 +129,9 @@ def _add_file(selection: Selection, path: str, text: str, sources: Sequence[Sour
     for key, value in _identify(path, board):
         if key == "uid" and not UID.fullmatch(value):
             faults.append((f"Grafana does not accept its uid {value}", UID_FIX))
-        # With a uid or a title twice, Grafana stops updating every dashboard of the folder.
+        # If a uid or a title occurs twice, Grafana stops updating every dashboard of the folder.
         if owner := selection.taken.get((key, value.lower())):
-            faults.append((f"its {key} {value} is also that of {owner}", f"Give it another {key}"))
+            faults.append((f"its {key} {value} is already used by {owner}", f"Give it another {key}"))
         selection.taken[key, value.lower()] = path
     return faults
 

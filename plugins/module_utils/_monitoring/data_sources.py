@@ -28,7 +28,7 @@ LOGS = Source("Kafka logs", "kraftops-logs", "elasticsearch")
 OURS = (PROMETHEUS, ALERTMANAGER, LOGS)
 UID = re.compile(r"[A-Za-z0-9_-]{1,40}")
 UID_FIX = "Use up to 40 letters, digits, hyphens and underscores"
-# Older files have them beside the name, where Grafana ignores them.
+# Older provisioning files have these keys at the top level of an entry, where Grafana ignores them.
 PASSWORDS = ("password", "basicAuthPassword")
 TEXTS = ("name", "type", "uid", "url", "access", "user", "database", "basicAuthUser", "orgName")
 SWITCHES = ("basicAuth", "withCredentials", "isDefault", "editable")
@@ -58,7 +58,7 @@ def find_faults(entries: Sequence[Entry]) -> Iterator[tuple[str, Fault]]:
         for key, value in claims + [("isDefault", "true")] * (not faults and _is_default(given)):
             claim = (_find_organization(given), key, value)
             if claim in taken:
-                fix = "Keep it for one of them" if key == "isDefault" else f"Use another {key}"
+                fix = "Make only one of them the default" if key == "isDefault" else f"Use another {key}"
                 yield label, (f"{taken[claim]} has {key}: {value} too", fix)
             taken.setdefault(claim, f"entry {position}")
 
@@ -68,7 +68,7 @@ def _check_entry(entry: Entry) -> Iterator[Fault]:
     for key in (key for key in ("name", "type") if key not in given):
         yield f"{key} is missing", "Write it as {name: Loki, type: loki, url: 'http://loki:3100'}"
     # A key without a value may be the rest of a password that YAML has cut at a comma.
-    unknown = [str(key) if entry[key] is not None else "one without a value" for key in entry if key not in KEYS]
+    unknown = [str(key) if entry[key] is not None else "a key without a value" for key in entry if key not in KEYS]
     if unknown:
         yield f"unknown key: {', '.join(unknown)}", f"Valid keys are {', '.join(KEYS)}"
     for key, value in given.items():
@@ -152,7 +152,7 @@ def write_source(entry: Entry) -> str:
     # Grafana remembers this for the data source, and deletes it when no file names it any more.
     lines.append("prune: true")
     if "uid" in given:
-        # Grafana cannot change the uid of a data source that it has, and may then refuse to start.
+        # Grafana cannot change the uid of an existing data source, and may then refuse to start.
         identity = {key: given[key] for key in ("name", "orgId", "orgName") if key in given}
         lines.append(f"deleteDatasources: {_write_value([identity])}")
     return "\n".join([*lines, f"datasources: {_write_value([given])}", ""])

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Brokers that would no longer find the quorum.
 
-A node without a vote looks for a new active controller only among the bootstrap servers that its process was started with (KIP-853).
+A node that is not a voter looks for a new active controller only among the bootstrap servers that its process was started with (KIP-853).
 Adding a controller restarts no broker, so the last of those servers must not leave or move before the broker has restarted.
 """
 
@@ -31,7 +31,7 @@ def knows_none(properties: Mapping[str, str], addresses: Iterable[str]) -> bool:
 
 
 def find_stranded(nodes: Iterable[Node], results: RunResults, addresses: list[str]) -> list[str]:
-    """Return the running brokers without a vote that know none of the controllers at these addresses, also outside the limit."""
+    """Return the running broker-only nodes, including those outside the limit, that have none of these addresses as a bootstrap server."""
     reports = find_reports(gather_answers(results)[0])
     running = (node.name for node in nodes if not node.is_controller and reports.get(node.name, {}).get("kafka_active"))
     return [host for host in running if knows_none(reports[host].get("network") or {}, addresses)]

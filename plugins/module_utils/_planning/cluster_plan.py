@@ -62,7 +62,7 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
     roles = plan_roles(model, state, results, options)
     plan = plan_changes(replace(state, obstacles=obstacles), [desired], options, roles)
     phase = plan.phases[0]
-    ours = state.managed - (CLEARS_ELR if state.elr else frozenset())  # Kafka itself manages that one then
+    ours = state.managed - (CLEARS_ELR if state.elr else frozenset())  # with ELR, Kafka manages that key itself
     keys = {node.host: find_dynamic_keys(node, ours, phase.operations) for node in state.nodes}
     noted = {host: found["state"]["disk"]["dynamic_keys"] for host, found in facts.items()}
     declared = {head_of(key) for properties in desired.values() for key in properties}
@@ -76,7 +76,7 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
     if not options.settle:
         lines += describe_joining(model, name, results) + describe_moved(model, name, results)
         lines += [] if plan.refused or not options.set_up else describe_held(model, name, results)
-    # That nothing differs is only true if no component does.
+    # The line "no differences" is true only if no component differs either.
     own = plain["lines"] if plan.differs or not lines else []
     return {
         "plan": {
@@ -150,8 +150,8 @@ def _format_served(state: ClusterState, options: Options) -> list[str]:
         return []
     since = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime(min(served.values())))
     return [
-        f"{state.name}: continuing the {options.resume} that was requested at {since}; done since then: {', '.join(served)}. "
-        "Once it is complete, the next request includes them again."
+        f"{state.name}: continuing the {options.resume} that was requested at {since}; nodes already done: {', '.join(served)}. "
+        "Once it is complete, a new request will include these nodes again."
     ]
 
 
@@ -161,4 +161,4 @@ def _format_reach(plan: ChangePlan, state: ClusterState) -> list[str]:
     if not state.elsewhere or not wide:
         return []
     hosts = ", ".join(node.host for node in state.elsewhere)
-    return [f"{state.name}: the cluster-wide values also apply to {hosts}, not checked in this run."]
+    return [f"{state.name}: the cluster-wide values also apply to {hosts}, which this run did not check."]

@@ -25,7 +25,7 @@ TOGETHER = "the quorum would be lost if several controllers changed their addres
 
 
 def find_moved(model: Model, name: str, results: RunResults) -> dict[str, str]:
-    """Return the recorded address of each controller of this run that has another one in the inventory, as `host:port`.
+    """Return the recorded address of each controller of this run whose address in the inventory differs, as `host:port`.
 
     A static quorum records none.
     """
@@ -51,7 +51,7 @@ def _read_recorded(cluster: Cluster, results: RunResults) -> dict[int, Listeners
 
 
 def list_recorded(cluster: Cluster, results: RunResults, without: int = -1) -> list[str]:
-    """Return the hosts at which the metadata log has the voters, or all but one of them."""
+    """Return the hosts that the metadata log records for the voters, except for the voter `without`."""
     recorded = _read_recorded(cluster, results)
     return [host for voter, places in recorded.items() if voter != without for host, _port in places.values()]
 
@@ -76,7 +76,7 @@ def _check_brokers(model: Model, host: str, place: str, results: RunResults) -> 
     node = model.nodes[host]
     others = list_recorded(model.clusters[node.cluster], results, without=node.node_id)
     if others and (brokers := find_stranded(model.nodes_of(node.cluster), results, [node.address, *others])):
-        why = f"the running Kafka of {shorten_names(brokers)} knows no other controller, and would not find the quorum"
+        why = f"Kafka on {shorten_names(brokers)} was started with no other controller's address, and would not find the quorum"
         step = advise_restart(brokers)
         yield Difference(
             host, "kafka_address", place, node.address, FORBIDDEN, why, refused=True, step=step, later=(THEN_AGAIN,)
@@ -88,17 +88,17 @@ def plan_first_move(model: Model, name: str, moved: dict[str, str], results: Run
     first, *others = sorted(moved, key=lambda host: not _has_arrived(model, host, results))
     if not model.clusters[name].secured:
         return NextStep(
-            f"Move {first} alone. Afterwards, do the same for {', then '.join(others)}", "site", limit=first
+            f"Move only {first} now. Afterwards, do the same for {', then '.join(others)}", "site", limit=first
         )
-    # The gate dials the others at the addresses of the inventory, which their certificates do not have yet.
+    # The gate connects to the other controllers at their inventory addresses, which their certificates do not contain yet.
     back = ", ".join(f"kafka_address: {Endpoint.parse(moved[host]).host} for {host}" for host in others)
     return NextStep(
-        f"In the inventory, set {back} again, and change one of them in each later run. Then move {first}", "site"
+        f"In the inventory, restore {back}, so that only {first} moves now. Then change one address per run", "site"
     )
 
 
 def find_arrived(model: Model, name: str, results: RunResults) -> list[str]:
-    """Return those that serve at their new addresses by now, because this run or an earlier one has restarted them."""
+    """Return the controllers that already serve at their new addresses, because this run or an earlier one has restarted them."""
 
     def was_restarted(host: str) -> bool:
         found = results[host]

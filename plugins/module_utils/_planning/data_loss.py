@@ -20,13 +20,13 @@ _FOLLOWS = {"log.local.retention.ms": "log.retention.ms", "log.local.retention.b
 _FOLLOW, _FOREVER = -2, -1
 _POLICIES = {
     "delete": "compacted topics would start to delete messages by age and size",
-    "compact": "only the last message of each key would be kept, and messages without a key rejected",
+    "compact": "only the last message of each key would be kept, and messages without a key would be rejected",
 }
 
 
 @dataclass(frozen=True)
 class Beyond:
-    """The bytes on brokers' disks beyond a new limit, out of how many; topics with their own limit; hosts not counted."""
+    """The bytes on the brokers' disks that exceed a new limit, the total bytes, the topics with their own limit, and uncounted hosts."""
 
     bytes: int
     of: int
@@ -34,7 +34,7 @@ class Beyond:
     silent: tuple[str, ...] = ()
 
     def words(self, key: str) -> str:
-        """Return it as text. Times are those of files, sizes are exact."""
+        """Return it as text. A time limit is estimated from file times; a size limit is exact."""
         what, about = ("older than that, by file time", "about ") if key in _TIMES else ("over that limit", "")
         lost = f"{about}{format_limit(self.bytes)}" if self.bytes else "none"
         loss = f"{what}: {lost} of the {format_limit(self.of)} in log segments (all replicas)"
@@ -94,9 +94,12 @@ def describe_danger(key: str, old: Values, new: Values, beyond: Optional[Beyond]
         before, after = whole_number(old.get(key)), whole_number(new.get(key))
         if before is None or after is None or after >= before:
             return ""
-        return f"acknowledged messages would be guaranteed on {after} instead of {before} replicas, so losing {after} can lose them"
+        return (
+            f"acknowledged messages would be guaranteed on {after} instead of {before} replicas, "
+            f"so losing {after} of the replicas can lose those messages"
+        )
     if key == "unclean.leader.election.enable" and new.get(key) == "true" and old.get(key) == "false":
-        return "a replica that lacks acknowledged messages could become leader, and they would be lost"
+        return "a replica that lacks acknowledged messages could become leader, and those messages would be lost"
     return _describe_policy(old.get(key), new.get(key)) if key == "log.cleanup.policy" else ""
 
 

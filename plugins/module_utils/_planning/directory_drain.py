@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Decide where the replicas of a broker go when data directories leave its list, and what remains of its cordon (KIP-1066)."""
+"""Decide where a broker's replicas go when data directories are removed from kafka_log_dirs, and what remains of its cordon (KIP-1066)."""
 
 from __future__ import annotations
 
@@ -85,7 +85,7 @@ def trim_cordon(configs: Configs, leaving: Collection[str] = ()) -> Optional[str
 
 
 def list_cordoned(configs: Configs) -> list[str]:
-    """Return the cordon that is in force once it names no unknown directory. Without a dynamic one, that of the file counts."""
+    """Return the cordon that is in force once it names no unknown directory. Without a dynamic cordon, the file's value applies."""
     synonyms = configs[CORDON]["synonyms"] if CORDON in configs else []
     others = (synonym["value"] for synonym in synonyms if synonym["source"] != ON_BROKER)
     own = trim_cordon(configs)
@@ -95,7 +95,7 @@ def list_cordoned(configs: Configs) -> list[str]:
 def find_shifts(stored: Sequence[Stored], leaving: Collection[str]) -> list[Shift]:
     """Return the replicas in those directories or on their way into them, largest first; only running moves have a target.
 
-    An unfinished copy whose original is on a failed disk is no replica: Kafka can neither serve nor move it.
+    An unfinished copy whose original is on a failed disk is not a replica: Kafka can neither serve nor move it.
     """
     coming = {name: (directory.path, size) for directory in stored for name, size in directory.coming.items()}
     shifts = []
@@ -112,7 +112,7 @@ def find_shifts(stored: Sequence[Stored], leaving: Collection[str]) -> list[Shif
 def plan_drain(
     stored: Sequence[Stored], leaving: Collection[str], cordoned: Collection[str], devices: Mapping[str, str]
 ) -> Drain:
-    """Give each replica the directory with the most room, or refuse. Directories on one of the `devices` share their room."""
+    """Give each replica the directory with the most room, or refuse. Directories on the same device share its free space."""
     healthy = sorted(directory.path for directory in stored if directory.path in leaving)
     staying = [directory for directory in stored if directory.path not in leaving]
     closed = [directory.path for directory in staying if EVERY_DIRECTORY in cordoned or directory.path in cordoned]
@@ -126,7 +126,7 @@ def plan_drain(
         room[device[directory.path]] = max(room[device[directory.path]] - promised, 0)
 
     shifts = find_shifts(stored, leaving)
-    # A replica that is sent to the directory that has it stays there.
+    # Moving a replica to the directory that already holds it keeps it there.
     shifts = [shift._replace(target=shift.source) if shift.source in device else shift for shift in shifts]
     homeless, before = [shift for shift in shifts if not shift.target], sum(room.values())
     for index, shift in enumerate(shifts):
@@ -150,13 +150,13 @@ def _refuse(homeless: list[Shift], first: Shift, targets: list[str], room: float
     sources = ", ".join(sorted({shift.source for shift in homeless}))
     reason = f"{count_things(len(homeless), 'replica')} with {format_size(needed)} must leave {sources}, but "
     if not targets:
-        reason += "the broker has no other healthy data directory that takes replicas"
+        reason += "the broker has no other healthy data directory that accepts replicas"
     else:
         reason += f"there is room for {format_size(room)} in {', '.join(targets)}, because {FREE_SHARE:.0%} of a disk must stay free"
         if needed <= room:
-            reason += f", and no single directory has enough left for {first.label} with {format_size(first.bytes)}"
+            reason += f", and no single directory has enough room for {first.label} with {format_size(first.bytes)}"
     ways = [f"take {', '.join(closed)} out of {CORDON}"] if closed else []
     ways += ["free some space"] if targets else []
-    ways += ["add a directory to kafka_log_dirs and keep the old ones in it for one run"]
+    ways += ["add a directory to kafka_log_dirs and keep the old ones listed for one run"]
     text = f"{', or '.join(ways)}, or move the replicas to other brokers with balance.yml and kafka_balance_drain"
     return Refusal(reason, NextStep(text[0].upper() + text[1:], AGAIN))

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which features of a cluster can be finalized after an upgrade, what each means, and what is in the way."""
+"""Which features of a cluster can be finalized after an upgrade, what each means, and what prevents finalizing."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ LOWERED = "can be lowered again (kafka-features downgrade)"
 # What a feature is for, and whether its level can be lowered.
 MEANINGS = {
     KRAFT: (
-        "a dynamic quorum: controllers can be added, replaced and removed, and the cluster can get TLS",
-        "no way back",
+        "a dynamic quorum: controllers can be added, replaced and removed, and the cluster can switch to TLS",
+        "cannot be undone",
     ),
-    METADATA: ("the format of the metadata log, which older versions cannot read", "no way back"),
-    "transaction.version": ("a new producer epoch for each transaction, against hanging ones (KIP-890)", LOWERED),
+    METADATA: ("the format of the metadata log, which older versions cannot read", "cannot be undone"),
+    "transaction.version": ("a new producer epoch per transaction, to prevent hanging ones (KIP-890)", LOWERED),
     "group.version": ("the new protocol of consumer groups (KIP-848)", LOWERED),
     ELR: ("leaders that hold all acknowledged data, even if the whole ISR is lost (KIP-966)", LOWERED),
     "share.version": ("share groups (KIP-932)", LOWERED),
@@ -43,7 +43,7 @@ class FeaturePlan:
     problems: list[str]
     lines: list[str]
     steps: list[NextStep]
-    """The ways out of the problems; without problems, those for the case that Kafka refuses."""
+    """The next steps for the problems; if there are no problems, the steps to take if Kafka refuses a level."""
 
     def as_dict(self) -> dict[str, Any]:
         """Return it as plain data."""
@@ -56,7 +56,7 @@ class FeaturePlan:
 
 
 def plan_features(model: Model, name: str, results: RunResults, release: str) -> FeaturePlan:
-    """Plan one cluster; `release` is what the operator typed to confirm, such as 4.4 or kraft.version, empty to only look."""
+    """Plan one cluster; `release` is what the operator typed to confirm, such as 4.4 or kraft.version, or empty for a preview."""
     cluster = model.clusters[name]
     found = next((result.features for result in results.values() if "registered" in result.features), {})
     present = found.get("finalized", {})
@@ -82,12 +82,12 @@ def plan_features(model: Model, name: str, results: RunResults, release: str) ->
 
 
 def _describe_step(feature: str, now: int, then: int) -> str:
-    meaning, way_back = MEANINGS[feature]
-    return f"{feature}: {now} → {then}: {meaning}; {way_back}."
+    meaning, rollback = MEANINGS[feature]
+    return f"{feature}: {now} → {then}: {meaning}; {rollback}."
 
 
 def _describe_quorum(cluster: Cluster, present: Mapping[str, int], release: str) -> Iterator[str]:
-    """Yield what to do about a static quorum. Making it dynamic is no part of a release, so it is confirmed on its own."""
+    """Yield what to do about a static quorum. Making it dynamic is not part of a release, so it needs its own confirmation."""
     if release != KRAFT and not present.get(KRAFT) and minor_of(cluster.version) >= DYNAMIC_SINCE:
         yield f"{_describe_step(KRAFT, 0, 1)} To finalize it, type kafka_finalize={KRAFT}."
     elif cluster.quorum_voters and (release == KRAFT or present.get(KRAFT)):
@@ -110,7 +110,7 @@ def _find_other_versions(cluster: Cluster, results: RunResults) -> Iterator[Refu
     for version, hosts in others.items():
         skipped = [f"{host} ({left_alone[host]})" for host in hosts if host in left_alone]
         first = (
-            f". It skips {shorten_names(skipped)}: end that, or delete the host from the inventory" if skipped else ""
+            f". It skips {shorten_names(skipped)}: fix that, or delete the host from the inventory" if skipped else ""
         )
         yield Refusal(
             f"still on {version}, not {cluster.version}: {shorten_names(hosts)}. Run upgrade.yml first.",
@@ -140,7 +140,7 @@ def _check_elr(levels: Mapping[str, int], found: Mapping[str, Any]) -> Iterator[
     if ELR in levels and (len(values) != 1 or "" in values):
         listed = ", ".join(f"{value or 'none'} on {node}" for node, value in found["min_insync_replicas"].items())
         yield Refusal(
-            f"{ELR} makes min.insync.replicas of the active controller the value of the whole cluster, and the controllers differ "
+            f"{ELR} applies the active controller's min.insync.replicas to the whole cluster, but the controllers have different values "
             f"({listed or 'none answered'}). Run site.yml first.",
             NextStep("Declare the same min.insync.replicas for all controllers, and apply it", "site"),
         )
@@ -158,7 +158,7 @@ def _advise_strangers(model: Model, cluster: Cluster, found: Mapping[str, Any]) 
                 "If Kafka names a controller that is gone, register it once more, as docs/kafka_upgrade.md describes"
             )
         )
-    return [*steps, NextStep("Remove the cause that Kafka names above, then run again", AGAIN)]
+    return [*steps, NextStep("Fix the cause that Kafka reports above, then run again", AGAIN)]
 
 
 def _list_strangers(model: Model, cluster: Cluster, found: Mapping[str, Any]) -> Iterator[str]:

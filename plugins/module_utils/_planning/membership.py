@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Which nodes join a running cluster, and whether one may start with the disks that it has."""
+"""Which nodes join a running cluster, and whether a node may start with its current disks."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from .difference import FORBIDDEN, Difference
 def find_joining(model: Model, results: RunResults) -> list[str]:
     """Return the controllers among these hosts that are not voters of their running cluster, with the disk that they have now."""
     found = []
-    # The controllers of a static quorum are a list in every file, and none can join.
+    # A static quorum lists its controllers in every node's file, so no controller can join it.
     for cluster in (cluster for cluster in model.clusters.values() if not cluster.quorum_voters):
         voters = find_health(results, cluster.nodes).get("summary", {}).get("quorum", {}).get("voters", [])
         known = {(voter["node_id"], parse_directory(voter["directory_id"])) for voter in voters}
@@ -47,11 +47,11 @@ def find_verdict(model: Model, name: str, results: RunResults) -> dict[str, Any]
 def describe_held(model: Model, name: str, results: RunResults) -> list[str]:
     """Return a line for each broker that has to wait for others."""
     held = find_verdict(model, name, results).get("held", ())
-    return [f"{host}: is held back at first, and starts when no partition would lose messages by that" for host in held]
+    return [f"{host}: is held back until it can start without any partition losing messages" for host in held]
 
 
 def find_unsafe_starts(model: Model, name: str, results: RunResults) -> Iterator[Difference]:
-    """Yield what the guard has against the nodes that would start."""
+    """Yield the guard's objections to the nodes that would start."""
     refusals = [
         Refusal(item["reason"], NextStep(**item["step"]))
         for item in find_verdict(model, name, results).get("refusals", ())
@@ -61,7 +61,7 @@ def find_unsafe_starts(model: Model, name: str, results: RunResults) -> Iterator
 
 
 def _find_empty_voters(model: Model, name: str, results: RunResults) -> Iterator[Refusal]:
-    """Without the guard's answer, controllers must not start empty."""
+    """Yield the guard's refusals. Without its answer, no controller may start with an empty metadata log."""
     question = find_decision(results, "preflight").get("guard", {}).get(name)
     answers = (results[host].guard for host in model.clusters[name].nodes if host in results)
     answer = next((answer for answer in answers if "refusals" in answer), None)

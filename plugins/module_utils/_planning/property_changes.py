@@ -105,7 +105,7 @@ def _not_running(prop: Property) -> Lines:
 
 
 def _silent(prop: Property) -> Lines:
-    """Compare a process that does not answer by its loaded value."""
+    """Compare the loaded value, because the process does not answer."""
     if prop.loaded == prop.desired:
         return []
     wide = prop.scope == CLUSTER and prop.key not in prop.cluster.divergent
@@ -200,16 +200,16 @@ def find_unmanaged(node: NodeState, cluster: Cluster) -> Lines:
 
 
 def _find_stale_cordon(prop: Property, value: str) -> Optional[Difference]:
-    """Return the removal of directories from the cordon: now for those that the broker does not have, at its turn for those that leave."""
+    """Return the removal of directories from the cordon: unknown directories go now, and those being removed go at the broker's turn."""
     known = {EVERY_DIRECTORY, *split_items(prop.node.before.get("log.dirs"))}
     kept = [path for path in split_items(value) if path in known]
     if kept == split_items(value) or "log.dirs" not in prop.node.before:
         staying = [path for path in kept if path not in prop.node.disks.leaving]
         line = Difference(
-            prop.node.host, CORDON, value, ",".join(staying) or ABSENT, NONE, "ends when the directory is empty"
+            prop.node.host, CORDON, value, ",".join(staying) or ABSENT, NONE, "lifted once the directory is empty"
         )
         return line if staying != kept else None
-    reason = "names a directory that the broker does not have, so Kafka applies none of its dynamic values"
+    reason = "names a directory that the broker does not have, so Kafka applies none of this broker's dynamic values"
     operation = Operation(BROKER, prop.node.roll_node.node_id, CORDON, ",".join(kept) or None)
     return Difference(
         prop.node.host,

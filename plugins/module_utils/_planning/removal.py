@@ -26,7 +26,7 @@ WIDEN = NextStep("Run again with the whole cluster", AGAIN, limit=NO_LIMIT)
 
 @dataclass(frozen=True)
 class Leaving:
-    """A node that leaves. `host` is empty if it is in no inventory any more."""
+    """A node that leaves. `host` is empty if the node is no longer in the inventory."""
 
     name: str
     node_id: int
@@ -49,7 +49,7 @@ class Removal:
     nodes: tuple[Leaving, ...] = ()
     refusals: list[Refusal] = field(default_factory=list)
     through: str = ""
-    """A host that stays, from which the others are removed."""
+    """The remaining host that carries out the removal."""
     can_cordon: bool = False
     """Whether Kafka can be told to place no new replicas on a broker."""
     last_steps: tuple[NextStep, ...] = ()
@@ -77,8 +77,8 @@ class Removal:
             "lines": [_describe(self.cluster, node) for node in self.nodes] if not self.problems else [],
             "after": self._describe_rest(),
             "undone": [
-                f"{node.host} did not answer, so Kafka is not disabled there, and would join again with its next start. If the host is "
-                "gone for good, delete it from the inventory. Otherwise, make it reachable and run again."
+                f"{node.host} did not answer, so Kafka is not disabled there, and would rejoin the cluster at its next start. "
+                "If the host is gone for good, delete it from the inventory. Otherwise, make it reachable and run again."
                 for node in self.nodes
                 if node.host and not node.takes_part
             ],
@@ -88,7 +88,7 @@ class Removal:
         }
 
     def _cordon(self, operation: str) -> list[dict[str, Any]]:
-        """Return the operations for kafka_configs that begin or end it."""
+        """Return the operations for kafka_configs that set or lift the cordon."""
         brokers = [node.node_id for node in self.nodes if node.is_broker and node.host and node.is_running]
         common = {"scope": "broker", "key": CORDON, "operation": operation}
         return [{**common, "id": node_id, **({"value": "*"} if operation == "set" else {})} for node_id in brokers]
@@ -98,7 +98,7 @@ class Removal:
         hosts = [node.host for node in self.nodes if node.host]
         names = ", ".join(node.name for node in self.nodes)
         then = (
-            f" Now delete {', '.join(hosts)} from the inventory and run site.yml, which ends the monitoring."
+            f" Now delete {', '.join(hosts)} from the inventory and run site.yml, which stops monitoring the removed nodes."
             if hosts
             else ""
         )
@@ -113,14 +113,14 @@ def _describe(cluster: str, node: Leaving) -> str:
 
 
 def plan_removal(model: Model, results: RunResults, names: Sequence[str]) -> Removal:
-    """Plan the removal of nodes, given by inventory name or, for those in no inventory, by id."""
+    """Plan the removal of nodes, given by inventory name or, if they are not in the inventory, by id."""
     if not names:
         why = "kafka_remove: empty. Name the nodes to remove: -e kafka_remove=<host>, or their ids"
         return Removal(refusals=[Refusal(why, RENAME)])
     places = {name: _find_clusters(model, results, name) for name in names}
     unknown = [name for name, clusters in places.items() if not clusters]
     if unknown:
-        why = "neither a host of group kafka nor the id of a node that a cluster knows"
+        why = "neither a host in the group kafka nor the id of a node in any cluster"
         return Removal(refusals=[Refusal(f"kafka_remove = {name}: {why}", RENAME) for name in unknown])
     clusters = sorted({cluster for found in places.values() for cluster in found})
     if len(clusters) > 1:
@@ -130,7 +130,7 @@ def plan_removal(model: Model, results: RunResults, names: Sequence[str]) -> Rem
     health = find_health(results, cluster.nodes)
     summary = health.get("summary", {})
     if not summary:
-        why = "no broker answered, so it is unknown what the cluster can spare"
+        why = "no broker answered, so it is unknown which nodes can be removed safely"
         # The preflight reads no node of a cluster that the limit leaves out.
         is_read = set(cluster.nodes) & {*results, *preflight.get("nodes", {})}
         step = DIAGNOSE if is_read else NextStep(WIDEN.text, AGAIN, limit=",".join(cluster.nodes))
@@ -145,7 +145,7 @@ def plan_removal(model: Model, results: RunResults, names: Sequence[str]) -> Rem
         *_check_voters(summary, nodes, cluster),
     ]
     if not through:
-        why = "no node that stays takes part in this run, so nothing can be moved there. Run again without --limit"
+        why = "none of the remaining nodes is part of this run, so nothing can be moved to them. Run again without --limit"
         problems.append(Refusal(f"{cluster.name}: {why}", WIDEN))
     can_cordon = health.get("features", {}).get(METADATA, 0) >= CORDON_LEVEL
     stranded = list(_check_bootstrap(model.nodes_of(cluster.name), results, summary, nodes))
@@ -200,18 +200,18 @@ def _find_node(model: Model, cluster: str, summary: Mapping[str, Any], name: str
 
 
 def _check_hosts(preflight: Mapping[str, Any], nodes: Iterable[Leaving]) -> Iterator[Refusal]:
-    """Yield the nodes that would keep running. One whose host is down, or in no inventory, can still be taken out of the cluster."""
+    """Yield the nodes that would keep running. A stopped node can be removed even if its host is down or not in the inventory."""
     for node in (node for node in nodes if not node.takes_part):
         step = NextStep("Do what the lines above say, then run again", AGAIN)
         if node.host in preflight.get("left_alone", {}):
-            why = f"it is skipped ({preflight['left_alone'][node.host]}), so Kafka cannot be disabled there. End that, and run again"
+            why = f"it is skipped ({preflight['left_alone'][node.host]}), so Kafka cannot be disabled there. Fix that, and run again"
         elif node.host in preflight.get("nodes", {}):
             why = "it is outside the limit of this run, so Kafka cannot be stopped there. Add it to --limit"
             step = WIDEN
         elif node.is_running and node.host:
             why = "Kafka runs there, but the host did not answer. Make it reachable, or switch it off, and run again"
         elif node.is_running and node.is_broker:
-            why = "it runs, and is in no inventory. Add its host to the inventory, or stop Kafka there, and run again"
+            why = "it is running, but is not in the inventory. Add its host to the inventory, or stop Kafka there, and run again"
         else:
             continue
         yield Refusal(f"{node.name} cannot be removed: {why}", step)
@@ -231,9 +231,12 @@ def _check_brokers(summary: Mapping[str, Any], nodes: Iterable[Leaving], names: 
         )
     elif needed and any(node.has_replicas for node in leaving.values()):
         down = shorten_names(names.get(node_id, f"node {node_id}") for node_id in sorted(needed))
-        why = f"{listed} cannot be removed: no replica moves while Kafka is down on {down}. Start it there, or remove that node too"
+        why = (
+            f"{listed} cannot be removed: replicas cannot be moved while Kafka is down on {down}. "
+            "Start Kafka there, or remove that node too"
+        )
         strangers = ",".join(str(node_id) for node_id in sorted(needed - names.keys()))
-        step = NextStep("If the brokers that are in no inventory are gone for good", AGAIN, {"kafka_remove": strangers})
+        step = NextStep("If the brokers not in the inventory are gone for good", AGAIN, {"kafka_remove": strangers})
         yield Refusal(why, step if strangers else advise_start(names[node_id] for node_id in sorted(needed)))
 
 
@@ -265,5 +268,5 @@ def _check_bootstrap(
     staying = [node for node in members if node.node_id not in leaving]
     addresses = [node.address for node in staying if node.is_controller and node.node_id in voters]
     if names and (hosts := find_stranded(staying, results, addresses)):
-        why = f"the running Kafka of {shorten_names(hosts)} knows none of the controllers that stay, and would not find the quorum"
+        why = f"Kafka on {shorten_names(hosts)} was started without the address of any remaining controller, and would not find the quorum"
         yield Refusal(f"{names} cannot be removed: {why}", advise_restart(hosts))

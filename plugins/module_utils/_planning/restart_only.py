@@ -18,20 +18,20 @@ from .upgrade import compare_versions
 IDENTITY = {
     "node.id": "a node's id cannot change: with another id it would be a new node on this node's disks",
     "broker.id": "a node's id cannot change: with another id it would be a new node on this node's disks",
-    STATIC: "a static quorum cannot change its controllers while it runs: some nodes would follow the old ones, others the new ones",
+    STATIC: "a static quorum cannot change its controllers while it runs: some nodes would follow the old controllers, others the new",
 }
 # roles.py decides about a change of the roles themselves.
 ROLES = "process.roles"
 DIRECTORIES, METADATA = ("log.dirs", "log.dir"), "metadata.log.dir"
-# Adding a controller restarts no node: one of those that a node knows tells it the active one (KIP-853). See bootstrap_servers.py.
+# Adding a controller restarts no node: any controller that a node knows tells it the active one (KIP-853). See bootstrap_servers.py.
 BOOTSTRAP = DYNAMIC
 # Reloaded while Kafka runs (log4j2's monitorInterval, the agent's hot reload), so they never need a restart.
 # The digest of 3.9's log4j.properties excludes its levels, which are set through the API.
 READ_WHILE_RUNNING = ("log4j2.yaml", "jmx_exporter.yml", "log levels")
-TAKE_OVER_FIRST = "take the node over with the directories that it has, and change them afterwards"
+TAKE_OVER_FIRST = "take the node over with its current directories, and change them afterwards"
 SHOWN_DIGEST, SHOWN_LINES = 12, 4
 # Even if its listeners have reloaded the file (KAFKA-20025).
-NEW_CERTIFICATE = "restart pending (certificate): the node reaches the controllers with the one it was started with"
+NEW_CERTIFICATE = "restart pending (certificate): the node still connects to the controllers with the certificate that it was started with"
 
 
 def fixed_changes(node: NodeState, cluster: Cluster) -> list[Difference]:
@@ -115,8 +115,8 @@ def _metadata_directory(node: NodeState) -> list[Difference]:
                 node.host, METADATA, old, new, RESTART, "the metadata log moves there while Kafka is stopped", RESTART
             )
         ]
-    reason = "the metadata log can only be moved between two directories of its own, and the new one must be empty"
-    # The same change of all controllers gives each this step, and a small quorum has no other copy.
+    reason = "the metadata log can only be moved between directories that hold no partitions, and the new directory must be empty"
+    # If the directory changes on all controllers, each gets this advice, and a small quorum may have no other copy of the log.
     caution = (
         ""
         if node.role == "broker"
@@ -131,7 +131,7 @@ def _metadata_directory(node: NodeState) -> list[Difference]:
 
 
 def _directories(node: NodeState) -> list[Difference]:
-    """Return a change of the data directories. Whether the cluster can spare the copies in a failed one is for the guard to say."""
+    """Return a change of the data directories. The guard decides whether the cluster can spare the replicas in a failed directory."""
     key = next((directory for directory in DIRECTORIES if directory in node.desired), DIRECTORIES[0])
     old, new = _before(node, key), stated_value(key, node.desired)
     if old is None or new is None or _items(old) == _items(new):
@@ -145,8 +145,8 @@ def _directories(node: NodeState) -> list[Difference]:
         return [_refused(node, key, old, new, TAKE_OVER_FIRST)]
     reasons = [f"{', '.join(added)} is formatted before the restart"] if added else []
     reasons += [_describe_dropped(node, path) for path in dropped]
-    reasons += ["that takes two restarts"] if node.disks.kept_meanwhile else []
-    reason = "it follows the metadata directory" if node.role == "controller" else "; ".join(reasons)
+    reasons += ["this change takes two restarts"] if node.disks.kept_meanwhile else []
+    reason = "a controller uses its metadata directory" if node.role == "controller" else "; ".join(reasons)
     return [Difference(node.host, key, old, new, RESTART, reason, RESTART)]
 
 
@@ -155,7 +155,7 @@ def _describe_dropped(node: NodeState, path: str) -> str:
     if count is None:
         return f"{path} is {'not in use' if node.running else 'left behind'}, and the broker copies what it lacks from the other brokers"
     return (
-        f"{path} leaves after its {count_things(count, 'replica')} moved to the other directories"
+        f"{path} is removed after moving its {count_things(count, 'replica')} to the other directories"
         if count
         else f"{path} holds no replicas"
     )

@@ -11,11 +11,11 @@ from .._model.results import RunResults, find_decision
 from .._preflight.answers import find_reports, gather_answers
 from .._run.change_report import read_result
 
-REPAIR = NextStep("Remove the causes that are named above, then run again", AGAIN)
+REPAIR = NextStep("Fix the problems that are named above, then run again", AGAIN)
 
 
 def find_stopped(results: RunResults, hosts: Collection[str]) -> list[str]:
-    """Return those of the hosts, in the run or not, where Kafka is stopped and site.yml would start it."""
+    """Return the hosts, in the run or not, where Kafka is stopped and site.yml would start it."""
     left_alone = find_decision(results, "preflight").get("left_alone", {})
     reports = find_reports(gather_answers(results)[0])
     stopped = [host for host in hosts if host in reports and not reports[host]["kafka_active"]]
@@ -27,13 +27,13 @@ def advise_pause(host: str) -> NextStep:
     text = (
         f"Stop Kafka on {host} (sudo systemctl stop kafka). Repair its failed directories, or take them out of kafka_log_dirs. Another "
         "broker has a failed directory too, so the gate will not open by itself. The partitions that are named above accept no "
-        f"acks=all writes until {host} is back. Then let a run start it"
+        f"acks=all writes until {host} is back. Then start it with site.yml"
     )
     return NextStep(text, "site", limit=NO_LIMIT, instead=True)
 
 
 def advise_turn(results: RunResults, cluster: Collection[str]) -> list[NextStep]:
-    """Return how a rolling restart goes on after a turn has failed. `cluster` are the hosts of that cluster."""
+    """Return the steps that resume a rolling restart after a failed turn. `cluster` are the hosts of that cluster."""
     answers = (
         answer for host in cluster if host in results for answer in (results[host].drained, results[host].starts)
     )
@@ -46,7 +46,7 @@ def advise_turn(results: RunResults, cluster: Collection[str]) -> list[NextStep]
 
 
 def advise_rest(silent: Sequence[str], stopped: Sequence[str], failed: bool, requested: bool = False) -> list[NextStep]:
-    """Return how to do what a run has left out. After a `requested` restart, the same command would restart all nodes once more."""
+    """Return the steps for the work that a run left undone. After a `requested` restart, the same command would restart all nodes again."""
     steps = [advise_start(stopped)] if stopped else []
     if silent:
         limit = ",".join(silent) if requested else ""

@@ -31,7 +31,7 @@ from .restart_only import DIRECTORIES, ROLES
 
 CONFIRM = "kafka_change_roles"
 BROKER, CONTROLLER = "broker", "controller"
-AT_ITS_TURN = "written with the new roles at its turn"
+AT_ITS_TURN = "written to the file together with the new roles, at the node's turn"
 STAYS_REGISTERED = "Kafka keeps it registered as a controller, which can prevent finalize.yml (docs/kafka_upgrade.md)"
 
 
@@ -55,7 +55,7 @@ class RoleChanges:
             return own  # the others follow from the roles, and their advice would mislead
         replaced = {line.what for line in own}
         if node.host in self.changing and BROKER not in read_roles(node) & _read_desired(node):
-            replaced.update(DIRECTORIES)  # it has no replicas there: it was no broker, or remove.yml has moved them
+            replaced.update(DIRECTORIES)  # it has no replicas there: it was not a broker, or remove.yml has moved them
         rest = [line for line in ordinary if line.what not in replaced]
         return [*own, *(_defer(node, line) if node.host in self.changing else line for line in rest)]
 
@@ -95,7 +95,7 @@ def plan_roles(model: Model, state: ClusterState, results: RunResults, options: 
             lines[node.host] = [_describe(node, "it was removed from the cluster, and comes back with other roles")]
         elif read_roles(node) != {BROKER, CONTROLLER} or node.role != BROKER:
             lines[node.host] = [_refuse_other(node, voters, bool(model.clusters[state.name].quorum_voters))]
-    # A broker can have a vote without the role: that of its previous host.
+    # A broker without the controller role can still be a voter, if its previous host was one.
     voting = [node for node in nodes if node.running and node.role == BROKER and node.roll_node.node_id in voters]
     giving_up = [node for node in nodes if node.host not in lines and (node in changing or node in voting)]
     obstacle = _find_obstacle(model, state, summary, giving_up) if giving_up else None
@@ -107,7 +107,7 @@ def plan_roles(model: Model, state: ClusterState, results: RunResults, options: 
     left_over = [node for node in nodes if node.roll_node.node_id in registered and _has_no_controller(node)]
     for node in left_over:
         line = Difference(
-            node.host, "registration as a controller", "registered", "removed", NONE, "it is only a broker"
+            node.host, "registration as a controller", "registered", "removed", NONE, "the node is now only a broker"
         )
         lines.setdefault(node.host, []).append(line)
     return RoleChanges(
@@ -138,7 +138,7 @@ def _judge_leaving(node: NodeState, obstacle: Optional[Refusal], options: Option
     reason = "leaves the quorum at its turn, and restarts as a broker with its data"
     reason = reason if node.running else "has left the quorum, and starts as a broker with its data"
     if node.host not in options.change_roles:
-        step = NextStep("If these nodes are to be only brokers from now on, confirm it", AGAIN, {CONFIRM: node.host})
+        step = NextStep("If these nodes should be broker-only from now on, confirm it", AGAIN, {CONFIRM: node.host})
         reason = f"{reason}; refused unless {CONFIRM} names it"
         return _refuse(node, _add_cost(reason, metadata_level), step)
     return _describe(node, _add_cost(reason, metadata_level))
@@ -169,7 +169,7 @@ def _find_obstacle(
         (not voters, "no broker answered, so it is unknown which controllers vote", first),
         (stopped, f"Kafka must run on {list_hosts(stopped)} to leave the quorum", first),
         (waiting, f"{list_hosts(waiting)} must join the quorum first", first),
-        (unaware, f"the running Kafka of {list_hosts(unaware)} knows none of the controllers that stay", first),
+        (unaware, f"Kafka on {list_hosts(unaware)} was started without the address of any remaining controller", first),
         (
             any(before not in (None, after) for before, after in steps),
             "roles cannot change in the same run as the listeners of the controllers",
@@ -177,8 +177,8 @@ def _find_obstacle(
         ),
         (
             unread,
-            f"this run cannot see whether {list_hosts(unread)} would find the controllers that stay",
-            NextStep("Let every running broker take part: reachable, and not in maintenance", AGAIN, limit=NO_LIMIT),
+            f"this run cannot check whether {list_hosts(unread)} would find the remaining controllers",
+            NextStep("Make every running broker reachable, and end any maintenance", AGAIN, limit=NO_LIMIT),
         ),
     )
     return next((Refusal(reason, step) for found, reason, step in obstacles if found), None)
@@ -190,14 +190,14 @@ def _advise_dynamic() -> NextStep:
 
 
 def _refuse_other(node: NodeState, voters: set[int], is_static: bool) -> Difference:
-    """Return the refusal with the long way. remove.yml reads the roles from the inventory."""
+    """Return a refusal that advises removing the node and adding it again. remove.yml reads the roles from the inventory."""
     reason = "a node's roles cannot change in this way while it is in the cluster"
     if is_static and CONTROLLER in read_roles(node) | _read_desired(node):
         return _refuse(node, reason, _advise_dynamic())
-    remove = "Give these hosts their previous groups in the inventory again, and remove them from the cluster"
+    remove = "Put these hosts back into their previous inventory groups, and remove them from the cluster"
     steps = [
         NextStep(remove, "remove", {"kafka_remove": node.host}),
-        NextStep(f"Then give {node.host} its new groups, and add it again", "replace", {"kafka_replace": node.host}),
+        NextStep(f"Then put {node.host} in its new groups, and add it again", "replace", {"kafka_replace": node.host}),
     ]
     if node.roll_node.node_id in voters:
         odd = "remove.yml must leave an odd number of controllers. If it would not, name one more controller in kafka_remove"
@@ -213,7 +213,7 @@ def _find_unaware(model: Model, nodes: Iterable[NodeState], controllers: list[st
 
 
 def _find_outdated(model: Model, name: str, nodes: list[NodeState], results: RunResults) -> list[NodeState]:
-    """Return those that restart for their bootstrap servers: in step 1, and brokers whose controllers have all left or moved."""
+    """Return the nodes that must restart to load new bootstrap servers: in step 1 of a handover, or if all their controllers are gone."""
     cluster = model.clusters[name]
     if cluster.quorum_voters:
         return []
@@ -225,6 +225,6 @@ def _find_outdated(model: Model, name: str, nodes: list[NodeState], results: Run
 
 
 def _describe_bootstrap(node: NodeState) -> Difference:
-    reason = "it was started with none of the controllers that stay, and would not find the quorum after an election"
+    reason = "the node was started without the address of any remaining controller, and would not find the quorum after an election"
     old = node.before.get(DYNAMIC) or node.before[STATIC]
     return Difference(node.host, DYNAMIC, old, node.desired[DYNAMIC], RESTART, reason, RESTART)

@@ -27,9 +27,9 @@ NAMED = 20
 
 
 def find_lower_minimum(cluster: Cluster, results: RunResults) -> Optional[int]:
-    """Return the value that the cluster has, if that of the inventory is higher."""
+    """Return the cluster's current minimum if the inventory declares a higher one."""
     live = [whole_number(found.read_part("live", "configs", MIN_ISR, "value")) for found in results.values()]
-    # A node that was down during the last change has an older file, so files count only if no node answers, and then the highest.
+    # A node that was down during the last change has an older file, so the highest value in a file counts only if no node answers.
     current = min(filter(None, live), default=0) or max((_read_stated(*item) for item in results.items()), default=0)
     return current if 0 < current < cluster.min_insync_replicas else None
 
@@ -48,7 +48,7 @@ def find_unsafe_minimum(model: Model, name: str, results: RunResults) -> Iterato
     if old is None:
         return
     answer = next((found.replication for found in results.values() if found.replication), {})
-    # A topic that has no spare now is not made worse: Kafka caps the minimum at the number of replicas.
+    # A topic that has no spare replica now gets no worse: Kafka caps the minimum at the number of replicas.
     weak = {
         topic: found["replicas"]
         for topic, found in sorted(answer.get("topics", {}).items())
@@ -77,10 +77,10 @@ def find_unsafe_minimum(model: Model, name: str, results: RunResults) -> Iterato
 
 def _keep_minimum(model: Model, name: str, old: int, away: list[str]) -> NextStep:
     """Return the step for brokers that are down or new. balance.yml needs them, and the refused run may be the one that starts them."""
-    first = f"Raise the minimum later, when this collection runs Kafka on {shorten_names(away)}"
+    first = f"Raise the minimum later, once this collection has started Kafka on {shorten_names(away)}"
     if len(model.clusters) > 1:  # a variable on the command line would count for all
         return NextStep(f"{first}. Until then, set {VARIABLE} of {name} back to {old}, and run again", AGAIN)
-    return NextStep(f"{first}. Until then, run with today's value", AGAIN, {VARIABLE: str(old)})
+    return NextStep(f"{first}. Until then, run with the current value", AGAIN, {VARIABLE: str(old)})
 
 
 def _add_replicas(cluster: Cluster, weak: Collection[str], host: HostResults) -> NextStep:
@@ -109,5 +109,5 @@ def _add_replicas(cluster: Cluster, weak: Collection[str], host: HostResults) ->
         ),
         *([f"Take {', '.join(excluded)} out of kafka_balance_exclude_topics"] if excluded else []),
     ]
-    run = f"{'Then add' if edits else 'Add'} the replicas, which also evens out the brokers, and repeat this run afterwards"
+    run = f"{'Then add' if edits else 'Add'} the replicas, which also balances the brokers, and repeat this run afterwards"
     return NextStep(". ".join([*edits, run]), "balance", {"kafka_balance_execute": cluster.name})

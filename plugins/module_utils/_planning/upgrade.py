@@ -41,11 +41,11 @@ def _find_other_playbook(node: NodeState, cluster: Cluster) -> Optional[Refusal]
     keep = f"kafka_version: {to_stay_on(running)}"
     roll_out = f"Set {keep} to keep the running version. Only to roll out Kafka {node.version}"
     if cluster.upgrade_begun:
-        roll_out = f"Go on with the change to Kafka {node.version}"
+        roll_out = f"Continue the change to Kafka {node.version}"
     if not cluster.installs:
         playbook = "site" if newer_patch else "upgrade"
         return Refusal(
-            f"this playbook installs no other version. Run {playbook}.yml first", NextStep(roll_out, playbook)
+            f"this playbook does not change Kafka's version. Run {playbook}.yml first", NextStep(roll_out, playbook)
         )
     if newer_patch:
         return None
@@ -55,8 +55,8 @@ def _find_other_playbook(node: NodeState, cluster: Cluster) -> Optional[Refusal]
     # Later, a node that did not come back with one version must be able to start with the other.
     if not node.running and not cluster.upgrade_begun:
         # site.yml starts no node while the inventory has another version.
-        step = NextStep(f"Set {keep} until all nodes serve, and start those that are stopped", "site", instead=True)
-        return Refusal("not running. Start it with its present version first, and see that it serves", step)
+        step = NextStep(f"Set {keep} until all nodes are serving, and start the stopped nodes", "site", instead=True)
+        return Refusal("not running. Start it with its current version first, and check that it is serving", step)
     return None
 
 
@@ -66,7 +66,7 @@ def _refuse(host: str, what: str, old: str, new: str, why: str, step: Optional[N
 
 @dataclass(frozen=True)
 class Upgrade:
-    """What another version means for the whole cluster: refusals that concern no single node, and lines for people."""
+    """What another version means for the whole cluster: refusals that concern no single node, and lines to print."""
 
     obstacles: tuple[Difference, ...] = ()
     lines: tuple[str, ...] = ()
@@ -105,7 +105,7 @@ def check_clients(name: str, before: Iterable[str], version: str, answers: Mappi
             what,
             "served",
             "rejected",
-            f"old clients have sent this to {shorten_names(sorted(hosts))} since the last restart. {fix}",
+            f"old clients have sent this request to {shorten_names(sorted(hosts))} since the last restart. {fix}",
             step,
         )
         for what, hosts in sorted(seen.items())
@@ -128,7 +128,7 @@ def _find_obstacles(model: Model, name: str, decision: Mapping[str, Any], found:
             f"Add it to the inventory, or run remove.yml with kafka_remove={broker}"
         )
         step = NextStep(
-            "If the brokers that are in no inventory are gone for good", "remove", {"kafka_remove": str(broker)}
+            "If the brokers not in the inventory are gone for good", "remove", {"kafka_remove": str(broker)}
         )
         obstacles.append(_refuse(name, f"broker {broker}", "registered", "registered", why, step))
     return [*obstacles, *_check_topics(name, version, found["topic_configs"])]
@@ -144,7 +144,7 @@ def _find_silent(model: Model, name: str, decision: Mapping[str, Any]) -> Iterat
 
 
 def _check_topics(name: str, version: str, topics: Mapping[str, Mapping[str, str]]) -> Iterator[Difference]:
-    """Yield the configs with which a broker of this version would not load a topic; topics with the same one share a line."""
+    """Yield the configs with which a broker of this version would not load a topic; topics with the same config share a line."""
     bad: dict[tuple[str, str, str], list[str]] = {}
     for topic, configs in topics.items():
         for key, value in configs.items():
@@ -160,15 +160,15 @@ def _check_topics(name: str, version: str, topics: Mapping[str, Mapping[str, str
 
 
 def _describe_upgrade(model: Model, name: str, before: list[str], found: Mapping[str, Any]) -> list[str]:
-    """Return how another version is rolled out, what was checked, and the way back."""
+    """Return how another version is rolled out, what was checked, and how to roll back."""
     version = model.clusters[name].version
     level = found.get("finalized", {}).get("metadata.version", "unknown")
     lines = [
         f"{name}: upgrade.yml changes {' and '.join(before)} to {version}, one node at a time; site.yml refuses to.",
         f"{name}: checked: Java of each host, properties, topics, registered brokers, and metadata.version {level}.",
-        f"{name}: the way back is upgrade.yml with the old kafka_version, until finalize.yml has been run.",
+        f"{name}: to roll back, run upgrade.yml with the old kafka_version. That works until finalize.yml has been run.",
     ]
-    # It sends its nonce twice (librdkafka, pull request 4895), which Kafka 3.9 accepts and does not count.
+    # Old librdkafka sends its nonce twice (its pull request 4895), which Kafka 3.9 accepts and does not count.
     if model.clusters[name].login_servers and minor_of(before[0])[0] < 4 <= minor_of(version)[0]:
         lines.append(f"{name}: check your clients: librdkafka before 2.6.1 cannot log in to Kafka 4 with a password.")
     known = {node.node_id for node in model.nodes_of(name)}

@@ -21,7 +21,7 @@ from .supplied import check_supplied
 
 Reports = list[tuple[str, dict[str, Any]]]
 Certificate = dict[str, Any]
-"""One of a host's, as host_info reports it."""
+"""One certificate of a host, as host_info reports it."""
 Found = list[tuple[str, Certificate]]
 """Hosts with one certificate each, of one cluster."""
 
@@ -29,12 +29,12 @@ ADD, USE, DROP = "add", "use", "drop"
 EXPLAINED = {
     ADD: "step 1 of 3: a new authority is created, and all hosts trust both. Then give the new ca.crt to all clients, and run this again",
     USE: "step 2 of 3: all hosts get certificates of the new authority. Then run this again",
-    DROP: "step 3 of 3: all hosts stop trusting the previous authority. Then clients need not trust it any more either",
+    DROP: "step 3 of 3: all hosts stop trusting the previous authority. After that, clients can stop trusting it too",
 }
 
 
 def judge_certificates(model: Model, reports: Reports, outside: Container[str]) -> tuple[list[Problem], dict[str, Any]]:
-    """Return all problems with certificates, and by cluster `lines` for people and the next `step` of a change of its authority."""
+    """Return all problems with certificates, and for each cluster the `lines` to print and the next `step` in replacing its authority."""
     problems, clusters = check_supplied(reports, outside), {}
     for name, cluster in model.clusters.items():
         found = [(host, item) for host, report in reports for item in report["certificates"] if item["cluster"] == name]
@@ -56,16 +56,16 @@ def check_authorities(found: Found) -> Iterator[Problem]:
     """Yield why a change of ca.crt, or a certificate of another authority, would cut off a host of a cluster."""
     for name, item in found:
         kept, root = {authority["id"] for authority in item["authorities"]}, item["installed"].get("root")
-        # Until it restarts, Kafka uses a previous certificate. Those of the cluster's own authority were checked before the step.
+        # Until it restarts, Kafka uses a previous certificate. Certificates from the cluster's own authority were checked before the step.
         needed = root not in kept or (item["mode"] != "own" and item["path"] in item["changed"])
         if root and needed and kept & set(item["trusted"]) and _loses_trust(found, kept):
-            why = "no longer has the authority whose certificate this host uses"
-            fix = "Add it again until all hosts have certificates of the other one"
+            why = "no longer contains the authority that signed this host's certificate"
+            fix = "Put that authority back until all hosts have certificates from the new one"
             yield Problem(name, f"{item['folder']}/ca.crt", "", why, fix)
         refusing = [other for other, its in found if _refuses(its, item["root"])]
         if item["root"] and item["root"] != root and refusing:
             why = f"belongs to an authority that {list_hosts(refusing)} will trust only after a restart"
-            fix = "Add that to ca.crt, run site.yml with the previous certificates, and then use this one"
+            fix = "Add that authority to ca.crt, run site.yml with the previous certificates, and then use this certificate"
             text = "Add the new authority to ca.crt, and put the previous certificates back until this run has ended"
             yield Obstacle(name, f"{item['folder']}/{item['file']}", "", why, fix, NextStep(text, "site"))
 
@@ -84,7 +84,7 @@ def _refuses(item: Certificate, root: str) -> bool:
 def choose_step(cluster: str, found: Found, silent: list[str]) -> dict[str, Any]:
     """Return the next `step` of a change of the cluster's own authority, and a `text` that explains it.
 
-    There is no step while hosts have not reached the previous one, or if it is `refused`; `next_steps` lead out of that.
+    There is no step while some hosts have not completed the previous step, or if the change is `refused`; `next_steps` say what to do.
     `silent` are hosts that did not answer.
     """
     authorities = found[0][1]["authorities"]
@@ -93,14 +93,18 @@ def choose_step(cluster: str, found: Found, silent: list[str]) -> dict[str, Any]
     if found[0][1]["mode"] != "own":
         refused = "another authority signs its certificates. Follow docs/security.md to replace it"
     elif any(authority["issuer"] != authority["subject"] for authority in authorities):
-        refused = "its authority is below another one. Follow docs/security.md to replace it"
+        refused = "its authority is an intermediate one. Follow docs/security.md to replace it"
     elif silent:
-        refused = f"{list_hosts(silent)} did not answer, and may need the previous authority. Start it, or remove it from the inventory"
-        text = f"Make {list_hosts(silent)} reachable, or take what is gone out of the inventory. Then run again with all hosts"
+        refused = (
+            f"{list_hosts(silent)} did not answer, and may need the previous authority. Start each such host, "
+            "or remove it from the inventory"
+        )
+        text = f"Make {list_hosts(silent)} reachable, or remove the hosts that are gone from the inventory. Then run again with all hosts"
         way_out = NextStep(text, AGAIN, limit=NO_LIMIT)
     if refused or behind:
         text = (
-            refused or f"first, {list_hosts(behind)} must load the present files. This run does that; then run it again"
+            refused
+            or f"first, {list_hosts(behind)} must load the current files. This run does that; then run this again"
         )
         next_steps = list_steps([way_out] if refused else [])
         return {"step": "", "text": f"{cluster}: {text}.", "refused": bool(refused), "next_steps": next_steps}
@@ -117,7 +121,7 @@ def _is_current(item: Certificate) -> bool:
 
 
 def describe_certificates(cluster: str, found: Found, now: float) -> list[str]:
-    """Return when the certificates of a cluster and its authorities expire, for people."""
+    """Return when the certificates of a cluster and its authorities expire, as readable lines."""
     authorities = found[0][1]["authorities"]
     names = {authority["id"]: authority["subject"] for authority in authorities}
     lines = [

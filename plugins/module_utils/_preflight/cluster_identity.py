@@ -93,14 +93,14 @@ class Member:
 
     @property
     def cluster_ids(self) -> set[str]:
-        """The cluster ids on this node: the manifest's, which its directories are checked against, or else those of its directories."""
+        """The cluster ids on this node: the id in its manifest or, without a manifest, the ids in its directories."""
         if self.manifest:
             return {self.manifest["cluster_id"]}
         return {disk.meta["cluster_id"] for disk in self.disks if disk.meta}
 
 
 def directories_of(node: dict[str, Any]) -> list[str]:
-    """Return a node's directories, each once, the metadata log's first."""
+    """Return a node's directories, each once, with the metadata directory first."""
     return list(dict.fromkeys([node["metadata_log_dir"], *node["log_dirs"]]))
 
 
@@ -184,7 +184,7 @@ def check_strangers(members: list[Member]) -> list[Problem]:
     for item in members:
         for other in item.strangers:
             why = f"runs Kafka in {other['metadata_log_dir']}, and this collection has not set it up"
-            fix = "Describe that node in the inventory, as adopt.yml does, so that this one does not start beside it"
+            fix = "Describe that node in the inventory, as adopt.yml does, so that a second Kafka does not start next to it"
             problems.append(Problem(item.name, other["unit"] or "process", "", why, fix))
     fix = "Stop and remove that Kafka, or remove the host from this inventory"
     why = "already runs but was not set up by this collection (no manifest), and these Kafka directories are not formatted: "
@@ -210,7 +210,7 @@ def check_lost(name: str, members: list[Member], cluster_id: str) -> list[Proble
 
 
 def lead_to_recovery(members: list[Member], problems: list[Problem]) -> list[Problem]:
-    """Return the problems with another way out if no majority of the voters has its log: replace.yml needs a quorum."""
+    """Return the problems with a recovery as their next step if no majority of the voters has a log left: replace.yml needs a quorum."""
     controllers = [item for item in members if item.is_controller]
     kept = [item for item in controllers if not item.report or item.metadata_disk.meta]
     lost = [item for item in controllers if item not in kept and _was_voter(item, members)]
@@ -394,7 +394,7 @@ def plan_node(item: Member, cluster_id: str, voters: str, first_start: bool) -> 
 
 
 def describe_special(item: Member, first_start: bool) -> dict[str, Any]:
-    """Return what holds for few nodes."""
+    """Return the facts that apply to only a few nodes."""
     is_named = any(disk.accepted for disk in item.disks)
     has_other_log = bool(item.report and item.report.get("metadata_logs"))
     return {

@@ -55,10 +55,10 @@ class Disk:
         return Problem(self.host, self.variable, self.path, why, fix)
 
     def doubt(self, why: str, mount: str, then: str) -> Problem:
-        """Return a problem that the operator ends by confirming that the directory is as intended."""
+        """Return a problem that the operator resolves by confirming that the directory is as intended."""
         place = f"{self.host}:{self.path}"
         step = NextStep(
-            "Mount the correct disks. If those that are there now are intended, accept them", AGAIN, {ACCEPT: place}
+            "Mount the correct disks. If the current disks are the right ones, accept them", AGAIN, {ACCEPT: place}
         )
         if not self.meta:
             step = advise_replacement(self.host, "" if is_replaceable(self.found, self.record) else place)
@@ -80,7 +80,7 @@ def check_place(disk: Disk) -> list[Problem]:
     problems = [disk.problem(why, fix) for why, fix in explain_unusable(found)]
     if disk.variable == "kafka_log_dirs" and found["strangers"]:
         listed = ", ".join(found["strangers"][:3]) + (" ..." if len(found["strangers"]) > 3 else "")
-        why = f"contains {listed}, and Kafka does not start if a data directory has other directories than partitions"
+        why = f"contains {listed}, and Kafka does not start if a data directory contains directories that are not partitions"
         problems.append(disk.problem(why, way_out(disk.path, found["strangers"], bool(disk.meta))))
     return problems
 
@@ -187,7 +187,7 @@ def check_unformatted(disk: Disk) -> list[Problem]:
 
 
 def is_replaceable(found: dict[str, Any], record: Optional[dict[str, Any]]) -> bool:
-    """Return whether naming a node as replaced accepts a directory: not a blank one whose disk is not mounted, or has other files."""
+    """Return whether kafka_replace also accepts a directory. A blank one must be on its recorded mount and hold no other files."""
     if found["meta"]:
         return True
     return not found.get("foreign") and (record or found)["mountpoint"] == found["mountpoint"]

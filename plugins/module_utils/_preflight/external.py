@@ -13,7 +13,7 @@ from .._model.external import ExternalNode
 
 Report = dict[str, Any]
 Process = dict[str, Any]
-# Not in /etc/kafka, which belongs to their installation.
+# Not in /etc/kafka, which belongs to the user's own installation.
 RULES = "/etc/jmx_exporter/kafka.yml"
 
 
@@ -26,14 +26,14 @@ def check_process(node: ExternalNode, processes: Sequence[Process]) -> tuple[lis
     """Return problems and warnings; of several Kafka processes on a host, the one with the node's id counts."""
     if not processes:
         why = "no Kafka process runs outside a container, so the inventory cannot be compared with it"
-        return [], [Problem(node.name, "", "", why, "Run again when it runs")]
+        return [], [Problem(node.name, "", "", why, "Run again when Kafka is running")]
     process = next((item for item in processes if find_node_id(item) == node.node_id), processes[0])
     return list(_compare(node, process)), []
 
 
 def _compare(node: ExternalNode, process: Process) -> Iterator[Problem]:
     if process["own"]:
-        why = "this collection has set up the Kafka of this host, which already has its exporters"
+        why = "this collection set up Kafka on this host, so the host already has its exporters"
         yield Problem(node.name, "groups", "kafka_external", why, "Keep the host in the group kafka")
         return
     roles = sorted(split_list(process["properties"].get("process.roles") or ""))
@@ -57,7 +57,7 @@ def check_agent_port(node: ExternalNode, port: int, report: Report, processes: S
     if any(option.endswith(f":{port}:{RULES}") for process in processes for option in process["jvm_options"]):
         return []
     holders = [
-        "Kafka, with other rules than ours"
+        "Kafka, with rules that are not this collection's"
         if item["pid"] in {process["pid"] for process in processes}
         else item["command"]
         for item in report["listeners"]

@@ -39,7 +39,7 @@ class HostFirewall:
         self.firewall = with_own(firewall, placed) if opens else firewall
 
     def find_closed(self) -> dict[tuple[str, ...], list[Opening]]:
-        """Return the openings that do not work, by the sources that they keep out. One address of a name is enough."""
+        """Return the openings that do not work, by the sources that they keep out. One allowed address of a name is enough."""
         closed: dict[tuple[str, ...], list[Opening]] = {}
         for item in self.openings:
             known = {source: self.sources[source] for source in item.sources if self.sources.get(source)}
@@ -60,7 +60,7 @@ class HostFirewall:
 
 
 def name_ports(openings: Sequence[Opening]) -> str:
-    """Return ports for people."""
+    """Return the ports as readable text."""
     return ", ".join(f"{item.port}/{item.protocol}" for item in openings)
 
 
@@ -105,7 +105,7 @@ def check_firewall(
 ) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings of one host; `joining` are the addresses of the new nodes that this run starts.
 
-    Rules can be too involved to judge, so a run stops only where our own would keep out a new node, or close a port that is `moving`.
+    Rules can be too involved to judge, so a run stops only if our own rules would block a new node or a port that is `moving`.
     """
     found, managed = report.get("firewall") or {}, is_managed(model, host)
     opens = managed and ROLE in report.get("roles", ())
@@ -134,10 +134,10 @@ def check_firewall(
 
 def _advise(managed: bool, opens: bool) -> str:
     if opens:
-        return "A rule or zone of the administrator does that, and the run leaves it unchanged. Change it, unless that is intended"
+        return "An administrator's rule or zone causes this, and the run leaves it unchanged. Change it, unless this is intended"
     if managed:
         return "This run does not open ports on this host. Run site.yml with --tags firewall,monitoring and without --limit first"
-    return f"Open them, or set {SWITCH}: true to have the run do it (docs/systems.md)"
+    return f"Open these ports, or set {SWITCH}: true to have the run do it (docs/systems.md)"
 
 
 def _check_silent(host: str, error: str, opens: bool) -> tuple[list[Problem], list[Problem]]:
@@ -146,15 +146,15 @@ def _check_silent(host: str, error: str, opens: bool) -> tuple[list[Problem], li
         return ([finding], []) if opens else ([], [finding])
     why = "neither firewalld nor ufw runs, so no port is opened or closed"
     return [], [
-        Problem(host, SWITCH, "true", why, "Start one with ssh allowed, and run again at once")
+        Problem(host, SWITCH, "true", why, "Start one of them with SSH allowed, and run again immediately")
     ] if opens else []
 
 
 def _warn_unresolved(host: str, sources: Mapping[str, list[str]]) -> Iterator[Problem]:
     if unknown := [source for source, networks in sources.items() if not networks]:
-        why = f"this host finds no address of {shorten_names(unknown)}, so no port is opened to that, and none is closed to any host"
+        why = f"this host cannot resolve {shorten_names(unknown)}, so no rule is added for that name, and no per-host rule is removed"
         yield Problem(
-            host, SWITCH, "true", why, "Make the name resolve here, or set its kafka_address to an IP address"
+            host, SWITCH, "true", why, "Make the name resolve here, or set that host's kafka_address to an IP address"
         )
 
 
@@ -164,7 +164,7 @@ def _warn_public(host: str, view: HostFirewall, managed: bool) -> Iterator[Probl
     lonely = [item for item in view.openings if item.public and not item.declared and not view.has_rule(item)]
     for key in sorted({item.public for item in lonely}):
         why = f"closes {name_ports([item for item in lonely if item.public == key])} to all {key}"
-        yield Problem(host, name, "", why, f"Open that to their networks, or set {declared}{ROLE}_{key}")
+        yield Problem(host, name, "", why, f"Open these ports to their networks, or set {declared}{ROLE}_{key}")
     exposed = [
         item
         for item in view.openings
@@ -172,4 +172,4 @@ def _warn_public(host: str, view: HostFirewall, managed: bool) -> Iterator[Probl
     ]
     if managed and exposed:
         why = f"leaves {name_ports(exposed)} open to everyone, by a rule or policy that is not the collection's"
-        yield Problem(host, name, "", why, "Remove that, unless it is intended; firewalld's service cockpit opens 9090")
+        yield Problem(host, name, "", why, "Remove it unless it is intended; firewalld's cockpit service opens 9090")

@@ -14,7 +14,7 @@ Node = dict[str, Any]
 Report = dict[str, Any]
 Answers = dict[tuple[str, ...], list[str]]
 
-RESOLVE = "Add the name there (DNS or /etc/hosts), or set kafka_address to one that every node can resolve"
+RESOLVE = "Add the name there (DNS or /etc/hosts), or set kafka_address to a name that every node can resolve"
 ELSEWHERE = "Fix /etc/hosts there, or set kafka_address to an address that every node can reach"
 ONE = "Make the name resolve to one address on every node"
 OWN = "Make this host's name resolve to its own address there (Debian's 127.0.1.1 is fine), or set kafka_address"
@@ -43,7 +43,7 @@ def check_name(node: Node, reports: Mapping[str, Report]) -> list[Problem]:
     found = [(f"does not resolve on {list_hosts(hosts)}: {error}", RESOLVE) for error, hosts in unresolved.items()]
     found += [
         (
-            f"resolves to the loopback address {', '.join(addresses)} on {list_hosts(hosts)}, where that means the host itself",
+            f"resolves to the loopback address {', '.join(addresses)} on {list_hosts(hosts)}, which points each of those hosts to itself",
             ELSEWHERE,
         )
         for addresses, hosts in answers.items()
@@ -59,7 +59,7 @@ def check_name(node: Node, reports: Mapping[str, Report]) -> list[Problem]:
 
 
 def check_own(own: Any, answers: Answers) -> list[tuple[str, str]]:
-    """Check that a host's name does not resolve to another host there. Any of its own addresses is fine."""
+    """Check that a host does not resolve its own name to another host. Any of its own addresses is fine."""
     elsewhere = {item for addresses in answers for item in addresses}
     if not own or not elsewhere or not own["addresses"]:
         return []

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Check that the inventory keeps the ports of running nodes: the other nodes, tools and clients know no others."""
+"""Check that the inventory keeps the ports of running nodes: the other nodes, tools and clients know only those ports."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from .._base.problems import Problem
 from .._config.listeners import PORTS
 
 FIX = (
-    "Set it to {port}. Clients get another port through kafka_listeners. To change this one, stop Kafka on the node, and run site.yml "
+    "Set it to {port}. To offer clients another port, use kafka_listeners. To change this port, stop Kafka on the node, and run site.yml "
     "--limit {host}"
 )
 

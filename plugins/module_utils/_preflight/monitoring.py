@@ -68,7 +68,7 @@ def check_monitor(model: Model, name: str, report: Report) -> tuple[list[Problem
                 "hardware",
                 "",
                 f"has {text}; {format_size(GOOD_MEMORY)} or more is recommended",
-                "Give it more for production load",
+                "Give the host more memory for production load",
             )
         )
     variables = {path: variable for service in services for variable, path in service.directories.items()}
@@ -100,6 +100,6 @@ def check_disk(monitor: MonitoringNode, variable: str, disk: dict[str, Any]) -> 
     retention = read_prometheus_size(monitor.prometheus_retention_size or "0B")
     if retention > disk["size_bytes"]:
         why = f"Prometheus may fill {disk['mountpoint']}, which has only {format_size(disk['size_bytes'])}"
-        fix = "Lower it below the size of that file system, or use a larger one"
+        fix = "Lower it below the size of that file system, or use a larger file system"
         warnings.append(Problem(monitor.name, "prometheus_retention_size", monitor.prometheus_retention_size, why, fix))
     return problems, warnings

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Nodes that a run was started for, but would skip. Skipping one on the way through a whole cluster is no error; skipping these is."""
+"""Nodes that a run was started for, but would skip. That is an error, unlike skipping a node in a run on a whole cluster."""
 
 from __future__ import annotations
 
@@ -47,6 +47,6 @@ def _advise(host: str, why: str) -> NextStep:
         REMOVED: NextStep(
             f"Delete {host} from the inventory. Only to add it to its cluster again", "replace", {"kafka_replace": host}
         ),
-        STOPPED: NextStep(f"Start {host}, which also renews what is due", "site", limit=host),
+        STOPPED: NextStep(f"Start {host}, which also renews any certificate that is due", "site", limit=host),
     }
     return steps[why]

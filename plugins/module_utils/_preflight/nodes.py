@@ -30,6 +30,7 @@ BESIDE_HEAP = GIB
 MAX_CLOCK_DIFFERENCE = 1.0
 LOCAL_FILESYSTEMS = ("xfs", "ext4")
 NETWORK_FILESYSTEMS = ("nfs", "nfs4", "cifs", "smb3", "fuse.sshfs", "9p")
+INSTALL_JAVA = "Install a supported Java version, and set kafka_java_home to it"
 
 
 def check_java(node: Node, report: Report, version: str) -> list[Problem]:
@@ -49,10 +50,10 @@ def check_java(node: Node, report: Report, version: str) -> list[Problem]:
         why = f"is Java {found}, but Kafka {version} needs Java {low} to {high}"
     if report["java_home"]:
         fix = "Use another installation" if found is not None else "Install Java there"
-        fix = f"{fix}, or omit kafka_java_home to use the system's"
+        fix = f"{fix}, or omit kafka_java_home to use the system's Java"
         return [Problem(node["name"], "kafka_java_home", home, why, fix)]
     others = [f"{path} (Java {number})" for path, number in versions.items() if low <= number <= high]
-    name = f"Set kafka_java_home to {' or '.join(others)}" if others else "Install one, and set kafka_java_home to it"
+    name = f"Set kafka_java_home to {' or '.join(others)}" if others else INSTALL_JAVA
     why = f"{home}, which is used unless kafka_java_home is set: {why}"
     return [Problem(node["name"], "host_install_java", "false", why, f"{name}, or set host_install_java: true")]
 
@@ -124,7 +125,7 @@ def disk_advice(node: Node, disk: dict[str, Any], in_container: bool) -> list[tu
             ("is mounted without noatime, so every read causes a write", "Add noatime to its line in /etc/fstab")
         )
     if disk["mountpoint"] == "/":
-        advice.append(("is on the root file system", "Use a dedicated disk, so that a full one stops only Kafka"))
+        advice.append(("is on the root file system", "Use a dedicated disk, so that a full disk stops only Kafka"))
     if disk["rotational"] and node["role"] != "broker" and disk["path"] == node["metadata_log_dir"]:
         advice.append(("is on a spinning disk, and a controller flushes every change", "Use an SSD"))
     return advice

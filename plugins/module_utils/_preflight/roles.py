@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Refuse the steps from combined nodes to dedicated controllers where they come too early."""
+"""Refuse a step of the migration from combined nodes to dedicated controllers if it comes too early."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from .cluster_identity import Decision, Member
 
 
 def check_handover(cluster: Cluster, members: Sequence[Member], decision: Decision) -> list[Problem]:
-    """Return the problems of a cluster. If step 1 was left out, that is the only one: the advice for blank controllers would do harm."""
+    """Return the problems of a cluster. If step 1 was skipped, report only that: the advice for blank controllers would do harm."""
     if decision.first_start:
         return decision.problems + _check_first_quorum(cluster)
     return _check_successors(cluster.name, members) or decision.problems
@@ -34,7 +34,7 @@ def _check_successors(name: str, members: Sequence[Member]) -> list[Problem]:
     old = [item.name for item in members if not item.is_controller and _may_vote(item, members)]
     if not new or not old:
         return []
-    why = f"no longer has {list_hosts(old)}, but {list_hosts(new)} must join the quorum before the old controllers leave it"
+    why = f"no longer lists {list_hosts(old)}, but {list_hosts(new)} must join the quorum before the old controllers leave it"
     step = advise_first_step(old)
     fix = (
         "Add the new controllers first, as in step 1 of 'From combined nodes to dedicated controllers' in docs/nodes.md"
@@ -52,7 +52,7 @@ def _is_new(member: Member) -> bool:
 def _may_vote(member: Member, members: Sequence[Member]) -> bool:
     """Return whether a node opens a listener for the quorum, or would at its next start.
 
-    Of one that was not read, only the first voters are known. They count until any controller of the inventory has been set up.
+    For a node that was not read, only the list of initial voters is known. It counts until a controller in the inventory is set up.
     """
     if member.report is None:
         recorded = (item.manifest["initial_controllers"] for item in members if item.manifest)

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Decide how far a run takes a cluster on the way between plaintext and TLS.
+"""Decide how far a run takes a cluster in the migration between plaintext and TLS.
 
 Only playbooks/security.yml takes a step. Every other run keeps the listeners that the nodes have, whatever the inventory asks for.
 """
@@ -33,10 +33,10 @@ Report = dict[str, Any]
 Findings = tuple[list[Problem], list[Problem]]
 
 VARIABLE, CONFIRM = "kafka_security", "kafka_confirm_security"
-# What each step means, on the way to TLS and on the way back.
+# What each step does, in the migration to TLS and in the migration back to plaintext.
 FORTH = {
-    1: "opens listeners with TLS beside those without",
-    2: "nodes, tools and exporters use TLS, and clients can",
+    1: "opens TLS listeners next to the plaintext ones",
+    2: "nodes, tools and exporters use TLS, and clients can switch to it",
     3: "closes the listeners without TLS",
 }
 BACK = {
@@ -60,7 +60,7 @@ class Course:
     before: Mapping[str, int]
     after: Mapping[str, int]
     client_protocol: str = "SASL_SSL"
-    """Of the listener CLIENT_TLS. It stays the same for as long as any node has that listener."""
+    """The protocol of the listener CLIENT_TLS. It stays the same for as long as any node has that listener."""
 
     @property
     def security(self) -> str:
@@ -97,7 +97,7 @@ def _has_started(report: Report) -> bool:
 
 
 def find_next(steps: Collection[int], target: int) -> int:
-    """Return the next step towards the target; of an interrupted step, the one that completes it."""
+    """Return the next step towards the target; if a step was interrupted, the step that completes it."""
     lowest, highest = min(steps), max(steps)
     if lowest != highest:
         return highest if target >= highest else lowest
@@ -115,7 +115,7 @@ def check_course(
     if not course.moves:
         return [], _advise(cluster, course)
     if cluster.quorum_voters:
-        why = "the quorum is static, so its controllers cannot get other listeners"
+        why = "the quorum is static, so its controllers cannot change their listeners"
         fix = "Keep plaintext. From Kafka 4.1 on, make the quorum dynamic first (docs/kafka_upgrade.md)"
         return [Problem(cluster.name, VARIABLE, cluster.security, why, fix)], []
     after = next(iter(course.after.values()))
@@ -123,7 +123,7 @@ def check_course(
     problems: list[Problem] = []
     if missing:
         why = "not part of this run, but each node must take this step before the next one"
-        fix, step = "Run security.yml without --limit when they are up", _include(missing, course, reports)
+        fix, step = "Run security.yml without --limit when all nodes are up", _include(missing, course, reports)
         problems.append(Obstacle(list_hosts(missing), "", "", why, fix, step))
     if cluster.name not in split_items(confirmed):
         problems += _ask(cluster, course, after, reports)
@@ -131,7 +131,7 @@ def check_course(
 
 
 def _include(missing: list[str], course: Course, reports: Mapping[str, Report]) -> NextStep:
-    """Return how nodes come to take part in a step."""
+    """Return what to do so that the missing nodes take part in a step."""
     if new := [host for host in missing if host in reports and host not in course.before]:
         return advise_start(new)
     if absent := [host for host in missing if host not in reports]:
@@ -197,12 +197,12 @@ def describe_next(cluster: Cluster, course: Course, nodes: Iterable[Node]) -> li
     ports = next(node.ports for node in nodes if node.is_broker)
     return [
         f"{cluster.name}: clients can move from port {ports[CLIENT]} to port {ports[CLIENT_TLS]} now, with TLS and a login.",
-        f"{cluster.name}: when all have moved, run security.yml again.",
+        f"{cluster.name}: when all clients have moved, run security.yml again.",
     ]
 
 
 def find_voter_endpoints(cluster: Cluster, course: Course, controllers: Iterable[Node]) -> list[dict[str, Any]]:
-    """Return the endpoints that the controllers have now, if the run changes by which of them the nodes find each other.
+    """Return the controllers' current endpoints, if the run changes the listener through which the nodes reach the controllers.
 
     A node stops if the quorum's record of a controller lacks the listener that it uses (KIP-853).
     """

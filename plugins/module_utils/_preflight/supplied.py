@@ -27,16 +27,16 @@ def check_supplied(reports: Iterable[tuple[str, Report]], outside: Container[str
 
 
 def _find_shared_keys(supplied: Supplied) -> Iterator[Problem]:
-    """Yield which certificates have the same private key: who has one of them could pose as the other."""
+    """Yield which certificates have the same private key: the owner of one could pose as the owner of the other."""
     first: dict[str, str] = {}
     for name, _report, item in supplied:
         other = first.setdefault(item["key"], _name_file(item)) if item["key"] else _name_file(item)
         if other != _name_file(item):
-            yield Problem(name, _name_file(item), "", f"has the same private key as {other}", "Create one for each")
+            yield Problem(name, _name_file(item), "", f"has the same private key as {other}", "Use separate keys")
 
 
 def _check_accepted(name: str, item: dict[str, Any], supplied: Supplied) -> Iterator[Problem]:
-    """Yield that running nodes do not accept a node's subject yet: they read the list of super users when they start."""
+    """Yield a problem if running nodes do not accept a node's subject yet: they read the list of super users when they start."""
     if item["findings"] or not item["subject"] or item["file"] != name:
         return
     accepted = {other: report["super_users"] for other, report, its in supplied if its["cluster"] == item["cluster"]}
@@ -45,7 +45,7 @@ def _check_accepted(name: str, item: dict[str, Any], supplied: Supplied) -> Iter
         why = f"has the subject {item['subject']}, which {list_hosts(refusing)} will accept only after a restart"
         fix = "Run site.yml with the previous certificate first or, for a new node, without this host (--limit)"
         step = NextStep(
-            "Restart the running nodes first, so that they accept new ones", "site", limit=",".join(refusing)
+            "Restart the running nodes first, so that they accept the new nodes", "site", limit=",".join(refusing)
         )
         if item["installed"]:
             step = NextStep("Put the previous certificates back until this run has restarted the nodes", "site")

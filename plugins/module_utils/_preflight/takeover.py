@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Kafka processes that this collection has not started: one may be the node itself, which a run can take over; others are in the way.
 
-A node is taken over at its turn in a rolling restart. Until all have had theirs, old and new nodes must find each other by the same names.
+A node is taken over at its turn in a rolling restart. Until the last turn, old and new nodes must find each other by the same names.
 """
 
 from __future__ import annotations
@@ -49,19 +49,19 @@ def check_takeover(cluster: Cluster, node: Node, report: Report, allowed: bool, 
     problems = [Problem(node.name, *loss) for loss in find_losses(process["network"])]
     if not allowed:
         why = "runs the node, and this collection has not taken it over yet"
-        step = NextStep("Take the nodes over first, which restarts one at a time", "site")
+        step = NextStep("Take the nodes over first, which restarts them one at a time", "site")
         problems.append(Obstacle(node.name, name, "", why, "Run site.yml first", step))
     problems += [Problem(node.name, name, "", why, fix) for why, fix in _find_obstacles(cluster, node, process)]
     if allowed and bare:
         why = f"cannot be replaced yet: the gate asks the other nodes, and this run does not set up {', '.join(bare)}"
         fix = "Run without --limit. kafka_roll_max_nodes=1 takes over a single node"
-        step = NextStep("Set up all nodes, and take over a single one", AGAIN, {"kafka_roll_max_nodes": "1"}, NO_LIMIT)
+        step = NextStep("Set up all nodes, and take over only one", AGAIN, {"kafka_roll_max_nodes": "1"}, NO_LIMIT)
         problems.append(Obstacle(node.name, name, "", why, fix, step))
     return problems
 
 
 def check_unit(process: Mapping[str, Any]) -> Iterable[tuple[str, str]]:
-    """Yield why a node could not return to the way in which it was started, and what to do."""
+    """Yield why a node could not be rolled back to its previous service, and what to do."""
     if not process["unit"]:
         why = "runs the node without a service, so it could not be started again"
         yield why, "Start Kafka as a systemd service first"
@@ -88,7 +88,10 @@ def _find_obstacles(cluster: Cluster, node: Node, process: Process) -> Iterable[
     wanted = list_listeners(cluster, node)
     if found != wanted:
         why = f"listens as {describe_listeners(found)}, but the inventory says {describe_listeners(wanted)}"
-        yield why, "Other nodes would lose it. Correct kafka_listener_names and the ports, or change the node first"
+        yield (
+            why,
+            "Other nodes could not reach it. Correct kafka_listener_names and the ports, or change the node first",
+        )
 
 
 def list_listeners(cluster: Cluster, node: Node) -> dict[str, int]:
@@ -97,24 +100,24 @@ def list_listeners(cluster: Cluster, node: Node) -> dict[str, int]:
 
 
 def describe_listeners(ports: Mapping[str, int]) -> str:
-    """Return listeners for people."""
+    """Return the listeners as readable text."""
     return " and ".join(f"{name} ({port})" for name, port in ports.items())
 
 
 def check_quorum(cluster: Cluster, node: Node, report: Report) -> list[Problem]:
-    """Return problems of a node in a static quorum, whose controllers are a list in every file (kraft.version 0)."""
+    """Return problems of a node in a static quorum, whose controllers are listed in every node's file (kraft.version 0)."""
     metadata = next(item for item in report["directories"] if item["path"] == node.metadata_log_dir)
     if metadata["static_quorum"] and not cluster.quorum_voters:
         why = "missing, but the quorum is static: the node would start without voters"
         fix = "Set it to controller.quorum.voters of the nodes, as adopt.yml writes it"
         return [Problem(node.name, "kafka_quorum_voters", "", why, fix)]
     if cluster.quorum_voters and node.is_controller and not metadata["meta"]:
-        why = "is a blank controller, and a static quorum cannot get new ones"
-        fix = "From Kafka 4.1 on, make it dynamic first (docs/adopt.md)"
+        why = "is a blank controller, and no controller can be added to a static quorum"
+        fix = "From Kafka 4.1 on, make the quorum dynamic first (docs/adopt.md)"
         # This check stops finalize.yml too, for as long as the host is in the inventory.
         text = (
             f"If {node.name} was a controller before, mount its disk. If it is new, take it out of the inventory and of "
-            "kafka_quorum_voters until the quorum is dynamic, which cannot be undone"
+            "kafka_quorum_voters until the quorum is dynamic. Making it dynamic cannot be undone"
         )
         step = NextStep(text, "finalize", {"kafka_finalize": f"{cluster.name}:kraft.version"})
         return [Obstacle(node.name, "kafka_metadata_log_dir", node.metadata_log_dir, why, fix, step)]

@@ -20,20 +20,20 @@ KEEP = "Rename or remove it, or set host_keep_kafka_user: true to run Kafka as t
 
 
 def check_kafka_user(node: dict[str, Any], report: Report) -> tuple[list[Problem], list[Problem]]:
-    """Return problems and warnings about a user and a group kafka. On a host that is already set up, only ids are a problem."""
+    """Return problems and warnings about the user and the group kafka. On a host that is already set up, only wrong ids are problems."""
     name, user, group = node["name"], report["users"].get(KAFKA), report["groups"].get(KAFKA)
     fixed = compare_ids(node, user, group)
     other = describe_oddities(user) if user else []
     keep = node.get("keep_kafka_user", False)
     problems, warnings = [], []
     if (fixed or (other and not report["manifest"])) and not keep:
-        why = f"already exists with other settings than ours: {', '.join(fixed + other)}"
+        why = f"already exists with settings that differ from this collection's: {', '.join(fixed + other)}"
         problems.append(Problem(name, "user", KAFKA, why, KEEP))
     elif other and not keep:
-        why = f"has changed: {', '.join(other)}; left unchanged"
+        why = f"has changed: {', '.join(other)}; the run does not change it back"
         warnings.append(Problem(name, "user", KAFKA, why, "Restore it (usermod), or set host_keep_kafka_user: true"))
     if group and group["members"]:
-        why = f"has other members than Kafka: {', '.join(group['members'])}; they can read its settings and logs"
+        why = f"has members other than Kafka's user: {', '.join(group['members'])}; they can read Kafka's settings and logs"
         warnings.append(Problem(name, "group", KAFKA, why, "Remove them from the group unless this is intended"))
     return problems, warnings
 

@@ -52,7 +52,7 @@ def judge_answers(
     return Verdict(
         [
             f"Cluster {cluster} could be locked on only {len(held)} of {len(controllers)} controllers ({needed} required). "
-            f"Without {', '.join(mute)}, another run could be changing it."
+            f"Without a lock on {', '.join(mute)}, another run could be changing the cluster."
         ],
         [],
         (NextStep(f"When the lock can be written on {', '.join(silent)}", AGAIN), force),

@@ -260,7 +260,7 @@ def test_what_lies_on_the_disks(site: Site) -> None:
         "broker-2": (["/d2"], ["/d2"]),
         "broker-3": (["/d2"], ["/d2"]),
     }
-    assert "/d2 leaves after its 7 replicas moved to the other directories" in " ".join(plan["lines"])
+    assert "/d2 is removed after moving its 7 replicas to the other directories" in " ".join(plan["lines"])
 
 
 def test_a_shorter_retention_says_what_it_would_delete(site: Site) -> None:
@@ -409,7 +409,7 @@ def test_values_for_the_cluster_come_from_the_whole_inventory(site: Site) -> Non
     site.inventory.set("brokers", kafka_broker_properties={"background.threads": "12"})
     plan = site.plan("broker-2")
     assert operations_of(plan) == [("cluster", "background.threads", "12")]
-    assert plan["lines"][-1] == "orders: the cluster-wide values also apply to broker-2, not checked in this run."
+    assert plan["lines"][-1] == "orders: the cluster-wide values also apply to broker-2, which this run did not check."
 
 
 def test_what_waits_for_a_restart_is_known_also_while_something_is_refused(site: Site) -> None:

@@ -42,7 +42,7 @@ REFUSED: list[tuple[dict[str, Any], str]] = [
     ({"kafka_acls": [acl(topic="pay,hr")]}, "no topic can have the name 'pay,hr'"),
     ({"kafka_acls": [acl(topic=".*")]}, ".* means names that start with a dot"),
     ({"kafka_acls": [acl(host="::")]}, "host :: must be one IP address or *"),
-    ({"kafka_acls": [{"principal": "shop", "operation": "all", "cluster": False}]}, "cluster: False does not switch"),
+    ({"kafka_acls": [{"principal": "shop", "operation": "all", "cluster": False}]}, "cluster: False does not disable"),
     ({"kafka_acls": [acl(), acl(permission="allow")]}, "may read topic pay, but kafka_acls[1] denies the same"),
     (
         {"kafka_users": {"shop": {"state": "absent"}}, "kafka_acls": [acl(permission="allow")]},
@@ -56,7 +56,7 @@ REFUSED: list[tuple[dict[str, Any], str]] = [
         "limits shop, but that user has state: absent",
     ),
     ({"kafka_users": {"CN=kraftops-admin,O=orders": {"state": "absent"}}}, "keeps its rights as a super user"),
-    ({"kafka_users": {"CN=ü": {}, r"CN=\C3\BC": {}}}, "is declared already, in another spelling"),
+    ({"kafka_users": {"CN=ü": {}, r"CN=\C3\BC": {}}}, "is declared twice, spelled differently"),
     ({"kafka_quotas": [{"user": "User:shop", "state": "absent"}]}, "user User:shop would limit no client"),
     ({"kafka_monitor_principal": "CN=monitor-*"}, "kafka_monitor_principal: needs a principal other than CN=monitor-*"),
     (

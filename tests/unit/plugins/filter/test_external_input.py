@@ -128,10 +128,10 @@ def test_a_stopped_kafka_is_only_a_warning():
         ({"directories": {"/tmp/kafka-logs": {"node_id": 5}}}, "kafka_node_id = 1: the running Kafka has 5"),
         ({"properties": {"process.roles": "broker"}}, "= broker,controller: the running Kafka has broker ("),
         ({"directories": {"/data": {"node_id": 1}}}, "= [/tmp/kafka-logs]: the running Kafka has [/data]"),
-        ({"own": True}, "this collection has set up the Kafka of this host"),
+        ({"own": True}, "this collection set up Kafka on this host"),
         (
             {"listeners": [listener(9404, 7, "bus.service", "/usr/bin/java")], "jvm_options": [f"{AGENT}/theirs.yml"]},
-            "jmx_exporter_port = 9404: is in use by Kafka, with other rules than ours",
+            "jmx_exporter_port = 9404: is in use by Kafka, with rules that are not this collection's",
         ),
         ({"listeners": [listener(9404, 9, "web.service", "/usr/sbin/nginx")]}, "9404: is in use by nginx"),
         (

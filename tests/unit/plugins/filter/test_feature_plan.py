@@ -62,7 +62,7 @@ def test_each_feature_is_explained_the_metadata_version_first(upgraded: Upgraded
     plan = upgraded.plan(release)
     assert (list(plan["levels"].items()), plan["problems"]) == (list(LEVELS.items()), [])
     assert plan["lines"] == [
-        "orders: metadata.version: 30 → 33: the format of the metadata log, which older versions cannot read; no way back.",
+        "orders: metadata.version: 30 → 33: the format of the metadata log, which older versions cannot read; cannot be undone.",
         "orders: share.version: 1 → 2: share groups (KIP-932); can be lowered again (kafka-features downgrade).",
     ]
 
@@ -103,7 +103,7 @@ def test_eligible_leader_replicas_need_one_min_isr_on_all_controllers(
     finalized = {**FOUND["finalized"], "eligible.leader.replicas.version": 0}
     upgraded.find(min_insync_replicas=values, finalized=finalized)
     (problem,) = upgraded.plan()["problems"]
-    assert "the controllers differ" in problem
+    assert "the controllers have different values" in problem
 
 
 def test_registrations_that_may_block_are_named(upgraded: Upgraded) -> None:
@@ -129,8 +129,8 @@ def test_a_static_quorum_becomes_dynamic_only_by_its_own_confirmation(upgraded: 
     offered, typed = upgraded.plan("4.4"), upgraded.plan("kraft.version")
     assert (offered["levels"], offered["problems"]) == ({}, [])
     assert offered["lines"][-1] == (
-        "orders: kraft.version: 0 → 1: a dynamic quorum: controllers can be added, replaced and removed, and the cluster can get TLS; "
-        "no way back. To finalize it, type kafka_finalize=kraft.version."
+        "orders: kraft.version: 0 → 1: a dynamic quorum: controllers can be added, replaced and removed, and the cluster can switch to "
+        "TLS; cannot be undone. To finalize it, type kafka_finalize=kraft.version."
     )
     assert (typed["levels"], typed["problems"]) == ({"kraft.version": 1}, [])
     assert "remove kafka_quorum_voters from the inventory" in typed["lines"][-1]

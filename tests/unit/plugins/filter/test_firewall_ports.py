@@ -163,7 +163,7 @@ def test_a_run_that_opens_the_ports_names_only_what_the_administrator_has_done(d
     problems, [closed, exposed] = judge(
         declared, Rule(False, source="10.0.0.4/32"), Rule(True, 9096, 9096), roles=["kafka_firewall"]
     )
-    assert (problems, "closes 9094/tcp, 9096/tcp to broker-2. A rule or zone of the administrator" in closed) == (
+    assert (problems, "closes 9094/tcp, 9096/tcp to broker-2. An administrator's rule or zone" in closed) == (
         [],
         True,
     )
@@ -186,7 +186,7 @@ def test_no_node_restarts_on_a_port_that_the_run_does_not_open(declared: Any) ->
 
 def test_a_name_without_an_address_is_a_warning(declared: Any) -> None:
     problems, [warning] = judge(declared, roles=["kafka_firewall"], sources={"monitor-1": []})
-    assert (problems, "finds no address of monitor-1" in warning) == ([], True)
+    assert (problems, "cannot resolve monitor-1" in warning) == ([], True)
 
 
 def test_no_firewall_and_one_that_does_not_answer(declared: Any) -> None:

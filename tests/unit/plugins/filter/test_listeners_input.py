@@ -9,11 +9,11 @@ import pytest
 BAD = [
     (
         {"client_tls": {"port": 9097}},
-        "client_tls: the name of one of the collection's own listeners. Use another one of lower-case",
+        "client_tls: the name of one of the collection's own listeners. Use another name, made of lower-case",
     ),
     (
         {"EXTERNAL": {"port": 9097}},
-        "EXTERNAL: not a name. Use another one of lower-case letters, digits and underscores",
+        "EXTERNAL: not a name. Use another name, made of lower-case letters, digits and underscores",
     ),
     (
         {"external": {"address": "a"}},
@@ -25,7 +25,7 @@ BAD = [
     ),
     (
         {"external": {"port": 9097, "protocol": "PLAINTEXT"}},
-        "external: PLAINTEXT is not a protocol of listeners for clients.",
+        "external: PLAINTEXT is not a valid protocol for a client listener.",
     ),
 ]
 
@@ -50,7 +50,10 @@ VOTERS = "1@controller-1:9093,2@controller-2:9093,3@controller-3:9093"
 ADOPTED = [
     ({"kafka_listener_names": {"client": "CONTROLLER"}}, "not the names of the two listeners without TLS"),
     ({"kafka_listener_names": {"external": "A"}}, "not the names of the two listeners without TLS"),
-    ({"kafka_listener_names": {"client": "INTERNAL"}}, "INTERNAL is a listener with TLS of this collection"),
+    (
+        {"kafka_listener_names": {"client": "INTERNAL"}},
+        "INTERNAL is the name of one of this collection's TLS listeners",
+    ),
     ({"kafka_quorum_voters": "controller-1:9093"}, "not a list of voters"),
     (
         {"kafka_quorum_voters": VOTERS[:39]},

@@ -55,8 +55,8 @@ def test_a_lock_that_is_seen_on_one_controller_counts_when_the_others_are_silent
 def test_less_than_a_majority_is_nothing() -> None:
     found = verdict(MINE, SILENT, BROKEN)
     assert found["refusals"] == [
-        "Cluster orders could be locked on only 1 of 3 controllers (2 required). Without c2 (does not answer), c3 "
-        "(/var/lib/kraftops/lock.json: [Errno 28] No space left on device), another run could be changing it."
+        "Cluster orders could be locked on only 1 of 3 controllers (2 required). Without a lock on c2 (does not answer), c3 "
+        "(/var/lib/kraftops/lock.json: [Errno 28] No space left on device), another run could be changing the cluster."
     ]
     assert verdict(SILENT)["refusals"] != []
     assert verdict(MINE, SILENT)["refusals"] != []

@@ -36,7 +36,7 @@ def test_even_is_refused_even_when_it_is_listed(make: Any, listed: int) -> None:
     inventory = make(controllers=listed).set("all", kafka_quorum_sizes=[3, listed], kafka_rack=None)
     why = [one["why"] for one in inventory.check()["problems"]]
     assert why == [
-        "an even number of controllers tolerates no more losses than one fewer",
+        "an even number of controllers tolerates no more failures than the odd number below it",
         f"{listed} controllers tolerate no more losses than {listed - 1}",
     ]
 

@@ -170,7 +170,10 @@ def test_a_broker_gives_up_the_vote_of_its_previous_host(cluster):
     [
         (set(), "no broker answered"),
         ({1, 11, 12, 13}, "controller-2, controller-3 must join the quorum first"),
-        ({1, 2, 3, 11, 12, 13}, "broker-1, broker-2, broker-3, broker-4 knows none of the controllers that stay"),
+        (
+            {1, 2, 3, 11, 12, 13},
+            "broker-1, broker-2, broker-3, broker-4 was started without the address of any remaining controller",
+        ),
     ],
 )
 def test_step_2_leads_back_to_an_unfinished_step_1(cluster, voters, why):
@@ -239,7 +242,7 @@ def test_other_roles_take_a_removal_and_a_replacement_of_each_host(inventory):
         ("replace", {"kafka_replace": "controller-1"}, ""),
         ("replace", {"kafka_replace": "controller-2"}, ""),
     ]
-    assert "previous groups" in plan["next_steps"][0]["text"]
+    assert "previous inventory groups" in plan["next_steps"][0]["text"]
 
 
 @pytest.mark.parametrize(("host", "group"), [("controller-2", "kafka_brokers"), ("broker-2", "kafka_controllers")])

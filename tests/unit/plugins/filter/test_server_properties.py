@@ -270,7 +270,7 @@ REFUSED: list[tuple[str, str, Any, str, str]] = [
     ("4.0.2", "remote.log.manager.copier.thread.pool.size", -1, "-1", f"{ILLEGAL}. Use 1 or more"),
     ("3.9.2", "num.partitions", 0, "0", f"{ILLEGAL}. Use 1 or more"),
     ("4.3.1", "metric.reporters", "a.B", "a.B", f"{REPORTER}. Add {JMX_REPORTER} to the list"),
-    ("4.3.1", "a.b", None, "null", "no value. Set one, use '' for an empty string, or remove the key"),
+    ("4.3.1", "a.b", None, "null", "no value. Set a value, use '' for an empty string, or remove the key"),
     (
         "4.3.1",
         "a.b",

@@ -123,7 +123,8 @@ REFUSED: list[tuple[str, dict[str, Any], list[str]]] = [
         "all",
         {"kafka_quorum_sizes": [3, 4]},
         [
-            "kafka_quorum_sizes = 4: an even number of controllers tolerates no more losses than one fewer. List odd numbers only."
+            "kafka_quorum_sizes = 4: an even number of controllers tolerates no more failures than the odd number below it. "
+            "List odd numbers only."
         ],
     ),
     (
@@ -191,7 +192,7 @@ REFUSED: list[tuple[str, dict[str, Any], list[str]]] = [
     (
         "monitor-1",
         {"alertmanager_urls": ["http://me:pw@a:9093"]},
-        ["alertmanager_urls = (hidden): an address that contains a name or password. Use one without."],
+        ["alertmanager_urls = (hidden): an address that contains a name or password. Use an address without them."],
     ),
     (
         "broker-1",
@@ -277,7 +278,8 @@ REFUSED: list[tuple[str, dict[str, Any], list[str]]] = [
         "broker-1",
         {"kafka_log_dirs": ["/my data"]},
         [
-            "kafka_log_dirs = /my data: a path with characters that Kafka or systemd would split at. Use letters, digits and . _ - @ +."
+            "kafka_log_dirs = /my data: a path with characters that Kafka or systemd would read as separators. "
+            "Use letters, digits and . _ - @ +."
         ],
     ),
     (
@@ -515,7 +517,7 @@ def test_addresses_that_roles_need(inventory: Any, variable: str, value: str, sa
 
 def test_a_mirror_with_a_password_is_refused_and_not_shown(inventory: Any) -> None:
     assert inventory.set("monitor-1", kafka_artifacts="https://me:words@mirror/kafka").problems() == [
-        "monitor-1: kafka_artifacts = (hidden): an address that contains a name or password. Use one without."
+        "monitor-1: kafka_artifacts = (hidden): an address that contains a name or password. Use an address without them."
     ]
 
 

@@ -61,8 +61,8 @@ RATE = {"producer_byte_rate": 1000}
     [
         ({"quota": RATE}, "does not say whom it limits"),
         ({"user": "a", "ip": "*", "state": "absent"}, "does not say whom it limits"),
-        ({"client_id": "export-*", "quota": RATE}, "needs names as text, and Kafka has no patterns for them"),
-        ({"user": None, "quota": RATE}, "needs names as text"),
+        ({"client_id": "export-*", "quota": RATE}, "names must be strings, not patterns"),
+        ({"user": None, "quota": RATE}, "names must be strings"),
         ({"ip": "192.0.2.0/24", "state": "absent"}, "ip 192.0.2.0/24 is not an IP address"),
         ({"ip": "*", "quota": RATE}, "unknown key producer_byte_rate. Use connection_creation_rate"),
         ({"user": "*", "quota": RATE}, "each user is declared already"),

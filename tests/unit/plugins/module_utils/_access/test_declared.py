@@ -68,7 +68,7 @@ REFUSED: list[tuple[Any, str]] = [
     ),
     (
         {"shop": None},
-        "shop: must be a mapping. Set at least its password or, for the subject of a certificate, what it may do",
+        "shop: must be a mapping. Set at least the user's password or, for a certificate subject, the permissions",
     ),
     ({"shop": {}}, f"shop: has no password. {GENERATE}"),
     ({"shop": {"password": ""}}, f"shop: has no password. {GENERATE}"),

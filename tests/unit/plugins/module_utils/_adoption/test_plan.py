@@ -130,7 +130,7 @@ def test_what_may_be_secret_is_asked_for() -> None:
 
 def test_racks_are_asked_for_where_kafka_knows_none() -> None:
     assert (
-        "  kafka_rack: Kafka knows none for c-1, c-2, c-3. Set it, as on the other hosts."
+        "  kafka_rack: no rack is set for c-1, c-2, c-3. Set it, as on the other hosts."
         in adopt(make_dedicated()).lines
     )
 
@@ -139,7 +139,7 @@ def test_racks_are_asked_for_where_kafka_knows_none() -> None:
     ("found", "expected"),
     [
         (change(make_combined(), "bus-1", version="7.9.2-ce"), "bus-1: version = 7.9.2-ce: is Confluent Server"),
-        (change(make_combined(), "bus-1", version="3.8.1"), "bus-1: version = 3.8.1: not supported"),
+        (change(make_combined(), "bus-1", version="3.8.1"), "bus-1: version = 3.8.1: only 3.9 to 4.4 are supported"),
         (
             change(make_combined(), "bus-1", version="3.9.1"),
             "differs between the nodes: 3.9.1 on bus-1; 3.9.2 on bus-2",
@@ -165,11 +165,11 @@ def test_racks_are_asked_for_where_kafka_knows_none() -> None:
         ),
         (
             {host: process for host, process in make_combined().items() if host != "bus-3"},
-            "no host of kafka_adopt_hosts is controller 3, which votes in the quorum",
+            "controller 3 votes in the quorum, but runs on none of these hosts",
         ),
         (
             {host: process for host, process in make_dedicated().items() if host not in ("c-1", "c-2")},
-            "no host of kafka_adopt_hosts is controller 1, 2, which votes in the quorum",
+            "controller 1, 2 votes in the quorum, but runs on none of these hosts",
         ),
         (change(make_combined(), "bus-1", user="{{ lookup('pipe', 'id') }}"), "contains braces"),
     ],

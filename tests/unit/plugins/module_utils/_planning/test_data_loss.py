@@ -17,7 +17,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._planning.data_loss
 
 RET, LOCAL, BYTES = "log.retention.ms", "log.local.retention.ms", "log.retention.bytes"
 DAY = 86_400_000
-COMPACTS = "only the last message of each key would be kept, and messages without a key rejected"
+COMPACTS = "only the last message of each key would be kept, and messages without a key would be rejected"
 UNREAD, NO_VALUE = "the data loss cannot be estimated, because the value ", " cannot be parsed"
 CASES: list[tuple[str, Optional[str], Optional[str], str]] = [
     (RET, str(7 * DAY), str(DAY), "messages would be kept for 1 day instead of 7 days"),
@@ -47,14 +47,14 @@ CASES: list[tuple[str, Optional[str], Optional[str], str]] = [
         "min.insync.replicas",
         "2",
         "1",
-        "acknowledged messages would be guaranteed on 1 instead of 2 replicas, so losing 1 can lose them",
+        "acknowledged messages would be guaranteed on 1 instead of 2 replicas, so losing 1 of the replicas can lose those messages",
     ),
     ("min.insync.replicas", "1", "2", ""),
     (
         "unclean.leader.election.enable",
         "false",
         "true",
-        "a replica that lacks acknowledged messages could become leader, and they would be lost",
+        "a replica that lacks acknowledged messages could become leader, and those messages would be lost",
     ),
     ("unclean.leader.election.enable", "true", "false", ""),
     (

@@ -54,7 +54,7 @@ def test_a_tenth_of_the_disk_stays_free():
 
 def test_a_replica_is_not_split():
     reason = plan(disk("/old", a=30), disk("/d1", 30), disk("/d2", 30)).refusal.reason
-    assert reason.endswith("no single directory has enough left for a-0 with 30 GiB")
+    assert reason.endswith("no single directory has enough room for a-0 with 30 GiB")
 
 
 def test_directories_of_one_file_system_share_their_room():

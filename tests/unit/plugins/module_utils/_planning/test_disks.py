@@ -79,7 +79,8 @@ def test_a_move_to_new_paths_announces_both_restarts():
     moving = node(desired={"log.dirs": "/d1,/d3"}, replicas={"/d2": 1}, disks=DiskChange(kept_meanwhile=["/d2"]))
     [(*_change, reason)] = lines(moving)
     assert reason == (
-        "/d3 is formatted before the restart; /d2 leaves after its 1 replica moved to the other directories; that takes two restarts"
+        "/d3 is formatted before the restart; /d2 is removed after moving its 1 replica to the other directories; "
+        "this change takes two restarts"
     )
 
 
@@ -87,7 +88,7 @@ def test_the_directory_of_a_controller_follows_its_metadata_log():
     was, new = ({"metadata.log.dir": path, "log.dirs": path} for path in ("/m", "/n"))
     assert lines(node("controller", new, was=was, metadata_is_free=True)) == [
         ("metadata.log.dir", "/m", "/n", "restart", "the metadata log moves there while Kafka is stopped"),
-        ("log.dirs", "/m", "/n", "restart", "it follows the metadata directory"),
+        ("log.dirs", "/m", "/n", "restart", "a controller uses its metadata directory"),
     ]
 
 
@@ -96,7 +97,7 @@ def test_a_node_of_another_installation_keeps_its_directories(desired):
     taken = node(desired=desired, predecessor="broker.service", metadata_is_free=True)
     assert lines(taken)[0][3:] == (
         "forbidden none refused",
-        "take the node over with the directories that it has, and change them afterwards",
+        "take the node over with its current directories, and change them afterwards",
     )
 
 

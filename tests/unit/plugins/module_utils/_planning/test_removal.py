@@ -98,7 +98,7 @@ def test_a_node_in_no_inventory_by_its_id(five: Any) -> None:
     ("names", "options", "problem"),
     [
         ([], {}, "kafka_remove: empty."),
-        (["nobody"], {}, "kafka_remove = nobody: neither a host of group kafka nor the id of a node"),
+        (["nobody"], {}, "kafka_remove = nobody: neither a host in the group kafka nor the id of a node"),
         (
             ["broker-4"],
             {"replicas": 4},
@@ -113,7 +113,7 @@ def test_a_node_in_no_inventory_by_its_id(five: Any) -> None:
         (
             ["broker-4"],
             {"late": (12,)},
-            "broker-4 cannot be removed: no replica moves while Kafka is down on broker-2.",
+            "broker-4 cannot be removed: replicas cannot be moved while Kafka is down on broker-2.",
         ),
         (["broker-4"], {"absent": {"broker-4": "limit"}}, "broker-4 cannot be removed: it is outside the limit"),
         (
@@ -127,7 +127,7 @@ def test_a_node_in_no_inventory_by_its_id(five: Any) -> None:
             "broker-4 cannot be removed: Kafka runs there, but the host did not answer",
         ),
         (["4", "5"], {"absent": {"controller-5": "ssh"}}, "controller-5 cannot be removed: Kafka runs there"),
-        (["177"], {"strangers": [177]}, "node 177 cannot be removed: it runs, and is in no inventory"),
+        (["177"], {"strangers": [177]}, "node 177 cannot be removed: it is running, but is not in the inventory"),
     ],
 )
 def test_what_is_refused(five: Any, names: list[str], options: dict[str, Any], problem: str) -> None:
@@ -139,7 +139,7 @@ def test_what_is_refused(five: Any, names: list[str], options: dict[str, Any], p
 def test_a_cluster_that_does_not_answer(five: Any) -> None:
     hostvars: dict[str, Any] = {name: {} for name in five.model["nodes"]}
     plan = plan_removal(from_plain(five.whole_model()), read_results(hostvars, hostvars), ["broker-4"])
-    assert plan.problems == ["orders: no broker answered, so it is unknown what the cluster can spare"]
+    assert plan.problems == ["orders: no broker answered, so it is unknown which nodes can be removed safely"]
 
 
 def test_a_broker_that_is_down_still_has_replicas(five: Any) -> None:
@@ -166,7 +166,7 @@ def test_a_run_without_a_node_that_stays_is_refused(five: Any) -> None:
     hostvars = {"broker-4": {"__kafka_health": {"summary": summary}}}
     plan = plan_removal(from_plain(five.whole_model()), read_results(hostvars, hostvars), ["broker-4"]).as_dict()
     assert plan["problems"] == [
-        "orders: no node that stays takes part in this run, so nothing can be moved there. Run again without --limit"
+        "orders: none of the remaining nodes is part of this run, so nothing can be moved to them. Run again without --limit"
     ]
     assert plan["lines"] == []
 
@@ -212,7 +212,9 @@ def started_with(servers, key="controller.quorum.bootstrap.servers", is_running=
 def test_the_last_controllers_that_a_broker_knows_stay_until_it_has_restarted(five, report):
     reports = {"broker-2": report, "broker-4": report}
     plan = remove(five, "controller-1", "controller-2", absent={"broker-4": "limit"}, reports=reports)
-    assert "Kafka of broker-2, broker-4 knows none of the controllers that stay" in plan["problems"][0]
+    assert (
+        "Kafka on broker-2, broker-4 was started without the address of any remaining controller" in plan["problems"][0]
+    )
     steps = [(step["playbook"], step["limit"]) for step in plan["next_steps"]]
     assert steps == [("rolling_restart", "broker-2,broker-4"), ("again", "")]
 

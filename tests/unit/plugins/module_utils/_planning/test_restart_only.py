@@ -37,7 +37,7 @@ FIXED: list[tuple[str, dict[str, Any], list[Row]]] = [
                 "/m",
                 "/n",
                 "forbidden none refused",
-                "the metadata log can only be moved between two directories of its own, and the new one must be empty",
+                "the metadata log can only be moved between directories that hold no partitions, and the new directory must be empty",
             )
         ],
     ),
@@ -53,7 +53,7 @@ FIXED: list[tuple[str, dict[str, Any], list[Row]]] = [
                 "1@c-1:9093,2@c-2:9093",
                 "1@c-1:9093",
                 "forbidden none refused",
-                "a static quorum cannot change its controllers while it runs: some nodes would follow the old ones, others the new ones",
+                "a static quorum cannot change its controllers while it runs: some nodes would follow the old controllers, others the new",
             )
         ],
     ),
@@ -83,7 +83,15 @@ FIXED: list[tuple[str, dict[str, Any], list[Row]]] = [
     (
         "a directory with replicas",
         node(desired={"log.dirs": "/d1"}, replicas={"/d2": 4}),
-        [("log.dirs", "/d1,/d2", "/d1", "restart", "/d2 leaves after its 4 replicas moved to the other directories")],
+        [
+            (
+                "log.dirs",
+                "/d1,/d2",
+                "/d1",
+                "restart",
+                "/d2 is removed after moving its 4 replicas to the other directories",
+            )
+        ],
     ),
     (
         "a directory of which nothing is known",

@@ -31,7 +31,7 @@ HOPS: list[tuple[str, str, str, Cluster, bool, str]] = [
         "4.3.2",
         ROLL,
         True,
-        "this playbook installs no other version. Run site.yml first",
+        "this playbook does not change Kafka's version. Run site.yml first",
     ),
     (
         "a line by a restart",
@@ -39,7 +39,7 @@ HOPS: list[tuple[str, str, str, Cluster, bool, str]] = [
         "4.4.0",
         ROLL,
         True,
-        "this playbook installs no other version. Run upgrade.yml first",
+        "this playbook does not change Kafka's version. Run upgrade.yml first",
     ),
     (
         "a bad one",
@@ -89,7 +89,7 @@ def test_nothing_to_change(running: str | None) -> None:
 def test_a_stopped_node_is_started_with_its_own_version_first() -> None:
     stopped = read_node_state(node(version="4.4.0", loaded_version="3.9.2", running=False))
     assert [(one.refused, one.reason.partition(" first")[0]) for one in compare_versions(stopped, UPGRADE)] == [
-        (True, "not running. Start it with its present version")
+        (True, "not running. Start it with its current version")
     ]
 
 
@@ -113,7 +113,7 @@ def test_old_clients_stop_only_a_new_major_release() -> None:
     found = check_clients("orders", ["3.9.2"], "4.3.2", answers)
     [refusal] = found.obstacles
     assert (refusal.what, refusal.refused) == ("Fetch version 3 of sarama 1.19", True)
-    assert "sent this to broker-1, broker-2 since" in refusal.reason
+    assert "sent this request to broker-1, broker-2 since" in refusal.reason
     assert found.lines == ("broker-3: not checked for clients older than 2.1: its JMX exporter did not answer.",)
     assert check_clients("orders", ["4.3.2"], "4.4.0", answers) == Upgrade()
     assert check_clients("orders", ["4.3.2"], "3.9.2", answers) == Upgrade()

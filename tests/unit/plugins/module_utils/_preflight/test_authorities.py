@@ -133,7 +133,7 @@ def test_nothing_is_dropped_that_is_needed() -> None:
     cluster.run()
     cluster.authorities = [authority(2)]
     assert cluster.problems() == [
-        f"{name}: /pki/ca.crt: no longer has the authority whose certificate this host uses" for name in HOSTS
+        f"{name}: /pki/ca.crt: no longer contains the authority that signed this host's certificate" for name in HOSTS
     ]
 
 
@@ -149,7 +149,7 @@ def test_no_certificate_of_an_authority_that_others_do_not_trust_yet() -> None:
     [
         ({}, ["monitor-1"], "monitor-1 did not answer, and may need the previous authority."),
         ({"mode": "csr"}, [], "another authority signs its certificates."),
-        ({"authorities": [{**authority(1), "issuer": "CN=company"}]}, [], "its authority is below another one."),
+        ({"authorities": [{**authority(1), "issuer": "CN=company"}]}, [], "its authority is an intermediate one."),
     ],
 )
 def test_when_it_is_refused(change: dict[str, Any], silent: list[str], text: str) -> None:

@@ -15,7 +15,7 @@ def refused(fleet: Any, variable: str, path: str, what: str) -> None:
     assert fleet.problems() == [f"{NAME}: {variable} = {path}: {what}"]
 
 
-STRANGERS = "and Kafka does not start if a data directory has other directories than partitions"
+STRANGERS = "and Kafka does not start if a data directory contains directories that are not partitions"
 
 
 @pytest.mark.parametrize("state", ["fleet", "running"])

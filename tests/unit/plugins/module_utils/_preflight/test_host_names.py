@@ -21,7 +21,7 @@ def refused(fleet: Any, what: str) -> None:
 @pytest.mark.parametrize("host", ["broker-2", NAME])
 def test_a_name_that_does_not_resolve(fleet: Any, host: str) -> None:
     answer(fleet, host, error="Name or service not known")
-    fix = "Add the name there (DNS or /etc/hosts), or set kafka_address to one that every node can resolve."
+    fix = "Add the name there (DNS or /etc/hosts), or set kafka_address to a name that every node can resolve."
     refused(fleet, f"does not resolve on {host}: Name or service not known. {fix}")
 
 
@@ -36,7 +36,10 @@ def test_a_name_that_means_every_host_itself(fleet: Any, address: str) -> None:
     for host in fleet.reports:
         answer(fleet, host, address)
     fix = "Fix /etc/hosts there, or set kafka_address to an address that every node can reach."
-    refused(fleet, f"resolves to the loopback address {address} on {OTHERS}, where that means the host itself. {fix}")
+    refused(
+        fleet,
+        f"resolves to the loopback address {address} on {OTHERS}, which points each of those hosts to itself. {fix}",
+    )
 
 
 OWN = [
@@ -79,5 +82,5 @@ def test_a_node_alone_may_be_local(make_fleet: Any) -> None:
 def test_prometheus_must_find_the_nodes(fleet: Any) -> None:
     report = fleet.add_monitor()
     report["names"][NAME] = {"addresses": [], "error": "Name or service not known"}
-    fix = "Add the name there (DNS or /etc/hosts), or set kafka_address to one that every node can resolve."
+    fix = "Add the name there (DNS or /etc/hosts), or set kafka_address to a name that every node can resolve."
     refused(fleet, f"does not resolve on monitor-1: Name or service not known. {fix}")

@@ -72,7 +72,7 @@ def test_system_and_memory(running: Any) -> None:
     report["os"] = {"id": "ubuntu", "version": "24.04", "name": "Ubuntu 24.04.2 LTS"}
     report["memory_bytes"] = GIB
     result = running.preflight()["lines"]
-    warning = f"{NAME}: hardware: has 1 GiB of memory; 2 GiB or more is recommended. Give it more for production load."
+    warning = f"{NAME}: hardware: has 1 GiB of memory; 2 GiB or more is recommended. Give the host more memory for production load."
     assert (result["problems"], result["warnings"]) == ([], [warning])
 
 

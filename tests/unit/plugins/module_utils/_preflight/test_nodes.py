@@ -88,7 +88,7 @@ def test_java_range(fleet: Any, version: str, java: int, good: bool) -> None:
     low, high = (17, 25) if version >= "4.2" else (17, 23)
     line = (
         f"{NAME}: kafka_java_home = /opt/jdk: is Java {java}, but Kafka {version} needs Java {low} to {high}. "
-        "Use another installation, or omit kafka_java_home to use the system's."
+        "Use another installation, or omit kafka_java_home to use the system's Java."
     )
     assert findings(fleet) == ([] if good else [line])
 
@@ -97,7 +97,7 @@ def test_java_that_is_not_there(fleet: Any) -> None:
     fleet.reports[NAME]["java_home"] = "/opt/jdk"
     assert findings(fleet) == [
         f"{NAME}: kafka_java_home = /opt/jdk: no bin/java in this directory. "
-        "Install Java there, or omit kafka_java_home to use the system's."
+        "Install Java there, or omit kafka_java_home to use the system's Java."
     ]
 
 
@@ -109,11 +109,11 @@ NO_JAVA = f"{NAME}: host_install_java = false: {SYSTEM_JAVA}, which is used unle
 @pytest.mark.parametrize(
     ("java", "said"),
     [
-        ([], "no bin/java in this directory. Install one, and set kafka_java_home to it, or"),
+        ([], "no bin/java in this directory. Install a supported Java version, and set kafka_java_home to it, or"),
         ([OTHER], f"no bin/java in this directory. Set kafka_java_home to {OTHER['home']} (Java 21), or"),
         (
             [{"home": SYSTEM_JAVA, "version": 11}],
-            "is Java 11, but Kafka 4.3.1 needs Java 17 to 25. Install one, and set kafka_java_home to it, or",
+            "is Java 11, but Kafka 4.3.1 needs Java 17 to 25. Install a supported Java version, and set kafka_java_home to it, or",
         ),
         ([{"home": SYSTEM_JAVA, "version": 21}], ""),
     ],
@@ -259,7 +259,7 @@ DISKS: list[tuple[str, str, dict[str, Any], str]] = [
         NAME,
         DATA,
         {"mountpoint": "/"},
-        "is on the root file system. Use a dedicated disk, so that a full one stops only Kafka",
+        "is on the root file system. Use a dedicated disk, so that a full disk stops only Kafka",
     ),
     (NAME, DATA, {"rotational": True}, ""),
     (NAME, METADATA, {"rotational": True}, ""),

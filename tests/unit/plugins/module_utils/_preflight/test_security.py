@@ -39,7 +39,7 @@ def steps(fleet: Any, secure: bool = False) -> dict[int, list[str]]:
 def test_the_controllers_of_a_static_quorum_keep_their_listeners(running: Any) -> None:
     cluster = put(running, PLAIN, secure=True)
     cluster.model["clusters"]["orders"]["quorum_voters"] = "1@controller-1:9093"
-    assert [line for line in cluster.problems() if "its controllers cannot get other listeners" in line]
+    assert [line for line in cluster.problems() if "its controllers cannot change their listeners" in line]
 
 
 NEXT = [
@@ -161,7 +161,7 @@ def test_what_comes_next(running: Any) -> None:
     ]
     assert put(running, PREPARED, secure=True).preflight()["security"]["next"] == [
         "orders: clients can move from port 9092 to port 9094 now, with TLS and a login.",
-        "orders: when all have moved, run security.yml again.",
+        "orders: when all clients have moved, run security.yml again.",
     ]
     assert put(running, SECURED, secure=True).preflight()["security"]["next"] == ["orders: this cluster is secured."]
 

@@ -29,7 +29,7 @@ def test_a_private_key_belongs_to_one_host(fleet: Any) -> None:
         supply(fleet, name, key="same" if name != "broker-3" else "")
     supply(fleet, "controller-1", key="")  # not signed yet
     assert fleet.problems() == [
-        "broker-2: /pki/broker-2: has the same private key as /pki/broker-1. Create one for each."
+        "broker-2: /pki/broker-2: has the same private key as /pki/broker-1. Use separate keys."
     ]
 
 

@@ -119,7 +119,11 @@ def test_a_static_quorum(old: Any) -> None:
     old.model["clusters"]["orders"]["quorum_voters"] = "1@controller-1:9093,2@controller-2:9093,3@controller-3:9093"
     assert old.problems() == []
     old.wipe("controller-2")
-    assert [line for line in old.problems() if "is a blank controller, and a static quorum cannot get new ones" in line]
+    assert [
+        line
+        for line in old.problems()
+        if "is a blank controller, and no controller can be added to a static quorum" in line
+    ]
 
 
 @pytest.mark.parametrize(

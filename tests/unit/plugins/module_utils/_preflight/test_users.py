@@ -30,7 +30,8 @@ def test_our_own_user_is_no_news(fleet: Any) -> None:
 
 def test_somebody_else_s_user_is_refused(fleet: Any) -> None:
     put(fleet, {"uid": 5555, "gid": 5555, "group": "kafkagrp", "home": "/home/kafka", "shell": "/bin/bash"})
-    what = "already exists with other settings than ours: uid 5555 with the primary group kafkagrp, home /home/kafka, shell /bin/bash"
+    what = "already exists with settings that differ from this collection's: uid 5555 with the primary group kafkagrp"
+    what += ", home /home/kafka, shell /bin/bash"
     assert findings(fleet) == ([f"{NAME}: user = kafka: {what}. {KEEP}"], [])
     fleet.model["nodes"][NAME]["keep_kafka_user"] = True
     assert findings(fleet) == ([], [])
@@ -38,7 +39,7 @@ def test_somebody_else_s_user_is_refused(fleet: Any) -> None:
 
 def test_on_a_host_of_ours_it_is_a_warning(running: Any) -> None:
     put(running, {"shell": "/bin/bash"})
-    what = "has changed: shell /bin/bash; left unchanged"
+    what = "has changed: shell /bin/bash; the run does not change it back"
     fix = "Restore it (usermod), or set host_keep_kafka_user: true."
     assert findings(running) == ([], [f"{NAME}: user = kafka: {what}. {fix}"])
 
@@ -50,12 +51,14 @@ def test_ids_are_never_changed_under_files(request: pytest.FixtureRequest, state
     fleet.reports[NAME]["groups"]["kafka"] = {"gid": 999, "members": []}
     fleet.model["nodes"][NAME].update(kafka_uid=2000, kafka_gid=2001)
     what = "uid 999, but host_kafka_uid is 2000, gid 999, but host_kafka_gid is 2001"
-    assert findings(fleet)[0] == [f"{NAME}: user = kafka: already exists with other settings than ours: {what}. {KEEP}"]
+    assert findings(fleet)[0] == [
+        f"{NAME}: user = kafka: already exists with settings that differ from this collection's: {what}. {KEEP}"
+    ]
 
 
 def test_members_of_the_group_read_secrets(fleet: Any) -> None:
     fleet.reports[NAME]["groups"]["kafka"] = {"gid": 999, "members": ["app", "me"]}
-    what = "has other members than Kafka: app, me; they can read its settings and logs"
+    what = "has members other than Kafka's user: app, me; they can read Kafka's settings and logs"
     fix = "Remove them from the group unless this is intended."
     assert findings(fleet) == ([], [f"{NAME}: group = kafka: {what}. {fix}"])
 

@@ -169,13 +169,13 @@ REFUSED: list[tuple[dict[str, Any], str]] = [
     ),
     (
         {"name": "orders", "config": {"min.insync.replicas": 1}},
-        "orders: min.insync.replicas=1: acknowledged messages would be guaranteed on 1 instead of 2 replicas, so losing 1 can lose "
-        "them; the topic holds 5 MiB. To confirm, run again with -e kafka_confirm_data_loss=orders",
+        "orders: min.insync.replicas=1: acknowledged messages would be guaranteed on 1 instead of 2 replicas, so losing 1 of the replicas "
+        "can lose those messages; the topic holds 5 MiB. To confirm, run again with -e kafka_confirm_data_loss=orders",
     ),
     (
         {"name": "orders", "config": {"unclean.leader.election.enable": True}},
-        "orders: unclean.leader.election.enable=true: a replica that lacks acknowledged messages could become leader, and they would "
-        "be lost; the topic holds 5 MiB. To confirm, run again with -e kafka_confirm_data_loss=orders",
+        "orders: unclean.leader.election.enable=true: a replica that lacks acknowledged messages could become leader, and those "
+        "messages would be lost; the topic holds 5 MiB. To confirm, run again with -e kafka_confirm_data_loss=orders",
     ),
 ]
 
