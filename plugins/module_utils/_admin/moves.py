@@ -24,24 +24,6 @@ THROTTLED = (LEADER_REPLICAS, FOLLOWER_REPLICAS)
 REPLICA_NOT_AVAILABLE = 9
 
 
-class Reassignment(NamedTuple):
-    """A partition that is being moved."""
-
-    replicas: tuple[int, ...]
-    adding: tuple[int, ...]
-    removing: tuple[int, ...]
-
-    @property
-    def before(self) -> tuple[int, ...]:
-        """Return the replicas that it reverts to if it is cancelled."""
-        return tuple(replica for replica in self.replicas if replica not in self.adding)
-
-    @property
-    def after(self) -> tuple[int, ...]:
-        """Return the replicas that it will have."""
-        return tuple(replica for replica in self.replicas if replica not in self.removing)
-
-
 class Stored(NamedTuple):
     """A directory of the connected broker, with the size of every replica in it."""
 
@@ -55,20 +37,6 @@ class Stored(NamedTuple):
 
 class MovesNode(ResourcesNode):
     """A connection to one broker that moves replicas."""
-
-    def moving(self) -> dict[Name, Reassignment]:
-        """Return all partitions that are being moved."""
-        from kafka.protocol.admin import ListPartitionReassignmentsRequest
-
-        answer = self._ask(ListPartitionReassignmentsRequest(timeout_ms=self.timeout_ms, topics=None))
-        self._check(answer.error_code, answer.error_message)
-        return {
-            (topic.name, item.partition_index): Reassignment(
-                tuple(item.replicas), tuple(item.adding_replicas), tuple(item.removing_replicas)
-            )
-            for topic in answer.topics
-            for item in topic.partitions
-        }
 
     def stored(self, wanted: Optional[Iterable[Name]] = None) -> list[Stored]:
         """Return the replicas on the disks of the connected broker, all or only some partitions."""

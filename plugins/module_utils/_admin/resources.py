@@ -7,10 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional, TypeVar
 
-from .topics import BATCH, TOPIC, UNKNOWN_TOPIC, BrokerNode
+from .topics import BATCH, BrokerNode
 
-# DescribeConfigsResponse.ConfigSource: set on the topic itself.
-ON_TOPIC = 1
 SET, DELETE = 0, 1
 # The controller allows 10,000 records per request (ReplicationControlManager): one for each partition and each config.
 PARTITIONS_AT_ONCE = 2000
@@ -18,13 +16,6 @@ PARTITIONS_AT_ONCE = 2000
 Item = TypeVar("Item")
 # {key: value}; no value removes the key
 Changes = Mapping[str, Optional[str]]
-
-
-class TopicEntry(NamedTuple):
-    """A topic's effective config, and whether it is set on the topic itself."""
-
-    value: Optional[str]
-    own: bool
 
 
 class NewTopic(NamedTuple):
@@ -40,23 +31,6 @@ class NewTopic(NamedTuple):
 
 class ResourcesNode(BrokerNode):
     """A connection to one broker that changes topics and configs."""
-
-    def topic_configs(
-        self, topics: Iterable[str], keys: Optional[list[str]] = None
-    ) -> dict[str, dict[str, TopicEntry]]:
-        """Return the effective configs of topics, all or some; skip topics that have just been deleted."""
-        from kafka.protocol.admin import DescribeConfigsRequest
-
-        found = {}
-        for batch in split_batches(sorted(set(topics)), BATCH):
-            resources = [(TOPIC, name, keys) for name in batch]
-            for result in self._ask(DescribeConfigsRequest(resources=resources)).results:
-                if result.error_code != UNKNOWN_TOPIC:
-                    self._check(result.error_code, result.error_message)
-                    found[result.resource_name] = {
-                        item.name: TopicEntry(item.value, item.config_source == ON_TOPIC) for item in result.configs
-                    }
-        return found
 
     def alter(self, kind: int, changes: Mapping[str, Changes], validate_only: bool = False) -> dict[str, str]:
         """Set and remove configs of topics, or of the connected broker; return the rejected changes by name."""

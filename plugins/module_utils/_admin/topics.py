@@ -43,6 +43,31 @@ UNKNOWN_TOPIC, ELECTION_NOT_NEEDED = 3, 84
 DEBUGGING_REPLICA, LATEST = -2, -1
 
 
+class TopicEntry(NamedTuple):
+    """A topic's effective config, and whether it is set on the topic itself."""
+
+    value: Optional[str]
+    own: bool
+
+
+class Reassignment(NamedTuple):
+    """A partition that is being moved."""
+
+    replicas: tuple[int, ...]
+    adding: tuple[int, ...]
+    removing: tuple[int, ...]
+
+    @property
+    def before(self) -> tuple[int, ...]:
+        """Return the replicas that it reverts to if it is cancelled."""
+        return tuple(replica for replica in self.replicas if replica not in self.adding)
+
+    @property
+    def after(self) -> tuple[int, ...]:
+        """Return the replicas that it will have."""
+        return tuple(replica for replica in self.replicas if replica not in self.removing)
+
+
 class Metadata(NamedTuple):
     """One answer of Metadata; `brokers` are the unfenced ones."""
 
@@ -96,36 +121,49 @@ class BrokerNode(AdminNode):
         self._check(answer.error_code, answer.error_message)
         return {item.broker_id: self._registration(item.broker_id, item) for item in answer.brokers}
 
+    def topic_configs(
+        self, topics: Iterable[str], keys: Optional[list[str]] = None
+    ) -> dict[str, dict[str, TopicEntry]]:
+        """Return the effective configs of topics, all or some; skip topics that have just been deleted."""
+        from kafka.protocol.admin import DescribeConfigsRequest
+
+        names, found = sorted(set(topics)), {}
+        for start in range(0, len(names), BATCH):
+            resources = [(TOPIC, name, keys) for name in names[start : start + BATCH]]
+            for result in self._ask(DescribeConfigsRequest(resources=resources)).results:
+                if result.error_code != UNKNOWN_TOPIC:
+                    self._check(result.error_code, result.error_message)
+                    found[result.resource_name] = {
+                        item.name: TopicEntry(item.value, item.config_source == OF_TOPIC) for item in result.configs
+                    }
+        return found
+
     def min_isr(self, topics: Iterable[str]) -> dict[str, int]:
         """Return the effective min.insync.replicas of topics; skip topics that have just been deleted."""
         return {topic: int(found[MIN_ISR][0]) for topic, found in self.topic_settings(topics, [MIN_ISR]).items()}
 
     def topic_settings(self, topics: Iterable[str], keys: Iterable[str]) -> TopicSettings:
         """Return the effective values of topics, and whether each is set on the topic itself; skip deleted topics."""
-        from kafka.protocol.admin import DescribeConfigsRequest
+        found = self.topic_configs(topics, list(keys))
+        return {topic: {key: (value or "", own) for key, (value, own) in found[topic].items()} for topic in found}
 
-        names, wanted, found = sorted(set(topics)), list(keys), {}
-        for start in range(0, len(names), BATCH):
-            resources = [(TOPIC, name, wanted) for name in names[start : start + BATCH]]
-            for result in self._ask(DescribeConfigsRequest(resources=resources)).results:
-                if result.error_code != UNKNOWN_TOPIC:
-                    self._check(result.error_code, result.error_message)
-                    found[result.resource_name] = {
-                        item.name: (item.value or "", item.config_source == OF_TOPIC) for item in result.configs
-                    }
-        return found
-
-    def reassignments(self) -> dict[str, tuple[int, ...]]:
-        """Return the partitions that are being moved by name, with the replicas that are being added."""
+    def moving(self) -> dict[tuple[str, int], Reassignment]:
+        """Return all partitions that are being moved."""
         from kafka.protocol.admin import ListPartitionReassignmentsRequest
 
         answer = self._ask(ListPartitionReassignmentsRequest(timeout_ms=self.timeout_ms, topics=None))
         self._check(answer.error_code, answer.error_message)
         return {
-            f"{topic.name}-{item.partition_index}": tuple(item.adding_replicas)
+            (topic.name, item.partition_index): Reassignment(
+                tuple(item.replicas), tuple(item.adding_replicas), tuple(item.removing_replicas)
+            )
             for topic in answer.topics
             for item in topic.partitions
         }
+
+    def reassignments(self) -> dict[str, tuple[int, ...]]:
+        """Return the partitions that are being moved by name, with the replicas that are being added."""
+        return {f"{topic}-{number}": move.adding for (topic, number), move in self.moving().items()}
 
     def eligible_leaders(self, topics: Iterable[str]) -> dict[tuple[str, int], tuple[tuple[int, ...], ...]]:
         """Return for partitions the eligible leader replicas and the last known leader (KIP-966), if enabled, and the offline replicas."""

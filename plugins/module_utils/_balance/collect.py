@@ -8,10 +8,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Optional
 
-from .._admin.moves import THROTTLED, MovesNode, Name, Reassignment, Stored
+from .._admin.moves import THROTTLED, MovesNode, Name, Stored
 from .._admin.node import Registration, ask_all, first_current
 from .._admin.snapshot import Replication
-from .._admin.topics import MIN_ISR, Metadata
+from .._admin.topics import MIN_ISR, Metadata, Reassignment
 from .._base.endpoint import Endpoint
 from .._guard.actions import Known
 from .._guard.known import list_copies

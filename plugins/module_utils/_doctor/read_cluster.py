@@ -13,9 +13,8 @@ from .._admin.commit_log import OFFSETS_TOPIC, CommitLogNode
 from .._admin.groups import EARLIEST, SHARE, GroupsNode, Listed
 from .._admin.moves import THROTTLED, Name
 from .._admin.node import AdminError, ask_all
-from .._admin.resources import TopicEntry
 from .._admin.snapshot import Snapshot
-from .._admin.topics import LATEST
+from .._admin.topics import LATEST, TopicEntry
 from .._admin.transactions import TransactionsNode, Writer
 from .._base.endpoint import Endpoint
 from .._base.waiting import Wait

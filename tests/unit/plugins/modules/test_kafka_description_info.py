@@ -11,7 +11,7 @@ import pytest
 import yaml
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.resources import TopicEntry
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import TopicEntry
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_description_info
 from tests.unit.plugins.module_utils.views import partition
 

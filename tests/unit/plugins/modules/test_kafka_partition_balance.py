@@ -7,10 +7,14 @@ from typing import Any, Optional
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import Name, Reassignment, Stored
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import Name, Stored
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError, Registration
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.resources import TopicEntry
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Metadata, Partition
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import (
+    Metadata,
+    Partition,
+    Reassignment,
+    TopicEntry,
+)
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance import collect as _balance_look
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance import execute as _balance_steps
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint

@@ -9,8 +9,8 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import Stored
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError, Registration
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.resources import NewTopic, TopicEntry
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Metadata, Partition
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.resources import NewTopic
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Metadata, Partition, TopicEntry
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 from ansible_collections.kraftops.kafka.plugins.module_utils._topics import apply as _topic_changes
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_topics

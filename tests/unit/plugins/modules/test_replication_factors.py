@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import Reassignment
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.resources import TopicEntry
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Reassignment, TopicEntry
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance import collect, execute
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.canary import TOPIC as CANARY
 from ansible_collections.kraftops.kafka.plugins.modules import (

@@ -10,9 +10,10 @@ from typing import Any
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin import resources as _admin_resources
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import MovesNode, Reassignment, Stored
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import MovesNode, Stored
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.resources import NewTopic, TopicEntry
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.resources import NewTopic
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Reassignment, TopicEntry
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 
 LIBRARY = sysconfig.get_path("purelib")

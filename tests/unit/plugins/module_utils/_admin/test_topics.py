@@ -170,7 +170,7 @@ def test_min_isr_is_asked_in_batches(asked: dict[str, Any], node: BrokerNode) ->
 def test_reassignments(asked: dict[str, Any], node: BrokerNode) -> None:
     asked["answer"] = decoded(NEW, "reassignments")
     assert node.reassignments() == {}
-    moved = SimpleNamespace(partition_index=4, adding_replicas=[13])
+    moved = SimpleNamespace(partition_index=4, replicas=[11, 13], adding_replicas=[13], removing_replicas=[])
     asked["answer"] = SimpleNamespace(
         error_code=0, error_message=None, topics=[SimpleNamespace(name="orders", partitions=[moved])]
     )

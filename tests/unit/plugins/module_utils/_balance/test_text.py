@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import Reassignment
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Reassignment
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance import network as _balance_network
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance.cluster import (
     Broker,

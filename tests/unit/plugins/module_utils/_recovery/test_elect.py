@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from types import SimpleNamespace
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import Reassignment
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Reassignment
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import Copies, ElectUnclean, Known
 from ansible_collections.kraftops.kafka.plugins.module_utils._recovery.elect import elect_replicas
 
