@@ -1,5 +1,6 @@
 ---
 # The one place that says where each artifact comes from. packaging/README.md says how to add a version.
+# An entry with the name of a component's role is that role's program; the variable <role>_version selects its version.
 #
 #   address + file   the official address; a mirror serves the same file name under its own base address
 #   faster           beginnings of addresses, each with that of a server that is asked first

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ..module_utils._inventory.reader import ADDRESSES, READERS
+from ..module_utils._inventory.parser_table import MODEL_VARIABLES
 
 COLLECTION = "kraftops.kafka."
 VALIDATE = f"Put `- ansible.builtin.import_playbook: {COLLECTION}validate` before this play."
@@ -36,6 +36,6 @@ def find_refusals(variables: Mapping[str, Any], groups: list[str], playbook: str
 def _find_play_settings(variables: Mapping[str, Any]) -> Iterator[str]:
     """Yield the variables of the model that have another value in this play: Prometheus would scrape the wrong port."""
     known = {**variables["__kafka_defaults"], **variables["hostvars"].raw_get(variables["inventory_hostname"])}
-    for name in sorted(variables.keys() & READERS.keys() - ADDRESSES.keys() - {"ansible_host"}):
+    for name in sorted(variables.keys() & MODEL_VARIABLES.keys() - {"ansible_host"}):
         if name not in known or not (variables[name] is known[name] or variables[name] == known[name]):
             yield name

@@ -32,7 +32,7 @@ class Route(NamedTuple):
 
 
 def list_routes(model: Model, host: str) -> list[Route]:
-    """Return whom a host must reach: nodes the controllers, brokers each other, and Prometheus what it scrapes."""
+    """Return the ports that a host must reach: nodes connect to controllers, brokers to each other, and Prometheus to its targets."""
     routes = []
     if node := model.nodes.get(host):
         for other in model.nodes_of(node.cluster):
@@ -74,11 +74,7 @@ def list_questions(model: Model, host: str) -> dict[str, Any]:
         "targets": [route.target for route in list_routes(model, host)],
         "certificates": certificates,
         "secrets": [key for key, value in node.properties.items() if reference_of(value)] if node else [],
-        "metrics": {
-            service.component: next(iter(service.ports.values()))
-            for service in services
-            if service.component in ("jmx_exporter", "node_exporter", "kafka_exporter", "mtail")
-        },
+        "metrics": {service.component: next(iter(service.ports.values())) for service in services if service.exporter},
         "node": node
         and {
             "node_id": node.node_id,

@@ -14,8 +14,6 @@ from .._model.service import Service
 
 ROLE = "kafka_firewall"
 CLIENTS, VIEWERS, SCRAPERS, NODES = "clients", "viewers", "scrapers", "nodes"
-# Components with pages for people.
-PAGES = ("alertmanager", "grafana", "prometheus")
 
 
 @dataclass(frozen=True)
@@ -27,13 +25,13 @@ class Opening:
     hosts: list[str]
     networks: list[str]
     public: str = ""
-    """For a port that is there for applications or people: the key of their networks."""
+    """For a port that only serves applications or people: the key under which the inventory declares their networks."""
     declared: bool = False
-    """Whether the inventory has any of those."""
+    """Whether the inventory declares any such network."""
 
     @property
     def sources(self) -> list[str]:
-        """All who connect."""
+        """All addresses and networks that connect."""
         return list(dict.fromkeys([*self.hosts, *self.networks]))
 
 
@@ -43,11 +41,11 @@ def is_managed(model: Model, host: str) -> bool:
 
 
 def list_services(model: Model, host: str, leaving: Collection[str] = ()) -> list[Service]:
-    """Return the services that the collection runs on a host. A node that leaves keeps only those of a monitoring host."""
+    """Return the services that the collection runs on a host. A node that is removed keeps only its services as a monitoring host."""
     services = [service for service in model.services[host] if service.installed]
     if host not in leaving:
         return services
-    staying = [service for service in services if service.group == "monitoring" or service.component == "node_exporter"]
+    staying = [service for service in services if service.on_monitoring]
     return staying if host in model.monitoring else []
 
 
@@ -68,7 +66,7 @@ def _open_listeners(model: Model, host: str, leaving: Collection[str]) -> Iterat
     peers = [
         other.address for other in model.nodes_of(node.cluster) if other.name != host and other.name not in leaving
     ]
-    # What reads and writes messages for the monitoring runs on its first host.
+    # The lag exporter and the canary run on the first monitoring host.
     readers = [model.monitoring_nodes[name].address for name in model.monitoring[:1] if name != host]
     inside, clients = declared.get(NODES, []), declared.get(CLIENTS, [])
     for name, port in listener_ports(node).items():
@@ -85,14 +83,14 @@ def _open_service(
 ) -> Iterator[Opening]:
     first, *for_peers = service.open_ports
     networks = declared.get(SCRAPERS, []) if scraped else []
-    networks = networks + (declared.get(VIEWERS, []) if service.component in PAGES else [])
-    public = VIEWERS if service.component == "grafana" else ""
+    networks = networks + (declared.get(VIEWERS, []) if service.pages else [])
+    public = VIEWERS if service.pages and not service.job else ""
     yield Opening(first, "tcp", monitors if scraped else [], networks, public, bool(networks))
     yield from (Opening(port, protocol, monitors, []) for port in for_peers for protocol in ("tcp", "udp"))
 
 
 def list_sources(model: Model, host: str) -> list[str]:
-    """Return all who connect to a host."""
+    """Return all addresses and networks that connect to a host."""
     return list(dict.fromkeys(source for opening in find_openings(model, host) for source in opening.sources))
 
 

@@ -20,29 +20,12 @@ from .._artifact.source import DeclaredMissingError, find_refusal
 from .._artifact.wheel import INSTALL_PIP, NO_PIP, is_obtainable
 from .._base import values
 from .._base.problems import Findings, Problem
-from .._base.untag import untag_value
-from .components import EXTERNAL, MONITORING
-from .reader import HostReader, Readable
+from .components import BROKERS, COMPONENTS, CONTROLLERS, EXTERNAL, KAFKA, MONITORING
+from .reader import HostReader
 
 SOURCE = "kafka_artifacts"
 IMPLEMENTATION = "kafka_exporter_implementation"
-READERS: Readable = {
-    SOURCE: (values.parse_source, "official"),
-    VARIABLE: (values.artifacts_catalogue, {}),
-    IMPLEMENTATION: (values.parse_text, "danielqsj"),
-    "alertmanager_install": (values.yes_or_no, True),
-    "grafana_install": (values.yes_or_no, True),
-    "grafana_version": (values.parse_text, ""),
-    "node_exporter_install": (values.yes_or_no, True),
-    "prometheus_install": (values.yes_or_no, True),
-    "kafka_version": (values.parse_version, ""),
-    "alertmanager_version": (values.parse_text, ""),
-    "jmx_exporter_version": (values.parse_text, ""),
-    "kafka_exporter_version": (values.parse_text, ""),
-    "kafka_exporter_klag_version": (values.parse_text, ""),
-    "node_exporter_version": (values.parse_text, ""),
-    "prometheus_version": (values.parse_text, ""),
-}
+KLAG_VERSION = "kafka_exporter_klag_version"
 KAFKA_PYTHON = LIBRARY.rpartition("-")[2]
 GRAFANA_PASSWORD = "grafana_admin_password"  # noqa: S105 - its name
 # In place of an architecture: problems that apply only to a host that was never set up.
@@ -63,53 +46,39 @@ class Wanted:
 
 
 class Reader(HostReader):
-    """Reads these variables of one host."""
+    """Reads which programs one host needs, and from where."""
 
-    readable: Readable = READERS
+    def list_programs(self, group: str, catalogue: Components) -> dict[str, Wanted]:
+        """Return, by component, the programs that the host downloads as a member of a group."""
+        rows = (item for item in COMPONENTS if item.tags and group in item.groups and item.name in catalogue)
+        found = {
+            item.name: self._read_version(item.name, f"{item.name}_version")
+            for item in rows
+            if not item.switch or self.get(item.switch)
+        }
+        if "kafka" in found:
+            found["kafka_python"] = Wanted(SOURCE, self.get(SOURCE), "kafka_python", KAFKA_PYTHON)
+        if "kafka_exporter" in found and self.get(IMPLEMENTATION) == "klag-exporter":
+            found["kafka_exporter"] = self._read_version("klag_exporter", KLAG_VERSION)
+        return found
 
-    def node(self) -> list[Wanted]:
-        """Return the programs for a Kafka node."""
-        library = Wanted(SOURCE, self.get(SOURCE), "kafka_python", KAFKA_PYTHON)
-        return [*self._versions("kafka", "jmx_exporter"), library, *self._unless_kept("node_exporter")]
+    def _read_version(self, component: str, variable: str) -> Wanted:
+        return Wanted(variable, self.get(variable), component, self.get(variable))
 
-    def external(self) -> list[Wanted]:
-        """Return the programs for a node that is only monitored."""
-        return [*self._versions("jmx_exporter"), *self._unless_kept("node_exporter")]
-
-    def monitoring(self) -> list[Wanted]:
-        """Return the programs for a monitoring host, except Grafana: it is skipped where unavailable."""
-        found = [
-            program for name in ("node_exporter", "prometheus", "alertmanager") for program in self._unless_kept(name)
-        ]
-        if self.get(IMPLEMENTATION) == "klag-exporter":
-            version = self.get("kafka_exporter_klag_version")
-            return [*found, Wanted("kafka_exporter_klag_version", version, "klag_exporter", version)]
-        return [*found, *self._versions("kafka_exporter")]
-
-    def warn_about_grafana(self, refusals: Refusals) -> None:
-        """Warn about what would fail the set-up of Grafana. Kafka is set up all the same, and other playbooks do not need it."""
-        where = self.get(SOURCE)
-        for program in (program for program in self._unless_kept("grafana") if program.version):
-            error = refusals.find(program, where, self.get(VARIABLE))
-            if error and not isinstance(error, DeclaredMissingError):
-                why = f"Grafana cannot be installed: {error.why.rstrip('.')}"
-                fix = error.fix.replace('"', "'") or "Add it there, or set grafana_install: false"
-                self._findings.warning((self.host, program.variable), program.value, why, fix)
-            elif not error and self.written(GRAFANA_PASSWORD) in (None, ""):
-                why, fix = "missing, so Grafana cannot be set up", "Set it, from a vault, or set grafana_install: false"
-                self._findings.warning((self.host, GRAFANA_PASSWORD), None, why, fix)
-
-    def _unless_kept(self, component: str) -> list[Wanted]:
-        return self._versions(component) if self.get(f"{component}_install") else []
-
-    def _versions(self, *components: str) -> list[Wanted]:
-        versions = {name: self.get(f"{name}_version") for name in components}
-        return [Wanted(f"{name}_version", version, name, version) for name, version in versions.items()]
+    def warn_about_grafana(self, program: Wanted, refusals: Refusals) -> None:
+        """Warn about what would keep Grafana from being set up. It is no problem, because Kafka and the other playbooks work without it."""
+        error = refusals.find(program, self.get(SOURCE), self.get(VARIABLE))
+        if error and not isinstance(error, DeclaredMissingError):
+            why = f"Grafana cannot be installed: {error.why.rstrip('.')}"
+            fix = error.fix.replace('"', "'") or "Add it there, or set grafana_install: false"
+            self._findings.warning((self.host, program.variable), program.value, why, fix)
+        elif not error and self.written(GRAFANA_PASSWORD) in (None, ""):
+            why, fix = "missing, so Grafana cannot be set up", "Set it, from a vault, or set grafana_install: false"
+            self._findings.warning((self.host, GRAFANA_PASSWORD), None, why, fix)
 
     def check(self, wanted: list[Wanted], refusals: Refusals) -> None:
         """Report unavailable programs."""
         where, own = self.get(SOURCE), self.get(VARIABLE)
-        # An empty version has no default here, or was rejected when it was read.
         found = [(program, refusals.find(program, where, own)) for program in wanted if program.version]
         reasons = Counter(error.why for _one, error in found if error)
         for program, error in found:
@@ -130,10 +99,6 @@ class Reader(HostReader):
         found, self._findings = self._findings, reported
         problems: list[dict[str, str]] = found.plain()["problems"]
         return problems
-
-    def _default(self, name: str) -> Any:
-        parse, stand_in = self.readable[name]
-        return parse(self._defaults[name]) if name in self._defaults else stand_in
 
 
 class Refusals:
@@ -171,26 +136,28 @@ def check_artifacts(
 ) -> Missing:
     """Check all hosts of an inventory, except those whose source is `refused`.
 
-    A program must be available for at least one architecture. Also return the problems by host and architecture: the hosts report
-    theirs later.
+    A program must be available for at least one architecture. Also return the problems by host and architecture: the preflight reports
+    those once it knows the architecture of each host.
     """
-    known = {str(name): value for name, value in untag_value(defaults or {}).items() if name in READERS}
+    catalogue = components({})
     refusals = Refusals(components)
     by_architecture = {name: Refusals(components, (name,)) for name in ARCHITECTURES}
     missing: Missing = {}
-    nodes = [*(groups.get("kafka_controllers") or []), *(groups.get("kafka_brokers") or [])]
-    external, monitors = (groups.get(name) or [] for name in (EXTERNAL, MONITORING))
-    for names, list_programs in ((nodes, Reader.node), (external, Reader.external), (monitors, Reader.monitoring)):
+    nodes = [*(groups.get(CONTROLLERS) or []), *(groups.get(BROKERS) or [])]
+    for group in (KAFKA, EXTERNAL, MONITORING):
+        names = nodes if group == KAFKA else groups.get(group) or []
         for host in dict.fromkeys(str(name) for name in names if name in hostvars):
             if (host, SOURCE) in refused or (host, VARIABLE) in refused:
                 continue
-            reader = Reader(host, hostvars[host], known, findings)
-            programs = list_programs(reader)
+            reader = Reader(host, hostvars[host], defaults, findings)
+            wanted = reader.list_programs(group, catalogue)
+            grafana = wanted.pop("grafana", None)
+            programs = list(wanted.values())
             reader.check(programs, refusals)
-            if list_programs is Reader.monitoring:
-                reader.warn_about_grafana(refusals)
+            if grafana and grafana.version:
+                reader.warn_about_grafana(grafana, refusals)
             elif (
-                list_programs is Reader.node
+                "kafka_python" in wanted
                 and reader.get(SOURCE) == "official"
                 and not is_obtainable(f"kafka_python-{KAFKA_PYTHON}-py3-none-any.whl")
             ):

@@ -9,6 +9,7 @@ from functools import partial
 from typing import Any
 
 from .._base.problems import Findings, format_finding, merge_findings
+from .._base.untag import untag_value
 from .._config.properties import share_properties
 from .._logging.config import describe_log_limits
 from .._model.model import Model, to_plain
@@ -32,7 +33,7 @@ from .fault_tolerance import describe_tolerance
 from .grafana_additions import check_grafana
 from .prometheus import check_prometheus
 from .quorum import check_quorum
-from .reader import READERS, HostReader
+from .reader import UNSET, HostReader
 from .secret_references import with_references
 
 SECRETS = (
@@ -62,11 +63,11 @@ def inventory_check(
     hosts = dict.fromkeys(host for group in _topology.GROUPS for host in groups.get(group) or [] if host in hostvars)
     if len(hosts) > _limits.HOSTS:
         return _refuse_size(len(hosts))
-    hostvars = {str(host): hostvars[host] for host in hosts}
+    hostvars, defaults = {str(host): hostvars[host] for host in hosts}, untag_value(defaults)
     model, topology, readers = _topology.build_model(groups, hostvars, defaults)
     run, other = Findings(), Findings()
     options = _variable_types.options_of(specs)
-    known = {*READERS, *_log_levels_input.READERS, *(str(name) for name in defaults), *options, "kafka_model"}
+    known = {*defaults, *options, *UNSET, "kafka_model"}
     _unread_variables.refuse_play_variables(known.intersection(play_variables), run)
     _unread_variables.refuse_cluster_choice({host: node.cluster for host, node in model.nodes.items()}, readers, run)
     _check_variables(groups, readers, options, known, other)
@@ -120,8 +121,8 @@ def _check_variables(
     groups: Any, readers: dict[str, HostReader], options: Any, known: set[str], findings: Findings
 ) -> None:
     """Check every variable of every role on every host, and warn about unused ones."""
-    readable = _variable_types.readers_of(options, _variable_types.finer_readers(READERS))
-    readable = {name: how for name, how in readable.items() if name not in _log_levels_input.READERS}
+    readable = _variable_types.readers_of(options)
+    readable = {name: how for name, how in readable.items() if name not in _log_levels_input.OPTIONS}
     kafka, external, monitoring = (frozenset(groups.get(name) or []) for name in ("kafka", EXTERNAL, "monitoring"))
     kafka |= external
     for host, reader in readers.items():

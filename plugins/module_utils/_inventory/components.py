@@ -1,23 +1,23 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """The collection's components, and the hosts that run them.
 
-A new role needs one row here: it is compared and set up, its ports are checked for conflicts and existing listeners, its user and
-directories are checked before anything changes, and Prometheus scrapes it.
+A component is a role, a row here and, if its program is downloaded, an entry with the role's name in packaging/catalogue.yml.
+Its place in a run, the checks of its variables, its preflight, firewall openings, scrape targets, the doctor's questions and the
+reference follow from these. The variables <role>_version, <role>_bind_address and <role>_arguments are recognised by their names.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
-from .._base import values
 from .._model.external import ExternalCluster
 from .._model.model import Cluster
 from .._model.service import Service
 
 KAFKA, CONTROLLERS, BROKERS, MONITORING = "kafka", "kafka_controllers", "kafka_brokers", "monitoring"
-# Hosts whose Kafka is only monitored. Not a child of kafka, so that no play that changes a node has them.
+# Hosts whose Kafka is only monitored. The group is not a child of kafka, so that no play that changes a node includes them.
 EXTERNAL = "kafka_external"
 JMX_PROXY = "monitoring_tls_jmx"
 Settings = Callable[[str, str], Any]
@@ -39,7 +39,7 @@ class Component:
     directories: tuple[str, ...] = ()
     """Variables with its data directories. Kafka's have separate checks."""
     switch: str = ""
-    """The variable that enables its installation; empty: always installed."""
+    """The variable that enables it, usually <role>_install. Without one, it is always installed."""
     scrape_existing: bool = False
     """Whether Prometheus also scrapes an existing instance that the collection did not install."""
     tls: bool = False
@@ -47,7 +47,7 @@ class Component:
     proxy: str = ""
     """The variable that puts a proxy in front of it, which Prometheus then scrapes instead."""
     peer_port: str = ""
-    """The port for its peers, open only if it has any."""
+    """The variable with the port for other instances of it. That port is open, for TCP and UDP, only if there are several."""
     unit: str = ""
     """Its systemd unit, if not named after the role."""
     user: str = ""
@@ -59,21 +59,23 @@ class Component:
     each_cluster: bool = False
     """Whether each Kafka cluster has its own instance, all on the first host of the group."""
     tags: tuple[str, ...] = ()
-    """The tags with which a run sets the role up on these groups, in the order of the rows. Empty in a further row of a role."""
+    """The tags with which a run sets the role up on these groups, in the order of the rows. Only a role's first row has them."""
+    in_opt: bool = True
+    """Whether its service runs a program in /opt, and not Java or a program from a system package."""
+    pages: bool = False
+    """Whether people open its first port in a browser."""
+    fixed_options: Mapping[str, str] = field(default_factory=dict)
+    """Options that its unit sets and <role>_arguments must not repeat, each with the variable to set instead, if there is one."""
 
     @property
     def serves(self) -> bool:
         """Whether it runs a service, and does not only write files."""
         return bool(self.ports or self.switch)
 
-    def read_settings(self) -> dict[str, tuple[Callable[[Any], Any], Any]]:
-        """Return the parser of each variable, and the fallback for an invalid value without a default."""
-        ports = (*self.ports, *filter(None, [self.peer_port]))
-        return {
-            **dict.fromkeys(ports, (values.parse_port, 0)),
-            **dict.fromkeys(self.directories, (values.parse_service_directory, "")),
-            **({self.switch: (values.yes_or_no, True)} if self.switch else {}),
-        }
+    @property
+    def all_ports(self) -> tuple[str, ...]:
+        """The variables of all its ports, including the port for its peers."""
+        return (*self.ports, *filter(None, [self.peer_port]))
 
 
 COMPONENTS = (
@@ -89,6 +91,7 @@ COMPONENTS = (
         scrape_existing=True,
         tags=("exporters",),
         tls=True,
+        fixed_options={"collector.textfile.directory": "node_exporter_textfile_dir"},
     ),
     Component(
         "jmx_exporter",
@@ -98,6 +101,7 @@ COMPONENTS = (
         unit="kafka",
         proxy=JMX_PROXY,
         tags=("exporters", "kafka"),
+        in_opt=False,
     ),
     Component(
         "monitoring",
@@ -108,6 +112,7 @@ COMPONENTS = (
         tls=True,
         unit="kafka_jmx_proxy",
         user="stunnel4",
+        in_opt=False,
     ),
     # Debian's package creates the user; the collection provides the unit.
     Component(
@@ -119,18 +124,26 @@ COMPONENTS = (
         unit="kafka_mtail",
         user="mtail",
         tags=("exporters",),
+        in_opt=False,
+        fixed_options={
+            "address": "mtail_bind_address",
+            "poll_interval": "mtail_poll_interval",
+            "port": "mtail_port",
+            "progs": "",
+        },
     ),
     Component("kafka_tls", (KAFKA,), tags=("kafka",)),
     Component("kafka", (KAFKA,), tags=("kafka", "restart")),
-    Component("kafka", (CONTROLLERS,), ports=("kafka_controller_port",), secured=False),
-    Component("kafka", (BROKERS,), ports=("kafka_port",), secured=False),
-    Component("kafka", (CONTROLLERS,), ports=("kafka_controller_tls_port",), secured=True),
+    Component("kafka", (CONTROLLERS,), ports=("kafka_controller_port",), secured=False, in_opt=False),
+    Component("kafka", (BROKERS,), ports=("kafka_port",), secured=False, in_opt=False),
+    Component("kafka", (CONTROLLERS,), ports=("kafka_controller_tls_port",), secured=True, in_opt=False),
     Component(
         "kafka",
         (BROKERS,),
         ports=("kafka_tls_port", "kafka_internal_port"),
         named_ports="kafka_listeners",
         secured=True,
+        in_opt=False,
     ),
     Component("log_shipper", (KAFKA,), switch="log_shipper_enabled", tags=("log_shipper",)),
     Component(
@@ -142,6 +155,13 @@ COMPONENTS = (
         switch="prometheus_install",
         tags=("monitoring",),
         tls=True,
+        pages=True,
+        fixed_options={
+            "config.file": "",
+            "storage.tsdb.path": "prometheus_data_dir",
+            "storage.tsdb.retention.size": "prometheus_retention_size",
+            "storage.tsdb.retention.time": "prometheus_retention_time",
+        },
     ),
     Component(
         "alertmanager",
@@ -153,6 +173,15 @@ COMPONENTS = (
         tags=("monitoring",),
         peer_port="alertmanager_cluster_port",
         tls=True,
+        pages=True,
+        fixed_options={
+            "cluster.advertise-address": "",
+            "cluster.listen-address": "alertmanager_cluster_port",
+            "config.file": "",
+            "data.retention": "alertmanager_retention",
+            "storage.path": "alertmanager_data_dir",
+            "web.external-url": "alertmanager_external_url",
+        },
     ),
     Component(
         "grafana",
@@ -161,6 +190,7 @@ COMPONENTS = (
         directories=("grafana_data_dir",),
         switch="grafana_install",
         tags=("monitoring",),
+        pages=True,
     ),
     Component(
         "kafka_exporter",
@@ -169,6 +199,17 @@ COMPONENTS = (
         job="kafka_exporter",
         each_cluster=True,
         tags=("exporters",),
+        fixed_options={
+            "config": "",
+            "group.exclude": "kafka_exporter_group_exclude",
+            "group.filter": "kafka_exporter_group_filter",
+            "kafka.version": "",
+            "no-offset.show-all": "kafka_exporter_show_all",
+            "offset.show-all": "kafka_exporter_show_all",
+            "topic.exclude": "kafka_exporter_topic_exclude",
+            "topic.filter": "kafka_exporter_topic_filter",
+            "web.listen-address": "kafka_exporter_port",
+        },
     ),
     # It opens no port, and connects to the brokers' port for clients.
     Component("kafka_canary", (MONITORING,), tags=("exporters",)),
@@ -177,7 +218,7 @@ COMPONENTS = (
 
 
 def find_roles(group: str) -> dict[str, tuple[str, ...]]:
-    """Return the roles that set up the hosts of a group, with their tags. The tag monitoring selects all on a monitoring host."""
+    """Return the roles that set up the hosts of a group, with their tags. On a monitoring host, the tag monitoring selects every role."""
     everywhere = (MONITORING,) if group == MONITORING else ()
     return {item.name: (*item.tags, *everywhere) for item in COMPONENTS if item.tags and group in item.groups}
 
@@ -204,7 +245,7 @@ def find_services(
         installed = {host: not component.switch or bool(settings(host, component.switch)) for host in hosts}
         peers = sum(installed.values()) > 1
         for host in hosts:
-            ports = (*component.ports, *filter(None, [component.peer_port]))
+            ports = component.all_ports
             services[host].append(
                 Service(
                     component.name,
@@ -220,9 +261,20 @@ def find_services(
                     "",
                     [] if peers else list(ports[len(component.ports) :]),
                     component.tls and installed[host] and bool(settings(host, "monitoring_tls")),
+                    **_copy_traits(component),
                 )
             )
     return services
+
+
+def _copy_traits(component: Component) -> dict[str, Any]:
+    """Return what the preflight, the firewall and the doctor need from a row; their layers cannot import this table."""
+    return {
+        "in_opt": component.in_opt,
+        "pages": component.pages,
+        "exporter": bool(component.job) and "exporters" in component.tags,
+        "on_monitoring": MONITORING in component.groups,
+    }
 
 
 def _is_scraped(component: Component, host: str, installed: bool, settings: Settings) -> bool:
@@ -244,6 +296,11 @@ def _cluster_services(
     [variable] = component.ports
     for cluster in clusters.values():
         unit, port = f"{component.name}-{cluster.name}", {variable: cluster.kafka_exporter_port}
-        yield Service(
-            component.name, MONITORING, address, unit, component.name, True, port, {}, component.job, True, cluster.name
-        )
+        known = {
+            "ports": port,
+            "job": component.job,
+            "scraped": True,
+            "cluster": cluster.name,
+            **_copy_traits(component),
+        }
+        yield Service(component.name, MONITORING, address, unit, component.name, **known)

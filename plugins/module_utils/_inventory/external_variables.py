@@ -7,7 +7,6 @@ from __future__ import annotations
 import os
 import posixpath
 import re
-from collections.abc import Callable
 from typing import Any
 
 from .._base import values
@@ -60,17 +59,3 @@ def parse_line(value: Any) -> str:
     if re.search(r"[\x00-\x1f\x7f]", text):
         raise values.BadValueError("has a line break or another control character", "Remove it", secret=True)
     return text
-
-
-READERS: dict[str, tuple[Callable[[Any], Any], Any]] = {
-    "kafka_external_ca_file": (parse_file, ""),
-    "kafka_external_certificate_file": (parse_file, ""),
-    "kafka_external_data_dirs": (parse_paths, []),
-    "kafka_external_log_files": (parse_paths, []),
-    "kafka_external_log_group": (parse_group, ""),
-    "kafka_external_mechanism": (values.one_of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"), "SCRAM-SHA-512"),
-    "kafka_external_port": (values.parse_port, 0),
-    "kafka_external_protocol": (values.one_of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"), "PLAINTEXT"),
-    "kafka_external_roles": (parse_roles, []),
-    "kafka_external_user": (parse_line, ""),
-}

@@ -7,14 +7,14 @@ from __future__ import annotations
 from ipaddress import ip_network
 from typing import Any
 
-from .._base.values import BadValueError, parse_elements, yes_or_no
+from .._base.values import BadValueError, parse_elements
 from .._firewall.openings import CLIENTS, NODES, ROLE, SCRAPERS, VIEWERS
 
 EXAMPLE = "Use a network such as 10.20.0.0/16, or an IP address"
 
 
 def parse_network(value: Any) -> str:
-    """Return a network in its usual spelling. One with bits of a host is refused: it may be a typo that opens too much."""
+    """Return a network in its usual spelling. Refuse one with host bits set, which may be a typo that opens the port too widely."""
     try:
         network = ip_network(value.strip() if isinstance(value, str) and "%" not in value else "", strict=False)
     except ValueError as problem:
@@ -33,9 +33,5 @@ def parse_networks(value: Any) -> list[str]:
     return parse_elements(value, parse_network, "networks", '["10.20.0.0/16"]')
 
 
-# By the key in the model: the variable, its parser, and the value that changes nothing.
-VARIABLES: dict[str, tuple[str, Any, Any]] = {
-    "enabled": (f"{ROLE}_enabled", yes_or_no, False),
-    **{key: (f"{ROLE}_{key}", parse_networks, []) for key in (CLIENTS, VIEWERS, SCRAPERS, NODES)},
-}
-READERS = {variable: (parse, nothing) for variable, parse, nothing in VARIABLES.values()}
+# The variables, by their key in the model.
+VARIABLES = {key: f"{ROLE}_{key}" for key in ("enabled", CLIENTS, VIEWERS, SCRAPERS, NODES)}

@@ -4,72 +4,21 @@
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Mapping
 from typing import Any
 
 from .._base import values
 from .._base.problems import Findings, list_hosts
-from .reader import HostReader, Readable
+from .reader import HostReader
 
 OVERRIDE, TTL, MAX_TTL = "kafka_log_level_override", "kafka_log_level_ttl", "kafka_log_levels_max_ttl"
 APPLY, SERIAL = "kafka_log_levels_apply", "kafka_log_levels_serial"
 DEFAULTS: dict[str, Any] = {APPLY: "live", MAX_TTL: "24h", SERIAL: [1, "25%", "100%"], TTL: "1h"}
-EXAMPLE = (
-    """Pass it as JSON: -e '{"kafka_log_level_override": {"kafka.server": "DEBUG"}}'; {} removes all active overrides"""
-)
-
-
-def parse_override(value: Any) -> dict[str, str]:
-    """Return temporary levels by logger; `-e name={}` passes a string."""
-    if isinstance(value, str):
-        try:
-            value = json.loads(value)
-        except ValueError:
-            value = None
-    if not isinstance(value, dict):
-        raise values.BadValueError("not a mapping of loggers to levels", EXAMPLE)
-    return {str(key).strip(): item for key, item in value.items()}
-
-
-def parse_steps(value: Any) -> list[int | str]:
-    """Return the step sizes: numbers or percentages of nodes."""
-    if isinstance(value, str) and value.strip().startswith("["):
-        try:
-            value = json.loads(value)
-        except ValueError:
-            value = []
-    steps = [_parse_step(step) for step in (value if isinstance(value, list) else [value])]
-    if not steps:
-        raise _bad_step()
-    return steps
-
-
-def _parse_step(value: Any) -> int | str:
-    word = "" if isinstance(value, bool) else str(value).strip()
-    if not re.fullmatch(r"[1-9][0-9]{0,5}|([1-9][0-9]?|100)%", word):
-        raise _bad_step()
-    return word if word.endswith("%") else int(word)
-
-
-def _bad_step() -> values.BadValueError:
-    fix = "Use numbers or percentages of nodes, such as [1, 25%, 100%]"
-    return values.BadValueError("not a list of step sizes", fix)
-
-
-READERS: Readable = {
-    APPLY: (values.one_of("live", "restart"), "live"),
-    MAX_TTL: (values.parse_seconds, 86400),
-    OVERRIDE: (parse_override, {}),
-    SERIAL: (parse_steps, []),
-    TTL: (values.parse_seconds, 3600),
-}
+OPTIONS = (*DEFAULTS, OVERRIDE)
 
 
 class OptionsReader(HostReader):
     """Reads the options on one host. They belong to a run, so they are not role variables."""
-
-    readable: Readable = READERS
 
     def read_options(self) -> dict[str, Any]:
         """Return this host's options; report invalid combinations."""

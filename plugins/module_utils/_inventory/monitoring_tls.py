@@ -11,11 +11,11 @@ from .._base.addresses import is_loopback
 from .._base.monitoring_tls import GROUP, HOST_FILE, TRUST_FILE, WEB_FILE
 from .._base.problems import Findings, list_hosts
 from .._model.model import MonitoringTls
-from .components import JMX_PROXY
+from .components import COMPONENTS, JMX_PROXY
 from .reader import HostReader
 
 SWITCH, FOLDER = "monitoring_tls", "monitoring_tls_dir"
-ARGUMENTS = ("alertmanager_arguments", "node_exporter_arguments", "prometheus_arguments")
+ARGUMENTS = sorted(f"{item.name}_arguments" for item in COMPONENTS if item.tls and item.tags)
 AGENT_ADDRESS = "jmx_exporter_bind_address"
 OPTION = "--web.config.file"
 

@@ -13,124 +13,36 @@ from .._base import values
 from .._base.problems import HIDDEN, Findings
 from .._base.secrets import SECRET_NAME
 from .._config.property_check import BadElementsError
-from . import consumer_variables, external_variables, firewall_variables, system_variables
 from . import reserved_properties as rules
 from .alert_templates import read_with_templates
-from .components import COMPONENTS
 from .limits import check_size
+from .parser_table import MODEL_VARIABLES, PARSERS
+from .secret_references import VARIABLES as PROPERTY_VARIABLES
 from .shared_values import SharedValues
-from .template_errors import (
-    ALERT_RULES,
-    PROPERTY_VARIABLES,
-    SECRET_HOLDERS,
-    USE_UNSAFE,
-    explain_unreadable,
-    find_cut_secrets,
-)
+from .template_errors import ALERT_RULES, SECRET_HOLDERS, USE_UNSAFE, explain_unreadable, find_cut_secrets
 
-# The parser of each variable, and the fallback for one with neither a valid value nor a default.
+# The parser and the default of each variable.
 Readable = Mapping[str, tuple[Callable[[Any], Any], Any]]
-# Addresses that the model does not need.
-ADDRESSES: Readable = {
-    # For both ports: the one for other Alertmanagers accepts no host name.
-    "alertmanager_bind_address": (values.bind_ip, ""),
-    "alertmanager_external_url": (values.parse_url, ""),
-    "grafana_bind_address": (values.bind_address, ""),
-    "grafana_logs_url": (values.parse_web_link, ""),
-    "grafana_prometheus_url": (values.parse_url, ""),
-    "grafana_root_url": (values.root_url, ""),
-    "host_download_proxy": (values.parse_proxy, ""),
-    "jmx_exporter_bind_address": (values.bind_address, ""),
-    "kafka_artifacts": (values.parse_source, "official"),
-    # klag-exporter accepts no host name.
-    "kafka_exporter_bind_address": (values.bind_ip, ""),
-    "monitoring_tls_jmx_bind_address": (values.bind_ip, ""),
-    "mtail_bind_address": (values.bind_address, ""),
-    "node_exporter_bind_address": (values.bind_address, ""),
-    "prometheus_bind_address": (values.bind_address, ""),
-    "prometheus_dashboard_url": (values.parse_url, ""),
-    "prometheus_external_url": (values.parse_url, ""),
-    "prometheus_runbook_url": (values.parse_url, ""),
-}
-READERS: Readable = {
-    **ADDRESSES,
-    **external_variables.READERS,
-    **firewall_variables.READERS,
-    **system_variables.READERS,
-    **{name: how for component in COMPONENTS for name, how in component.read_settings().items()},
-    "alertmanager_urls": (values.parse_urls, []),
-    "ansible_host": (values.parse_address, ""),
-    "host_install_java": (values.yes_or_no, True),
-    "host_kafka_gid": (values.parse_integer, 0),
-    "host_kafka_uid": (values.parse_integer, 0),
-    "host_keep_kafka_user": (values.yes_or_no, False),
-    "jmx_exporter_profile": (values.one_of("small", "large"), "small"),
-    "kafka_address": (values.parse_address, ""),
-    "kafka_app_log_dir": (values.parse_directory, ""),
-    "kafka_broker_properties": (values.parse_mapping, {}),
-    "kafka_canary_enabled": (values.yes_or_no, False),
-    "kafka_cluster_name": (values.cluster_name, ""),
-    "kafka_consumer_policies": (consumer_variables.parse_policies, []),
-    "kafka_controller_properties": (values.parse_mapping, {}),
-    "kafka_extra_properties_allowed": (values.property_patterns, []),
-    "kafka_heap": (values.parse_heap, "1g"),
-    "kafka_listener_names": (values.parse_listener_names, {}),
-    "kafka_listeners": (values.parse_listeners, {}),
-    "kafka_log_dirs": (values.parse_directories, []),
-    "kafka_log_file_count": (values.log_file_count, 1),
-    "kafka_log_file_size": (values.log_file_size, values.SMALLEST_LOG_FILE),
-    "kafka_log_filesystem_share": (values.parse_share, 0.5),
-    "kafka_log_levels": (values.parse_mapping, {}),
-    "kafka_log_levels_brokers": (values.parse_mapping, {}),
-    "kafka_log_levels_controllers": (values.parse_mapping, {}),
-    "kafka_log_levels_host": (values.parse_mapping, {}),
-    "kafka_maintenance": (values.yes_or_no, False),
-    "kafka_metadata_log_dir": (values.parse_directory, ""),
-    "kafka_min_insync_replicas": (lambda value: values.parse_integer(value, 1, 32767), 1),
-    "kafka_monitor_principal": (values.parse_principal, ""),
-    "kafka_node_id": (values.parse_integer, -1),
-    "kafka_placement_policy": (values.one_of("enforce", "warn"), "enforce"),
-    "kafka_properties": (values.parse_mapping, {}),
-    "kafka_quorum_sizes": (values.quorum_sizes, [3, 5]),
-    "kafka_quorum_voters": (values.parse_voters, ""),
-    "kafka_rack": (values.parse_rack, None),
-    "kafka_replication_factor": (lambda value: values.parse_integer(value, 1, 32767), 1),
-    "kafka_security": (values.parse_security, "plaintext"),
-    "kafka_super_users": (values.parse_principals, []),
-    "kafka_tls_days": (lambda value: values.parse_integer(value, 7, 3650), 397),
-    "kafka_tls_dir": (values.parse_folder, ""),
-    "kafka_tls_names": (values.parse_names, []),
-    "kafka_tls_mode": (values.one_of("own", "csr", "files"), "own"),
-    "kafka_version": (values.parse_version, ""),
-    "monitoring_tls": (values.yes_or_no, False),
-    "monitoring_tls_dir": (values.parse_folder, ""),
-    "monitoring_tls_jmx": (values.yes_or_no, False),
-    "prometheus_retention_size": (values.prometheus_size, "0"),
-}
-# Variables without a default: REQUIRED must be set, OPTIONAL may be omitted.
+# Variables that must be set, each with the advice for a host that lacks it.
 REQUIRED = {
     "kafka_cluster_name": "Name the cluster, with the same name on all its hosts",
     "kafka_external_data_dirs": "List the node's log.dirs and metadata.log.dir",
     "kafka_external_roles": "Copy the node's process.roles, such as broker,controller",
     "kafka_node_id": "Give each node its own id, and never change it",
 }
-OPTIONAL = (
-    "ansible_host",
-    "host_install_java",
-    "host_kafka_gid",
-    "host_kafka_uid",
-    "host_keep_kafka_user",
-    "kafka_address",
-    "kafka_canary_enabled",
-    "kafka_consumer_policies",
-    "kafka_rack",
-    "monitoring_tls_dir",
-)
-# The model holds the parsed values of these, without surrounding whitespace. All others reach a program verbatim.
-IN_MODEL = frozenset(
-    ("ansible_host", *(name for name in READERS if name.startswith("kafka_") and name not in ADDRESSES))
-)
-IN_MODEL -= {"kafka_exporter_port"}
+# The value that a variable without a default has while it is unset or invalid.
+UNSET: Mapping[str, Any] = {
+    "ansible_host": "",
+    "kafka_address": "",
+    "kafka_cluster_name": "",
+    "kafka_external_data_dirs": [],
+    "kafka_external_roles": [],
+    "kafka_log_level_override": {},
+    "kafka_node_id": -1,
+    "kafka_rack": None,
+}
+# Roles take the parsed values of these from the model, without surrounding whitespace. All others reach a program verbatim.
+IN_MODEL = {name for name in MODEL_VARIABLES if name.startswith(("ansible_", "kafka_"))} - {"kafka_exporter_port"}
 # Texts in which a trailing line break is harmless.
 LINES = ("log_shipper_ca",)
 SETTING = re.compile("[a-z_]+")
@@ -140,13 +52,11 @@ OWN_ADDRESS = "Set it to the name or address that other hosts connect to, or use
 class HostReader:
     """Reads one host's variables, with defaults."""
 
-    readable: Readable = READERS
-
     def __init__(
         self,
         host: str,
         own: Mapping[str, Any],
-        defaults: dict[str, Any],
+        defaults: Mapping[str, Any],
         findings: Findings,
         shared: Optional[SharedValues] = None,
     ) -> None:
@@ -166,16 +76,16 @@ class HostReader:
         return self._read[name]
 
     def _get(self, name: str) -> Any:
-        parse, stand_in = self.readable[name]
         found, value = self._raw(name)
-        if not found:
-            return self._default(name)
-        try:
-            _check_ends(name, value)
-            return parse(value)
-        except values.BadValueError as bad:
-            self._refuse(name, value, bad)
-        return parse(self._defaults[name]) if name in self._defaults else stand_in
+        if found:
+            try:
+                _check_ends(name, value)
+                return PARSERS[name](value)
+            except values.BadValueError as bad:
+                self._refuse(name, value, bad)
+        elif name in REQUIRED and name not in self._defaults and not self.has(name):
+            self._findings.problem((self.host, name), None, "missing", REQUIRED[name])
+        return PARSERS[name](self._defaults[name]) if name in self._defaults else UNSET[name]
 
     def address(self) -> str:
         """Return the address that other hosts use for this one: kafka_address, else ansible_host, else its inventory name."""
@@ -220,7 +130,7 @@ class HostReader:
             self._findings.problem((self.host, name), HIDDEN if secret else part, refused.why, fix)
 
     def _refuse(self, name: str, value: Any, bad: values.BadValueError) -> None:
-        """Report an invalid value; show an empty one too, so that it does not look unset."""
+        """Report an invalid value. An empty value is shown too, so that the variable does not look unset."""
         if value is None and "[" not in name:
             bad = no_value()
         self.report(name, values.show_value(value), bad)
@@ -324,16 +234,6 @@ class HostReader:
             why = "Ansible takes the part between {# and #} for a comment, and removes it from the secret"
             self._findings.warning((self.host, place), None, why, USE_UNSAFE)
 
-    def _default(self, name: str) -> Any:
-        parse, stand_in = self.readable[name]
-        if name in self._defaults:
-            return parse(self._defaults[name])
-        if name in REQUIRED and not self.has(name):
-            self._findings.problem((self.host, name), None, "missing", REQUIRED[name])
-        elif name not in OPTIONAL and not self.has(name):
-            self._findings.problem((self.host, name), None, "no value and no default", "Set it in the inventory")
-        return stand_in
-
 
 def _find_fault(name: str, parse: Callable[[Any], Any], value: Any) -> Optional[values.BadValueError]:
     try:
@@ -373,6 +273,12 @@ def no_value() -> values.BadValueError:
 
 def _check_ends(name: str, value: Any) -> None:
     """Reject surrounding whitespace that a program would take as part of the value."""
-    if isinstance(value, str) and value.strip() and value != value.strip() and name not in (*IN_MODEL, *LINES):
+    if (
+        isinstance(value, str)
+        and value.strip()
+        and value != value.strip()
+        and name not in IN_MODEL
+        and name not in LINES
+    ):
         why = "has leading or trailing whitespace"
         raise values.BadValueError(why, "Remove it; in YAML, write |- instead of |")

@@ -51,10 +51,5 @@ def parse_programs(value: Any) -> dict[str, str]:
     return found
 
 
-# By the key that choose_system takes: the variable, its parser, and the value that changes nothing.
-VARIABLES: dict[str, tuple[str, Any, Any]] = {
-    "like": ("host_system_like", parse_like, ""),
-    "packages": ("host_package_names", parse_packages, {}),
-    "programs": ("host_program_paths", parse_programs, {}),
-}
-READERS = {variable: (parse, nothing) for variable, parse, nothing in VARIABLES.values()}
+# The variables, by the key that choose_system takes.
+VARIABLES = {"like": "host_system_like", "packages": "host_package_names", "programs": "host_program_paths"}

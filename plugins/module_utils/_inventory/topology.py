@@ -27,7 +27,7 @@ from .components import BROKERS, COMPONENTS, CONTROLLERS, EXTERNAL, KAFKA, Setti
 from .exporter_ports import VARIABLE as EXPORTER_PORT
 from .exporter_ports import number_clusters
 from .monitoring_tls import check_jmx_proxy, read_monitoring_tls
-from .reader import READERS, HostReader
+from .reader import HostReader
 from .shared_values import SharedValues
 
 # Must be the same on all nodes of a cluster.
@@ -56,13 +56,12 @@ Readers = dict[str, HostReader]
 
 def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tuple[Model, Findings, Readers]:
     """Return the model, as complete as possible, its problems, and the readers of all hosts."""
-    findings = Findings()
+    findings, defaults = Findings(), untag_value(defaults)
     members = {name: [str(host) for host in untag_value(groups.get(name) or [])] for name in GROUPS}
     _check_groups(members, findings)
-    known = {str(name): value for name, value in untag_value(defaults).items() if name in READERS}
     hosts = dict.fromkeys(host for group in GROUPS if group != KAFKA for host in members[group])
     shared = SharedValues()
-    readers = {host: HostReader(host, hostvars[host], known, findings, shared) for host in hosts}
+    readers = {host: HostReader(host, hostvars[host], defaults, findings, shared) for host in hosts}
     nodes = _nodes(readers, members, findings)
     _check_ip_stack(readers, nodes, findings)
     monitoring = {host: _monitoring_node(readers[host]) for host in sorted(members["monitoring"])}
@@ -116,10 +115,10 @@ def _read_policies(
     return {name: policies for name, policies in found.items() if policies}
 
 
-def _read_declared(readers: Readers, variables: Mapping[str, tuple[str, Any, Any]]) -> dict[str, dict[str, Any]]:
+def _read_declared(readers: Readers, variables: Mapping[str, str]) -> dict[str, dict[str, Any]]:
     """Return by host and key the values of those variables that are set; other hosts are left out."""
     found = {
-        host: {key: reader.get(name) for key, (name, *_how) in variables.items() if reader.has(name)}
+        host: {key: reader.get(name) for key, name in variables.items() if reader.has(name)}
         for host, reader in readers.items()
     }
     return {host: values for host, values in found.items() if values}

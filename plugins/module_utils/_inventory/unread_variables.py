@@ -166,15 +166,15 @@ def _find_misspelt(name: str, known: Collection[str]) -> str:
 
 
 def _is_typo(word: str, ours: str) -> bool:
-    """Return whether two words are the same, except for a missing or extra letter, or swapped letters.
+    """Return whether two words are the same, except for one missing, extra or wrong letter, or swapped letters.
 
-    In a short word, one wrong letter often gives another word (node and mode), so it counts as a typo only in a long one.
+    A wrong letter in a word of two letters is no typo, but another word: kafka_node_ip is not kafka_node_id.
     """
     short, long = sorted((word, ours), key=len)
     if len(short) < len(long):
         return any(long[:index] + long[index + 1 :] == short for index in range(len(long)))
     differences = sum(first != second for first, second in zip(word, ours))
-    return sorted(word) == sorted(ours) or (differences == 1 and len(word) > 4)
+    return sorted(word) == sorted(ours) or (differences == 1 and len(word) > 2)
 
 
 def _find_in_our_words(name: str, known: Collection[str]) -> str:

@@ -33,9 +33,17 @@ class Service:
     cluster: str = ""
     """The Kafka cluster that this instance is for, where each has its own."""
     closed: list[str] = field(default_factory=list)
-    """Variables of ports that it does not open: those for peers, if it has none."""
+    """Variables of ports that it does not open: the port for its peers, if it has no peer."""
     tls: bool = False
     """Whether it serves its metrics with TLS."""
+    in_opt: bool = False
+    """Whether it runs a program in /opt."""
+    pages: bool = False
+    """Whether people open its first port in a browser."""
+    exporter: bool = False
+    """Whether it is an exporter, whose metrics describe the host or Kafka."""
+    on_monitoring: bool = False
+    """Whether the group monitoring runs it, whichever other groups do."""
 
     @property
     def open_ports(self) -> list[int]:

@@ -13,8 +13,6 @@ from . import takeover
 
 Report = dict[str, Any]
 MONITORING = "monitoring"
-# Other installations give their units the same names.
-COMMON = ("alertmanager", "node_exporter", "prometheus")
 COCKPIT = 9090
 
 
@@ -59,8 +57,10 @@ def is_cockpit(listener: dict[str, Any]) -> bool:
 
 
 def check_units(name: str, services: Iterable[Service], report: Report) -> list[Problem]:
-    """Check that no unit with the name of ours runs another installation, whose unit and configuration would be overwritten."""
-    components = {f"{service.unit}.service": service.component for service in services if service.component in COMMON}
+    """Check that no other installation uses one of our unit names, because its unit and configuration would be overwritten."""
+    # Other installations also name the units of Prometheus' programs after the program.
+    common = (service for service in services if service.job and service.in_opt and service.unit == service.component)
+    components = {f"{service.unit}.service": service.component for service in common}
     programs = {listener["unit"]: listener.get("program") for listener in report["listeners"]}
     problems = []
     for unit, component in components.items():

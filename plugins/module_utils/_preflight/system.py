@@ -19,7 +19,7 @@ NEVER_RUN = (
     "the collection is written for RHEL, Rocky Linux and AlmaLinux 9 and 10 and Amazon Linux 2023, and tested with dnf, firewalld "
     "and Python 3.9 on Debian; it has never run on these systems"
 )
-# By component: the package that a system may lack, the variable that switches it off, and the alerts that go with it.
+# By component: the package that a system may lack, the variable that disables the component, and the alerts that need it.
 OPTIONAL = {
     "mtail": (
         "mtail",
@@ -28,8 +28,6 @@ OPTIONAL = {
     ),
     "log_shipper": ("rsyslog", "log_shipper_enabled", "KafkaLogShippingStalled and KafkaLogShippingErrors"),
 }
-# Components whose service is a program in /opt.
-IN_OPT = ("alertmanager", "grafana", "kafka_exporter", "log_shipper", "node_exporter", "prometheus")
 NOEXEC = {
     OPT: "the exporters and the collection's commands cannot start",
     CACHE: "Kafka cannot load its libraries for snappy and zstd, and fails requests with such messages",
@@ -60,7 +58,7 @@ def check_system(name: str, report: Report) -> list[Problem]:
 
 
 def check_components(name: str, report: Report, services: Iterable[Service]) -> Iterator[Problem]:
-    """Yield the components that are switched on, and that the system cannot have."""
+    """Yield the enabled components whose package the system lacks."""
     system = read_system(report)
     for service in (service for service in services if service.component in OPTIONAL):
         package, variable, alerts = OPTIONAL[service.component]
@@ -90,7 +88,7 @@ def check_packages(name: str, report: Report) -> Iterator[Problem]:
 
 def check_noexec(name: str, report: Report, services: Iterable[Service]) -> tuple[list[Problem], list[Problem]]:
     """Return the folders in which programs cannot start: a problem if this run would start a service there, otherwise a warning."""
-    starts = any(service.component in IN_OPT and service.component in report.get("roles", ()) for service in services)
+    starts = any(service.in_opt and service.component in report.get("roles", ()) for service in services)
     runs_kafka = bool(report.get("log_filesystem"))
     problems: list[Problem] = []
     warnings: list[Problem] = []

@@ -10,7 +10,8 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.reader import OPTIONAL, READERS, REQUIRED
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.parser_table import MODEL_VARIABLES
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.reader import UNSET
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.digest_key import NAME
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -174,7 +175,7 @@ def test_every_inventory_is_tested() -> None:
 def test_every_variable_has_a_default() -> None:
     files = ROOT.glob("roles/*/defaults/main.yml")
     defaults = {name for file in files for name in yaml.safe_load(file.read_text()) or {}}
-    assert set(READERS) - set(REQUIRED) - set(OPTIONAL) <= defaults
+    assert MODEL_VARIABLES.keys() - UNSET.keys() <= defaults
 
 
 FIELD = """
@@ -211,7 +212,7 @@ FIELD_LINES = [
     f"c1, b1: kafka_address: {FACTS}. Set the value directly, or use inventory variables only.",
     """c1, b1: kafka_properties = (hidden): a string, not a mapping. Write it as a mapping in YAML, or on the command line as JSON: -e """
     """'{"kafka_properties": {"key": "value"}}'.""",
-    "b1, c1: kafka_log_dirs = /data 2/kafka: a path with characters that Kafka or systemd would split at. "
+    "b1, c1: kafka_log_dirs = /data 2/kafka: a path with characters that Kafka or systemd would read as separators. "
     "Use letters, digits and . _ - @ +.",
     "b1, c1: kafka_log_dirs = relative: a relative path. Use an absolute path.",
     "m1, c1, b1: grafana_install = perhaps: neither true nor false. Use true or false.",

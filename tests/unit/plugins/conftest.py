@@ -18,28 +18,13 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import
     Node,
     to_plain,
 )
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._role_specs import read_role_defaults
 
 DATA, METADATA = "/var/lib/kafka/data", "/var/lib/kafka/metadata"
 GIB = 1024**3
 IDS = itertools.count(1)
 # The variables of components, as their roles have them.
-SETTINGS = {
-    "kafka_security": "plaintext",
-    "kafka_port": 9092,
-    "kafka_controller_port": 9093,
-    "jmx_exporter_port": 9404,
-    "node_exporter_port": 9100,
-    "node_exporter_install": True,
-    "mtail_port": 3903,
-    "mtail_enabled": True,
-    "log_shipper_enabled": False,
-    "monitoring_tls": False,
-    "monitoring_tls_jmx": False,
-    "monitoring_tls_jmx_port": 9405,
-    "prometheus_data_dir": "/var/lib/prometheus",
-    "alertmanager_data_dir": "/var/lib/alertmanager",
-    "grafana_data_dir": "/var/lib/grafana",
-}
+SETTINGS = {**read_role_defaults(), "kafka_security": "plaintext"}
 # What all hosts of a cluster say alike.
 AGREED = {
     "security": "plaintext",

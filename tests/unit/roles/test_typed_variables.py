@@ -11,9 +11,9 @@ import pytest
 import yaml
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.check import inventory_check
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.log_levels import READERS as RUN
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.reader import READERS
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.variable_types import FINER
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.components import COMPONENTS
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.log_levels import OPTIONS as RUN
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.parser_table import PARSERS
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._artifact_components import components
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -76,7 +76,8 @@ def test_default_is_right(name: str) -> None:
 
 
 def test_every_reader_is_of_a_variable() -> None:
-    assert {*READERS, *FINER, *RUN} - set(OPTIONS) == {"ansible_host"}
+    optional = {f"{item.name}_{end}" for item in COMPONENTS for end in ("arguments", "bind_address", "version")}
+    assert PARSERS.keys() - optional - OPTIONS.keys() == {"ansible_host"}
 
 
 def lines_of_roles() -> Iterator[tuple[str, str]]:

@@ -4,81 +4,23 @@ from __future__ import annotations
 
 import copy
 from collections.abc import Callable
-from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.check import inventory_check
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import read_plain
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._artifact_components import components
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._role_specs import read_role_defaults, read_role_specs
 
+# Without a version, a program is not looked up in the catalogue.
 DEFAULTS: dict[str, Any] = {
-    "alertmanager_cluster_port": 9094,
-    "alertmanager_data_dir": "/var/lib/alertmanager",
-    "alertmanager_install": True,
-    "alertmanager_port": 9093,
-    "alertmanager_urls": [],
-    "grafana_data_dir": "/var/lib/grafana",
-    "grafana_install": True,
-    "grafana_port": 3000,
-    "jmx_exporter_port": 9404,
-    "jmx_exporter_profile": "small",
-    "kafka_app_log_dir": "/var/log/kafka",
-    "kafka_broker_properties": {},
-    "kafka_controller_port": 9093,
-    "kafka_controller_properties": {},
-    "kafka_controller_tls_port": 9095,
-    "kafka_exporter_bind_address": "0.0.0.0",
-    "kafka_exporter_port": 9308,
-    "kafka_extra_properties_allowed": [],
-    "kafka_heap": "1g",
-    "kafka_internal_port": 9096,
-    "kafka_listener_names": {},
-    "kafka_listeners": {},
-    "kafka_log_dirs": ["/var/lib/kafka/data"],
-    "kafka_log_file_count": 10,
-    "kafka_log_filesystem_share": 0.5,
-    "kafka_log_file_size": "100MiB",
-    "kafka_log_levels": {},
-    "kafka_log_levels_brokers": {},
-    "kafka_log_levels_controllers": {},
-    "kafka_log_levels_host": {},
-    "kafka_maintenance": False,
-    "kafka_metadata_log_dir": "/var/lib/kafka/metadata",
-    "kafka_min_insync_replicas": 2,
-    "kafka_placement_policy": "enforce",
-    "kafka_port": 9092,
-    "kafka_properties": {},
-    "kafka_quorum_sizes": [3, 5],
-    "kafka_quorum_voters": "",
-    "kafka_replication_factor": 3,
+    **{name: "" if name.endswith("_version") else value for name, value in read_role_defaults().items()},
     "kafka_security": "plaintext",
-    "kafka_monitor_principal": "",
-    "kafka_super_users": [],
-    "kafka_tls_days": 397,
-    "kafka_tls_dir": "",
-    "kafka_tls_mode": "own",
-    "kafka_tls_names": [],
-    "kafka_tls_port": 9094,
     "kafka_version": "4.3.1",
-    "log_shipper_enabled": False,
-    "monitoring_tls": False,
-    "monitoring_tls_jmx": False,
-    "monitoring_tls_jmx_port": 9405,
-    "mtail_enabled": True,
-    "mtail_port": 3903,
-    "node_exporter_install": True,
-    "node_exporter_port": 9100,
-    "prometheus_data_dir": "/var/lib/prometheus",
-    "prometheus_install": True,
-    "prometheus_port": 9090,
-    "prometheus_retention_size": "10GB",
 }
-ROLES = Path(__file__).resolve().parents[4] / "roles"
-SPECS = [yaml.safe_load(path.read_text(encoding="utf-8")) for path in sorted(ROLES.glob("*/meta/argument_specs.yml"))]
+SPECS = read_role_specs()
 Groups = dict[str, list[str]]
 HostVars = dict[str, dict[str, Any]]
 

@@ -121,10 +121,10 @@ def test_folder(inventory: Any, versions: dict[str, Any], tmp_path: Path) -> Non
     groups.update(kafka=["broker-1"], kafka_brokers=["broker-1"], kafka_controllers=[], monitoring=[])
     hosts["broker-1"].update(kafka_artifacts=str(tmp_path), kafka_version="4.4.0")
     wanted = {
-        "kafka_version": "kafka_2.13-4.4.0.tgz",
-        "jmx_exporter_version": "jmx_prometheus_javaagent-1.6.0.jar",
-        "kafka_artifacts": f"kafka_python-{_artifact_input.KAFKA_PYTHON}-py3-none-any.whl",
         "node_exporter_version": "node_exporter-1.12.1.linux-amd64.tar.gz",
+        "jmx_exporter_version": "jmx_prometheus_javaagent-1.6.0.jar",
+        "kafka_version": "kafka_2.13-4.4.0.tgz",
+        "kafka_artifacts": f"kafka_python-{_artifact_input.KAFKA_PYTHON}-py3-none-any.whl",
     }
     said = [one for one in problems(inventory, versions) if "but there is no such file" in one]
     assert [one.split(": ")[1].split(" = ")[0] for one in said] == list(wanted)

@@ -641,6 +641,7 @@ def test_variable_that_nobody_reads(inventory: Any, name: str, right: str) -> No
         "kafka_restart",
         "kafka_install_dir",
         "kafka_cluster_id",
+        "kafka_node_ip",
         "kafka_java_version",
         "kafka_tls_cert",
         "kafka_controller_ldap_password",

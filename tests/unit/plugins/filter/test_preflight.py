@@ -212,12 +212,14 @@ def test_a_silent_node_in_maintenance_is_no_surprise(running: Any) -> None:
     assert running.preflight()["lines"]["warnings"] == [ALONE[0][2]]
 
 
-def test_a_host_whose_architecture_has_no_digest(fleet: Any) -> None:
+def test_a_host_whose_architecture_has_no_digest(fleet: Any, defaults: Any) -> None:
     """The catalogue has programs for both; here the user's own version has a digest for one of them."""
     own = {"node_exporter": {"versions": {"9.9.9": {"digests": {"amd64": "sha256:" + "0" * 64}}}}}
     said = {"kafka_artifacts_catalogue": own, "node_exporter_version": "9.9.9"}
     groups = {"kafka_brokers": ["broker-1", "broker-2"]}
-    missing = check_artifacts(groups, dict.fromkeys(groups["kafka_brokers"], said), {}, components, (), Findings())
+    missing = check_artifacts(
+        groups, dict.fromkeys(groups["kafka_brokers"], said), defaults, components, (), Findings()
+    )
     fleet.model["missing_programs"] = missing
     assert fleet.problems() == []
     fleet.reports["broker-2"]["machine"] = "aarch64"

@@ -58,11 +58,6 @@ def test_empty_inventory(defaults: Any) -> None:
     assert [one["why"] for one in found["problems"]] == ["no hosts in group kafka"]
 
 
-def test_missing_default(inventory: Any) -> None:
-    found = topology(inventory.groups, inventory.hostvars, {})
-    assert {one["why"] for one in found["problems"]} == {"no value and no default"}
-
-
 def test_unreadable(inventory: Any) -> None:
     class Failing(dict[str, Any]):
         def __getitem__(self, key: str) -> Any:

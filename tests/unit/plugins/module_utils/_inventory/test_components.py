@@ -6,11 +6,13 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._base import values
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory import components, reader, topology
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain, to_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.scrape_targets import scrape_targets
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.services import find_installed, port_owners
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._role_specs import read_role_defaults
 
 CONNECT = components.Component(
     "kafka_connect",
@@ -27,12 +29,13 @@ def build(monkeypatch: pytest.MonkeyPatch) -> Any:
     """Return a builder of the model of one node and one worker, with a component more."""
     monkeypatch.setattr(components, "COMPONENTS", (*components.COMPONENTS, CONNECT))
     monkeypatch.setattr(topology, "GROUPS", (*topology.GROUPS, "kafka_connect"))
-    monkeypatch.setattr(reader.HostReader, "readable", {**reader.READERS, **CONNECT.read_settings()})
+    monkeypatch.setitem(reader.PARSERS, "kafka_connect_port", values.parse_port)
+    monkeypatch.setitem(reader.PARSERS, "kafka_connect_data_dir", values.parse_directory)
 
     def build(**variables: Any) -> Any:
-        node = {"kafka_cluster_name": "orders", "kafka_node_id": 1, "kafka_port": 9092, "kafka_controller_port": 9093}
+        node = {"kafka_cluster_name": "orders", "kafka_node_id": 1, "kafka_security": "plaintext"}
         groups = {"kafka": ["k1"], "kafka_controllers": ["k1"], "kafka_brokers": ["k1"], "kafka_connect": ["c1"]}
-        return topology.build_model(groups, {"k1": node, "c1": {**VARIABLES, **variables}}, {})
+        return topology.build_model(groups, {"k1": node, "c1": variables}, {**read_role_defaults(), **VARIABLES})
 
     return build
 
