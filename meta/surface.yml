@@ -1,5 +1,7 @@
 ---
-# Whom each role and plugin is for. Deprecated modules are in runtime.yml. What a release offered keeps working, in every class.
+# Which roles and plugins are public, and which are internal. Deprecated modules are listed in runtime.yml.
+# Public names keep working, and so do the internal names of version 0.1.0. Internal names that were added later may change in any release.
+# `python -m tools.role_docs` writes the two lists of roles from the roles' descriptions; list plugins by hand.
 
 # For a user's own plays.
 public:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -14,61 +14,80 @@ sys.path.append(str(ROOT / ".collections"))
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import CONFIRMATIONS
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import SUPPORTED
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.components import COMPONENTS
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.components import COMPONENTS, Component
 
-# Who must reach each port.
-PEERS = {
+# Who connects to each of Kafka's listeners. For all other ports, that follows from the component's row.
+LISTENERS = {
     "kafka_tls_port": "clients",
     "kafka_internal_port": "Kafka nodes, the first monitoring host",
     "kafka_controller_tls_port": "Kafka nodes",
     "kafka_port": "clients, Kafka nodes, the first monitoring host",
     "kafka_controller_port": "Kafka nodes",
-    "jmx_exporter_port": "monitoring hosts",
-    "monitoring_tls_jmx_port": "monitoring hosts, instead of `jmx_exporter_port`; only with `monitoring_tls`",
-    "mtail_port": "monitoring hosts",
-    "node_exporter_port": "monitoring hosts",
-    "kafka_exporter_port": "monitoring hosts; one port for each cluster, on the first monitoring host",
-    "prometheus_port": "people, monitoring hosts",
-    "alertmanager_port": "people, monitoring hosts",
-    "alertmanager_cluster_port": "other monitoring hosts",
-    "grafana_port": "people",
 }
 ONLY = {None: "", True: "; only with TLS", False: "; only without TLS"}
+PROMISE = (
+    "Internal roles and plugins that were added after version 0.1.0 are not an interface, and may change in any release. "
+    "Those that version 0.1.0 offered keep working"
+)
 
 
 def write_versions() -> list[str]:
     """Return the versions of Kafka."""
     return [
-        f"`kafka_version` takes {', '.join(SUPPORTED)}. For other patches, see [software sources](../packaging/README.md)."
+        f"`kafka_version` accepts {', '.join(SUPPORTED)}. To use another patch release, see [software sources](../packaging/README.md)."
     ]
 
 
 def write_ports(options: Mapping[str, Any]) -> list[str]:
-    """Return the table of all ports; one that PEERS lacks raises ValueError."""
-    owners = {name: owner for owner in COMPONENTS for name in filter(None, [*owner.ports, owner.peer_port])}
-    lines = ["| port | variable | opened on | who connects |", "| --- | --- | --- | --- |"]
-    for name in sorted(owners, key=list(PEERS).index):
-        groups = ", ".join(f"`{group}`" for group in owners[name].groups)
-        lines.append(
-            f"| {options[name]['default']} | `{name}` | {groups} | {PEERS[name]}{ONLY[owners[name].secured]} |"
-        )
+    """Return the section on ports, with Kafka's listeners first."""
+    owners = {name: owner for owner in COMPONENTS for name in owner.all_ports}
+    lines = [
+        "The control node needs only SSH access to the hosts. Each entry of `kafka_listeners` adds a TCP port for clients.",
+        "",
+        "| default port | protocol | variable | opened on | who connects |",
+        "| --- | --- | --- | --- | --- |",
+    ]
+    for name in dict.fromkeys([*LISTENERS, *owners]):
+        owner = owners[name]
+        protocol = "TCP and UDP" if name == owner.peer_port else "TCP"
+        cells = (options[name]["default"], protocol, f"`{name}`", _list_names(owner.groups), _name_clients(name, owner))
+        lines.append(f"| {' | '.join(map(str, cells))} |")
     return lines
 
 
+def _name_clients(port: str, owner: Component) -> str:
+    if port in LISTENERS:
+        return LISTENERS[port] + ONLY[owner.secured]
+    if port == owner.peer_port:
+        return "other monitoring hosts; only if there are several"
+    clients = ", ".join(name for name, does in (("people", owner.pages), ("monitoring hosts", owner.job)) if does)
+    if behind := [other.ports[0] for other in COMPONENTS if other.proxy and other.proxy == owner.switch]:
+        return f"{clients}, instead of `{behind[0]}`; only with `{owner.switch}`"
+    return clients + ("; one port for each cluster, on the first monitoring host" if owner.each_cluster else "")
+
+
 def write_confirmations() -> list[str]:
-    """Return the table of all confirmations."""
-    rows = [f"| `-e {name}={known.example}` | {known.permits} |" for name, known in CONFIRMATIONS.items()]
-    return ["| example | lets the run |", "| --- | --- |", *rows]
+    """Return the section on confirmations."""
+    return [
+        "A confirmation permits one risky step for one run. Pass it with `-e`, or set it in your own playbook. A confirmation in the",
+        "inventory is ignored ([data_safety.md](data_safety.md)).",
+        "",
+        "| example | allows the run to |",
+        "| --- | --- |",
+        *(f"| `-e {name}={known.example}` | {known.permits} |" for name, known in CONFIRMATIONS.items()),
+    ]
 
 
 def write_surface() -> list[str]:
-    """Return whom each role and plugin is for, the groups for module_defaults, and the deprecated names."""
+    """Return which roles and plugins are public, the groups for module_defaults, and the deprecated names."""
     surface, runtime = (
         yaml.safe_load((ROOT / "meta" / name).read_text(encoding="utf-8")) for name in ("surface.yml", "runtime.yml")
     )
     lines = [
-        "Use the public ones in your own plays; `ansible-doc` has their examples. Internal ones are parts of the playbooks, which",
-        "prepare their input. What a release offered keeps working in both columns ([upgrading.md](upgrading.md)).",
+        "You can use the public roles and plugins in your own plays, and `ansible-doc` shows examples for them. The internal ones are",
+        "parts of the collection's playbooks, which prepare their input.",
+        "",
+        f"{PROMISE}, as do all public names ([upgrading.md](upgrading.md#what-keeps-working)).",
         "",
         "| kind | public | internal |",
         "| --- | --- | --- |",
@@ -78,8 +97,8 @@ def write_surface() -> list[str]:
         lines.append(f"| {kind} | {public} | {internal} |")
     lines += [
         "",
-        "Modules that talk to Kafka run on one of its nodes, with `become`. The playbook `kraftops.kafka.validate` sets the fact",
-        "`kafka_model`, the input of the public filters. With `module_defaults`, a play sets the connection once:",
+        "Run the modules that talk to Kafka on a node of the cluster, with `become`. The public filters take the fact `kafka_model`, which",
+        "the playbook `kraftops.kafka.validate` sets. To set the connection once for a whole play, use these groups in `module_defaults`:",
         "",
         "| group | sets the option | for the public modules |",
         "| --- | --- | --- |",
@@ -89,7 +108,7 @@ def write_surface() -> list[str]:
         lines.append(f"| `group/kraftops.kafka.{group}` | `{group}` | {names} |")
     lines += [
         "",
-        "These names are deprecated. They work, with a warning:",
+        "These names are deprecated. They still work, but print a warning:",
         "",
         "| name | what to do |",
         "| --- | --- |",
@@ -101,5 +120,5 @@ def write_surface() -> list[str]:
     return lines
 
 
-def _list_names(names: list[str]) -> str:
+def _list_names(names: Iterable[str]) -> str:
     return ", ".join(f"`{name}`" for name in names)

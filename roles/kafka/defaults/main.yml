@@ -63,8 +63,8 @@ kafka_app_log_dir: /var/log/kafka
 kafka_heap: 1g
 
 # --- Kafka's own properties, by Kafka's own names. ---
-# For all nodes, and by role, which takes precedence. Keys that the collection computes are refused, as are names and values that
-# this version of Kafka does not support (docs/operations.md).
+# kafka_properties applies to all nodes; the properties for controllers and for brokers take precedence. Properties that the collection
+# computes are refused, as are names and values that this version of Kafka does not support (docs/configuration.md).
 kafka_properties: {}
 kafka_controller_properties: {}
 kafka_broker_properties: {}
@@ -73,7 +73,8 @@ kafka_broker_properties: {}
 kafka_extra_properties_allowed: []
 
 # --- Logging. ---
-# {logger: FATAL | ERROR | WARN | INFO | DEBUG | TRACE}, for the cluster, by role, and for one host; the most specific applies.
+# {logger: FATAL | ERROR | WARN | INFO | DEBUG | TRACE} for all nodes, for controllers, for brokers and for one host. The most specific
+# level of a logger applies.
 kafka_log_levels: {}
 kafka_log_levels_controllers: {}
 kafka_log_levels_brokers: {}

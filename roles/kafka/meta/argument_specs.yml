@@ -1,14 +1,15 @@
 ---
 argument_specs:
   main:
-    short_description: One Kafka node in KRaft mode
+    short_description: Sets up Kafka's controllers and brokers in KRaft mode
     description:
-      - 'Installs, configures, formats and starts one node: controller, broker or both, depending on its groups.'
-      - Runs after the plays of P(kraftops.kafka.inventory_check#filter) and P(kraftops.kafka.preflight#filter), whose facts it
-        reads.
-      - Does not change files that a running process would load at its next start; these are changed at the node's turn in a rolling
-        restart.
-      - Internal. Run the playbook C(kraftops.kafka.kafka).
+      - This role installs, configures, formats and starts each Kafka node. A host in the group C(kafka_controllers) becomes a controller, a
+        host in C(kafka_brokers) becomes a broker, and a host in both groups becomes a combined node.
+      - On a running node, the role does not change the files that Kafka loads when it starts. A rolling restart writes them just before it
+        restarts that node.
+      - Internal. Set the variables below in the inventory, and run the playbook C(kraftops.kafka.kafka), or C(kraftops.kafka.site) to set
+        up the monitoring too. These playbooks first check the inventory and the hosts. The role needs the results of those checks, so it
+        cannot run alone in your own play.
     options:
       kafka_cluster_name:
         description: Hosts with the same name form one cluster.
@@ -116,15 +117,16 @@ argument_specs:
         type: str
         default: 1g
       kafka_properties:
-        description: For all nodes, and by role, which takes precedence. Keys that the collection computes are refused.
+        description: >-
+          Kafka's properties for all nodes, such as C({log.retention.hours: 72}). Properties that the collection computes are refused.
         type: dict
         default: {}
       kafka_controller_properties:
-        description: For all nodes, and by role, which takes precedence. Keys that the collection computes are refused.
+        description: Kafka's properties for controllers only. They take precedence over O(kafka_properties).
         type: dict
         default: {}
       kafka_broker_properties:
-        description: For all nodes, and by role, which takes precedence. Keys that the collection computes are refused.
+        description: Kafka's properties for brokers only. They take precedence over O(kafka_properties).
         type: dict
         default: {}
       kafka_extra_properties_allowed:
@@ -133,23 +135,21 @@ argument_specs:
         elements: str
         default: []
       kafka_log_levels:
-        description: '{logger: FATAL | ERROR | WARN | INFO | DEBUG | TRACE}, for the cluster, by role, and for one
-          host; the most specific applies.'
+        description: >-
+          The log4j level of each logger on all nodes, such as C({kafka.server: DEBUG}). The levels are FATAL, ERROR, WARN, INFO, DEBUG
+          and TRACE.
         type: dict
         default: {}
       kafka_log_levels_controllers:
-        description: '{logger: FATAL | ERROR | WARN | INFO | DEBUG | TRACE}, for the cluster, by role, and for one
-          host; the most specific applies.'
+        description: Log levels for controllers only. They take precedence over O(kafka_log_levels).
         type: dict
         default: {}
       kafka_log_levels_brokers:
-        description: '{logger: FATAL | ERROR | WARN | INFO | DEBUG | TRACE}, for the cluster, by role, and for one
-          host; the most specific applies.'
+        description: Log levels for brokers only. They take precedence over O(kafka_log_levels).
         type: dict
         default: {}
       kafka_log_levels_host:
-        description: '{logger: FATAL | ERROR | WARN | INFO | DEBUG | TRACE}, for the cluster, by role, and for one
-          host; the most specific applies.'
+        description: Log levels for a single host. They take precedence over the levels for all nodes, for controllers and for brokers.
         type: dict
         default: {}
       kafka_log_file_size:

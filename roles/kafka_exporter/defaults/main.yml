@@ -6,8 +6,8 @@ kafka_exporter_implementation: danielqsj
 kafka_exporter_version: "1.9.0"
 # Version of klag-exporter.
 kafka_exporter_klag_version: "0.1.29"
-# Port of a cluster's exporter on the first monitoring host. With several clusters, set a different port for the hosts of each additional
-# cluster; existing ports then do not change when a cluster is added.
+# Port of a cluster's exporter on the first monitoring host. If several clusters set no port, each keeps the port that its exporter
+# already has, and a new cluster gets the first free port from this one upward. To choose a cluster's port, set it for that cluster's hosts.
 kafka_exporter_port: 9308
 # Address that the metrics ports are bound to.
 kafka_exporter_bind_address: 0.0.0.0

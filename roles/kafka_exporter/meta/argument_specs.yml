@@ -25,8 +25,8 @@ argument_specs:
         type: int
         description:
           - Port of a cluster's exporter on the first monitoring host.
-          - With several clusters, set a different port for the hosts of each additional cluster; existing ports then do not change when a
-            cluster is added.
+          - If several clusters set no port, each keeps the port that its exporter already has, and a new cluster gets the first free port
+            from this one upward. To choose a cluster's port, set this variable for the hosts of that cluster.
         default: 9308
       kafka_exporter_bind_address:
         type: str

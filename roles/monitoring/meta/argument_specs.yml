@@ -22,7 +22,7 @@ argument_specs:
         type: bool
         default: false
       monitoring_tls_jmx_port:
-        description: Port of that proxy.
+        description: Port of the proxy that O(monitoring_tls_jmx) puts in front of the JMX exporter.
         type: int
         default: 9405
       monitoring_tls_jmx_bind_address:

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tools.role_docs import read_description, read_spec
+from tools.role_docs import write_role_lists
 
 ROOT = Path(__file__).resolve().parents[3]
 SURFACE = yaml.safe_load((ROOT / "meta/surface.yml").read_text(encoding="utf-8"))
@@ -65,8 +65,5 @@ def test_an_old_name_reaches_the_action_plugin_of_its_successor():
     assert {name: route["redirect"] for name, route in routes["action"].items()} == needed
 
 
-@pytest.mark.parametrize(("audience", "words"), [("public", "For users."), ("internal", "Internal.")])
-def test_the_page_of_a_role_says_whom_it_is_for(audience, words):
-    specs = {role: read_description(read_spec(role)) for role in (path.name for path in (ROOT / "roles").iterdir())}
-    marked = [role for role, texts in specs.items() if any(text.startswith(words) for text in texts)]
-    assert sorted(marked) == sorted(SURFACE[audience]["role"])
+def test_the_roles_are_listed_as_their_descriptions_declare():
+    assert (ROOT / "meta/surface.yml").read_text(encoding="utf-8") == write_role_lists(), "python -m tools.role_docs"
