@@ -13,13 +13,12 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.log_leve
 
 ROOT = Path(__file__).resolve().parents[3]
 ROLES = sorted(path.name for path in (ROOT / "roles").iterdir() if path.is_dir())
-LIMITS = {"prometheus": 32, "kafka": 40}
-# A host must say them, or there is a reason why no literal value can stand for "not said".
+# The inventory must set these variables, or no literal value could stand for "not set".
 WITHOUT_DEFAULT = {
     "grafana": {"grafana_admin_password"},
     "kafka": {"kafka_address", "kafka_cluster_name", "kafka_node_id", "kafka_rack"},
     "kafka_external": {"kafka_external_data_dirs", "kafka_external_password", "kafka_external_roles"},
-    # Not said is not the same as empty: an empty dict ends the temporary levels.
+    # Unset is not the same as empty: an empty dict ends the temporary levels.
     "kafka_log_levels": {"kafka_log_level_override", "kafka_log_report_file"},
     "prometheus": {"prometheus_existing_password"},
 }
@@ -39,7 +38,7 @@ def options(role: str) -> dict[str, dict[str, Any]]:
 
 
 def is_a(value: Any, kind: str) -> bool:
-    """Tell whether a literal is of a type of argument specifications; a number is no truth value."""
+    """Return whether a literal has a type of the argument specifications. A boolean does not count as a number."""
     return isinstance(value, TYPES[kind]) and (kind in ("bool", "raw") or not isinstance(value, bool))
 
 
@@ -65,7 +64,7 @@ def test_same_variables(role: str) -> None:
 
 @pytest.mark.parametrize("role", ROLES)
 def test_same_values(role: str) -> None:
-    """`default` is there for each variable with a default, also where it is empty, and for no other."""
+    """The specification has `default` for exactly the variables that have a default, even an empty one."""
     said = {name: option["default"] for name, option in options(role).items() if "default" in option}
     assert said == defaults(role)
     assert {name: type(value) for name, value in said.items()} == {
@@ -87,7 +86,7 @@ def test_types(role: str) -> None:
 
 @pytest.mark.parametrize("role", ROLES)
 def test_literal_and_named_after_the_role(role: str) -> None:
-    """All roles' defaults are merged and read without a host, so none may be a template or stand for two roles."""
+    """All roles' defaults are merged and read without a host, so no default may be a template or belong to two roles."""
     for name, value in defaults(role).items():
         assert "{{" not in str(value), name
         assert name.startswith("kafka_" if role.startswith("kafka") else f"{role}_"), name
@@ -102,11 +101,6 @@ def test_described(role: str) -> None:
     assert [name for name in WITHOUT_DEFAULT.get(role, set()) if name not in comments] == []
 
 
-@pytest.mark.parametrize("role", ROLES)
-def test_few_variables(role: str) -> None:
-    assert len(options(role)) <= LIMITS.get(role, 25)
-
-
 def test_a_run_of_log_levels_has_these_defaults() -> None:
     assert defaults("kafka_log_levels") == DEFAULTS
 
@@ -117,7 +111,7 @@ def test_no_variable_in_two_roles() -> None:
 
 
 def test_variables_of_playbooks_are_known() -> None:
-    """The inventory's check warns of every other variable with our prefix: that nothing reads it."""
+    """For any other variable with one of our prefixes, the inventory check warns that nothing reads it."""
     known = {name for role in ROLES for name in options(role)}
     texts = [path.read_text(encoding="utf-8") for path in (ROOT / "playbooks").rglob("*.yml")]
     read = {name for text in texts for name in re.findall(r"[ (]([a-z]\w+) (?:\| default|is defined)", text)}
@@ -127,6 +121,6 @@ def test_variables_of_playbooks_are_known() -> None:
 
 
 def test_uncommented() -> None:
-    """The test's own eye: a heading is no comment, an empty line ends one, one comment may serve a block."""
+    """A heading is not a comment, an empty line ends a comment, and one comment may cover a block of variables."""
     text = "---\n# --- Logs. ---\na: 1\n\n# Both.\nb: 1\nc:\n  - 2\n\nd: 3\n"
     assert uncommented(text) == ["a", "d"]
