@@ -1,6 +1,6 @@
 # The targets that people type; CI runs `make test`, then `make more`. `make` alone lists them.
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-down preview status image artifacts lint unit package molecule more long soak test clean
+.PHONY: help demo demo-down preview status image artifacts lint unit playbooks package molecule more long soak test clean
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -27,8 +27,11 @@ artifacts: ## stage Kafka and all the rest in the cache, from the official addre
 lint: ## style, types, ansible-lint
 	@tools/test lint
 
-unit: ## unit tests and promtool
+unit: ## unit tests and promtool, without the tests of whole playbooks
 	@tools/test unit
+
+playbooks: ## the tests that run whole playbooks, with recorded answers in place of hosts
+	@tools/test playbooks
 
 package: ## documentation, changelog, the built tarball, ansible-test sanity
 	@tools/test package sanity
@@ -36,14 +39,14 @@ package: ## documentation, changelog, the built tarball, ansible-test sanity
 molecule: ## the main job on one real cluster; one scenario alone: tools/molecule test -s <scenario>
 	@tools/test molecule
 
-test: ## lint, types, unit tests, the tarball, and the main job on one real cluster
+test: ## lint, types, unit and playbook tests, the tarball, and the main job on one real cluster
 	@tools/test
 
 more: ## ansible-test sanity, and the other scenarios that fit into 75 minutes, the affected ones first
 	@tools/test sanity more
 
 long: ## all that `make test` leaves out, also the oldest and newest ansible-core; takes hours
-	@KRAFTOPS_MATRIX=full tools/test unit sanity long
+	@KRAFTOPS_MATRIX=full tools/test unit playbooks sanity long
 
 soak: ## random operations and accidents on a real cluster; SEED=7 STEPS=12 replays some
 	@KRAFTOPS_SOAK_SEED=$(or $(SEED),$$(date +%s)) KRAFTOPS_SOAK_STEPS=$(or $(STEPS),40) PYTEST_ADDOPTS='-s -k soak' tools/molecule test -s accidents

@@ -9,14 +9,15 @@ from dataclasses import replace
 from tools.runner.claims import KINDS, Part, Plan
 from tools.runner.schedule import Step
 
-GROUPS = ("lint", "unit", "package", "molecule")  # those of `make test`
+GROUPS = ("lint", "unit", "playbooks", "package", "molecule")  # those of `make test`
 SANITY, MORE, LONG = "sanity", "more", "long"
 SHARED = os.environ.get("KRAFTOPS_CLUSTER", "molecule")  # the name of the shared cluster's containers
-# By turn; every run has the unit tests on the version in between.
+# The turns at which the unit tests also run on the newest or the oldest ansible-core. Every run has them on the version in between.
 CORE_TURNS, CORES = 9, {2: "newest", 5: "oldest"}
 NICE = ("nice", "-n", "10")
-# Steps of a lane never run at the same time: of two claims that compute, each takes nearly three times as long on two cores.
-CLAIMS, BESIDE, DOCKER = "claims", "beside", "docker"
+# Steps of one lane never run at the same time. On two cores, two busy scenarios each take nearly three times as long.
+CLAIMS, BESIDE, DOCKER, PYTEST = "claims", "beside", "docker", "pytest"
+PLAYBOOK_TESTS = "tests/unit/playbooks"
 
 PYTHON_SCRIPTS = ("tools/containers", "tools/demo", "tools/promtool-check")
 BASH_SCRIPTS = (
@@ -62,7 +63,7 @@ def _set_up(groups: Collection[str], parts: Sequence[Part]) -> list[Step]:
         steps.append(Step("artifacts", "set-up", venv_command("python", "packaging/stage.py"), limit=40))
     if not parts:
         return steps
-    # What a run left that was cut off: a claim about a first start would find a cluster there.
+    # An interrupted run may have left containers, in which a scenario about a first start would find a cluster.
     names = [SHARED, *(part.claim.containers for part in parts if not part.claim.cluster.shared)]
     remove = ["bash", "-ec", 'for name; do tools/containers down --name "$name"; done', "bash", *names]
     steps += [
@@ -77,7 +78,7 @@ def _set_up(groups: Collection[str], parts: Sequence[Part]) -> list[Step]:
 
 
 def _cheap_steps() -> list[Step]:
-    """Return the checks of seconds. No cluster is set up when one of them fails."""
+    """Return the checks that must pass before a cluster is set up."""
     return [
         Step("ruff", "lint", venv_command("ruff", "check", ".", *PYTHON_SCRIPTS)),
         Step("ruff format", "lint", venv_command("ruff", "format", "--check", ".", *PYTHON_SCRIPTS)),
@@ -86,7 +87,8 @@ def _cheap_steps() -> list[Step]:
         *(Step(f"mypy {script}", "lint", mypy_command(script, script)) for script in PYTHON_SCRIPTS),
         Step("shellcheck", "lint", venv_command("shellcheck", *BASH_SCRIPTS)),
         Step("yamllint", "lint", venv_command("yamllint", "--strict", ".")),
-        Step("unit tests", "unit", venv_command("pytest", "-n", "2", "tests/unit"), limit=40, needs=("artifacts",)),
+        _pytest_step("unit tests", "unit", "tests/unit", f"--ignore={PLAYBOOK_TESTS}"),
+        _pytest_step("playbook tests", "playbooks", PLAYBOOK_TESTS),
         Step("dashboards in Grafana", "unit", venv_command("pytest", "tests/grafana")),
         Step("ansible-doc", "package", venv_command("python", "tools/check_docs.py")),
         Step("changelog", "package", venv_command("antsibull-changelog", "lint")),
@@ -94,8 +96,13 @@ def _cheap_steps() -> list[Step]:
     ]
 
 
+def _pytest_step(name: str, group: str, *arguments: str) -> Step:
+    """Return a step that runs tests on both cores."""
+    return Step(name, group, venv_command("pytest", "-n", "2", *arguments), 40, ("artifacts",), PYTEST)
+
+
 def _sanity_steps(turn: int, every_core: bool) -> list[Step]:
-    """Return ansible-test sanity, and the unit tests on the ends of the supported ansible-core at their turn."""
+    """Return ansible-test sanity, and the unit tests on the oldest or the newest ansible-core when it is their turn."""
     cores = [core for at, core in CORES.items() if every_core or at == turn % CORE_TURNS]
     ends = venv_command("python", "tools/check_core_versions.py", *cores)
     return [
@@ -105,7 +112,7 @@ def _sanity_steps(turn: int, every_core: bool) -> list[Step]:
 
 
 def _slow_steps(set_up: str) -> list[Step]:
-    """Return the checks of minutes. They run while the cluster is set up and its tests wait for Kafka."""
+    """Return the checks that run while the cluster is being set up, and while its tests wait for Kafka."""
     steps = [
         Step("ansible-lint", "lint", venv_command("ansible-lint", "--profile", "production", "--strict")),
         Step("promtool", "unit", venv_command("python", "tools/promtool-check"), needs=("artifacts",)),
@@ -133,7 +140,7 @@ def _claim_steps(plan: Plan, parts: Sequence[Part], needs: tuple[str, ...]) -> l
 
 
 def _remove_step(containers: str, after_long: bool = False) -> Step:
-    """Return the step that removes containers; Molecule cannot if it is stopped."""
+    """Return the step that removes containers; Molecule cannot remove them if it is stopped at its limit."""
     command = ["tools/containers", "down", "--name", containers]
     name = f"remove {containers} {LONG}" if after_long else f"remove {containers}"
     return Step(name, "clean-up", command, lane=CLAIMS, always=True)

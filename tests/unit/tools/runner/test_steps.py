@@ -6,6 +6,7 @@ import pytest
 
 from tools.runner import claims
 from tools.runner.claims import KINDS, MAIN, REST, ROOT, read_plan
+from tools.runner.schedule import is_held
 from tools.runner.steps import CLAIMS, CORE_TURNS, CORES, GROUPS, LONG, MORE, SANITY, SHARED, plan_steps
 
 PLAN = read_plan()
@@ -22,7 +23,9 @@ def steps_of(*groups, parts=(), turn=1):
     return named
 
 
-@pytest.mark.parametrize(("group", "first"), [("lint", "ruff"), ("unit", "artifacts"), ("package", "artifacts")])
+@pytest.mark.parametrize(
+    ("group", "first"), [("lint", "ruff"), ("unit", "artifacts"), ("playbooks", "artifacts"), ("package", "artifacts")]
+)
 def test_a_group_alone_has_its_own_steps_and_what_they_need(group, first):
     steps = steps_of(group)
     assert next(iter(steps)) == first
@@ -31,7 +34,9 @@ def test_a_group_alone_has_its_own_steps_and_what_they_need(group, first):
 
 def test_the_main_job_has_one_cluster_which_is_set_up_once_all_cheap_steps_have_passed():
     steps = steps_of(*GROUPS, parts=MAIN_JOB)
-    assert {"ruff", "mypy", "unit tests", "tarball", "containers", "artifacts"} <= set(steps[SET_UP].needs)
+    assert {"ruff", "mypy", "unit tests", "playbook tests", "tarball", "containers", "artifacts"} <= set(
+        steps[SET_UP].needs
+    )
     timed = {name: step.needs for name, step in steps.items() if step.expected and name != SET_UP}
     assert timed == dict.fromkeys(["cluster main", "log_levels main", "change main"], (SET_UP,))
     assert all(name in steps for step in steps.values() for name in step.needs)
@@ -42,6 +47,14 @@ def test_what_computes_runs_one_after_the_other_while_the_cluster_waits():
     beside = {name: step for name, step in steps_of(*GROUPS, parts=MAIN_JOB).items() if step.beside}
     assert {name: step.beside for name, step in beside.items()} == {"ansible-lint": SET_UP, "promtool": SET_UP}
     assert len({step.lane for step in beside.values()} - {CLAIMS}) == 1
+
+
+def test_the_playbook_tests_run_once_and_not_beside_the_unit_tests():
+    """Each of the two steps uses both cores."""
+    steps = steps_of(*GROUPS)
+    unit, playbooks = steps["unit tests"], steps["playbook tests"]
+    assert f"--ignore={playbooks.command[-1]}" in unit.command
+    assert is_held(playbooks, [playbooks], [unit])
 
 
 def test_scenarios_run_one_at_a_time():
