@@ -228,7 +228,7 @@ claims:
       is lost; one combined node of Kafka 4.x with a dynamic quorum, and a dedicated controller and broker of 3.9.2, are taken over too
   alone:
     cluster: K17
-    minutes: 7
+    minutes: 12
     limit: 30
     fresh: true
     affected_by:

@@ -197,7 +197,7 @@ def test_two_faults_at_once_and_no_prometheus(live):
 
 
 def test_a_stalled_consumer(live):
-    # The demo's group `reporting` is slow on purpose. After a rebalance, it spends minutes on one partition while the others wait.
+    # The demo's group `reporting` is slow on purpose. Without this policy, the doctor can report one of its partitions as stuck.
     policies = json.dumps({"kafka_consumer_policies": [{"group": "reporting", "max_pause": "6h"}]})
 
     @look_again

@@ -1,6 +1,6 @@
 """A broker of three is paused, killed and disconnected: lag, messages in and partitions stay what Kafka itself says, or are not shown.
 
-At the usual pace, since at twenty times that an outage would be longer than what the rules look back.
+The rules run at their usual pace. At twenty times that pace, an outage would be longer than the period that they look back over.
 """
 
 from __future__ import annotations
@@ -29,23 +29,22 @@ def truth(live: Live, prometheus: Prometheus, demo: Demo) -> Iterator[Truth]:
     wait_until_whole(live)
     reader = Truth(live)
     reader.start()
-    # Rates look back so far.
+    # Rates look back over this period.
     time.sleep(WINDOW + 2 * STEP)
     for graph, query in GRAPHS.items():
         wait_for(graph, 120, partial(prometheus.query, query))
-    ready = time.time()
     yield reader
     reader.stop()
     try:
         true = {f'true{{graph="{graph}"}}': reader.list_points(graph) for graph in GRAPHS}
         begin, step = reader.samples[0].moment, int(READ_SECONDS)
-        save_recording("outage", prometheus, begin, step, topics=TOPIC, truth=true, moments={"ready": ready})
+        save_recording("outage", prometheus, begin, step, topics=TOPIC, truth=true)
     finally:
         start_again(live)
 
 
 def check(what: str, prometheus: Prometheus, truth: Truth, begin: float) -> None:
-    """Compare all graphs from a moment until now, and say the figures."""
+    """Compare all graphs from a moment until now, and print the figures."""
     outcomes = compare_graphs(prometheus, truth, begin, time.time() - STEP)
     for graph, outcome in outcomes.items():
         figure(f"{what}: {graph} wrong by at most {outcome.error:.1%}, without a value for at most {outcome.gap:.0f} s")
@@ -55,7 +54,7 @@ def check(what: str, prometheus: Prometheus, truth: Truth, begin: float) -> None
     assert bad == {}
 
 
-# Another one each time: a broker that comes back leads nothing for a while.
+# Another broker each time: a broker that comes back leads nothing for a while.
 @pytest.mark.parametrize(("kind", "number"), [("paused", 2), ("killed", 1), ("disconnected", 0)])
 def test_no_graph_is_wrong_while_a_broker_is_away(
     live: Live, prometheus: Prometheus, truth: Truth, kind: str, number: int
@@ -71,7 +70,7 @@ def test_no_graph_is_wrong_while_a_broker_is_away(
 
 
 def test_nor_is_one_five_minutes_later(prometheus: Prometheus, truth: Truth) -> None:
-    """When the five minutes of a rate begin in the outage."""
+    """The five-minute window of a rate then begins within the outage."""
     begin = time.time()
     time.sleep(WINDOW)
     check("five minutes after an outage", prometheus, truth, begin)

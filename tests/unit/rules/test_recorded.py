@@ -8,23 +8,16 @@ from __future__ import annotations
 import json
 
 import pytest
+import yaml
 
+from tests.lab.outage import GRAPHS
 from tests.unit.plugins.staged import staged
 from tools import alert_cases, rule_render
 
 RECORDINGS = rule_render.ROOT / "tests" / "fixtures" / "recordings"
 # Records come before the rules that use them.
 FILES = ("inventory.yml", "offsets.yml", "consumers.yml")
-GRAPHS = {
-    "lag": 'kafka:group_topic:lag{topic="orders",consumergroup="reporting"}',
-    "messages in": 'kafka:topic:messages_in:rate5m{topic="orders"}',
-    "partitions": 'kafka:topic:partitions{topic="orders"}',
-}
-POLICIES = [
-    {"group": "batch", "max_pause": "50m"},
-    {"group": "minor", "severity": "warning"},
-    {"group": "mirrored-.*", "ignore": True},
-]
+APPLICATIONS = rule_render.ROOT / "molecule/applications/inventory/hosts.yml"
 # Prometheus sees a scrape when it has ended. promtool sees it from its timestamp on, and so sees the future while a slow one lasts.
 SCRAPING = 'time() - timestamp(scrape_duration_seconds) < scrape_duration_seconds{job="kafka_exporter"}'
 STOPPED = ("batch", "counts-classic", "counts-streams", "manual", "payments", "profiles", "queue")
@@ -84,4 +77,5 @@ def test_applications_page_when_they_stop_and_not_before():
         (firing % ("KafkaConsumer(Stalled|PartitionStuck)", "warning"), end, warnings),
         (f'last_over_time(ALERTS{{consumergroup="mirrored-eu"}}[{end}s])', end, []),
     ]
-    replay(recording, render_rules(POLICIES, time_scale=0.05, scrape_interval="60s", scrape_timeout="60s"), checks)
+    policies = yaml.safe_load(APPLICATIONS.read_text(encoding="utf-8"))["kafka"]["vars"]["kafka_consumer_policies"]
+    replay(recording, render_rules(policies, time_scale=0.05, scrape_interval="60s", scrape_timeout="60s"), checks)
