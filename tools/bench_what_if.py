@@ -38,7 +38,7 @@ def make_state(count: int, brokers: range) -> State:
     placed = [(name, tuple(chance.sample(brokers, 3))) for name in names]
     partitions = tuple(Partition(*name, replicas[0], replicas, replicas) for name, replicas in placed)
     return State(
-        brokers[0],
+        asked=brokers[0],
         quorum={"leader_id": 1, "voters": [{"node_id": node_id, "caught_up": True} for node_id in (1, 2, 3)]},
         serving=frozenset(brokers),
         partitions=partitions,

@@ -75,15 +75,15 @@ def read_cluster(brokers: Mapping[int, Endpoint], pace: Optional[Pace]) -> State
         if (lists := {key: str(configs[key].value) for key in THROTTLED if configs[key].value})
     }
     state = State(
+        snapshot.partitions,
+        snapshot.min_isr,
+        snapshot.adding,
         asked,
         stale,
         summarize_quorum(snapshot.quorum) if snapshot.quorum else None,
         {node_id: broker.rack or "" for node_id, broker in snapshot.brokers.items()},
         serving,
-        snapshot.partitions,
-        snapshot.min_isr,
         frozenset(topic for topic, configs in topics.items() if configs[UNCLEAN].value == "true"),
-        {name: list(adding) for name, adding in snapshot.adding.items()},
         frozenset(throttled),
         throttled,
         compacted=frozenset(topic for topic, configs in topics.items() if "compact" in (configs[POLICY].value or "")),

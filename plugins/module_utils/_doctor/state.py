@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A cluster as the doctor and what-if know it, and its way from a host to the control node as one string. Data only."""
+"""A cluster as the doctor and what-if know it, and the JSON text in which it travels from a host to the control node."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Optional
 
+from .._admin.snapshot import Replication
 from .._admin.topics import Partition
 
 
@@ -74,29 +75,25 @@ class Group(NamedTuple):
 
     @property
     def has_members(self) -> bool:
-        """Whether it has any. Consumers that assign partitions to themselves are none."""
+        """Whether the group has members. Consumers that assign partitions to themselves do not count."""
         return self.state not in ("Empty", "Dead")
 
 
 @dataclass(frozen=True)
-class State:
+class State(Replication):
     """One broker's view of the cluster, with what the other brokers report about their disks and groups."""
 
-    asked: int
+    asked: int = -1
     stale: str = ""
     """Why the view may be out of date; empty if it is current."""
     quorum: Optional[Mapping[str, Any]] = None
     """As summarize_quorum returns it."""
     racks: Mapping[int, str] = field(default_factory=dict)
-    """Of each registered broker."""
+    """The rack of each registered broker."""
     serving: frozenset[int] = frozenset()
     """The brokers that are not fenced, and follow the active controller."""
-    partitions: tuple[Partition, ...] = ()
-    min_isr: Mapping[str, int] = field(default_factory=dict)
     unclean: frozenset[str] = frozenset()
     """Topics whose replicas may lead without being in sync."""
-    adding: Mapping[str, list[int]] = field(default_factory=dict)
-    """The partitions under reassignment by name, with the replicas that are being added."""
     throttled_topics: frozenset[str] = frozenset()
     throttled_replicas: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     """For each of those topics, its lists of replicas by the name of the config."""
@@ -116,19 +113,6 @@ class State:
     silent: Mapping[int, str] = field(default_factory=dict)
     """The brokers that did not report their disks and groups, and why."""
     compacted: frozenset[str] = frozenset()
-
-    def find_minimum(self, partition: Partition) -> int:
-        """Return how many replicas must be in sync for acks=all. Kafka never asks for more than a partition has."""
-        return min(self.min_isr.get(partition.topic, 1), len(partition.replicas))
-
-    def is_under_minimum(self, partition: Partition) -> bool:
-        """Return whether a partition has a leader, and rejects acks=all."""
-        return partition.leader >= 0 and len(partition.isr) < self.find_minimum(partition)
-
-    def find_missing(self, partition: Partition) -> list[int]:
-        """Return the replicas that are not in sync, without those that are being added."""
-        adding = self.adding.get(partition.name, ()) if self.adding else ()
-        return [replica for replica in partition.replicas if replica not in partition.isr and replica not in adding]
 
 
 def write_state(state: State) -> str:

@@ -13,7 +13,8 @@ from typing import Optional
 
 from .._admin.moves import FOLLOWER_RATE, LEADER_RATE
 from .._admin.node import AT_ONCE
-from .._admin.topics import Partition
+from .._admin.snapshot import Replication, read_replication
+from .._admin.topics import BrokerNode, Partition
 from .._base.endpoint import Endpoint
 from .._files.textfile import Gauge
 
@@ -26,23 +27,16 @@ CONNECT_SECONDS = 1.0
 
 
 @dataclass(frozen=True)
-class View:
-    """The cluster at one moment; `racks` has every registered broker, with None for one without a rack.
+class View(Replication):
+    """The cluster at one moment; `racks` has every registered broker, with None for one without a rack."""
 
-    `min_isr` is needed only for topics that have lost a replica from an ISR.
-    """
-
-    racks: Mapping[int, Optional[str]]
-    partitions: tuple[Partition, ...]
-    min_isr: Mapping[str, int] = field(default_factory=dict)
+    racks: Mapping[int, Optional[str]] = field(default_factory=dict)
     finalized: Mapping[str, int] = field(default_factory=dict)
     supported: Mapping[str, int] = field(default_factory=dict)
     throttled: frozenset[str] = frozenset()
     """Topics with throttled replicas."""
     rates: Mapping[int, Mapping[str, str]] = field(default_factory=dict)
     """Throttles of replica moves set on brokers, by config key."""
-    adding: Mapping[tuple[str, int], tuple[int, ...]] = field(default_factory=dict)
-    """Replicas that are being added to partitions, by topic and number; needed only for topics that have lost a replica from an ISR."""
     voters: tuple[int, ...] = ()
 
 
@@ -68,9 +62,10 @@ def _answers(address: str) -> bool:
         return False
 
 
-def weakened_topics(partitions: Iterable[Partition]) -> set[str]:
-    """Return the topics with a partition that has lost a replica from its ISR."""
-    return {partition.topic for partition in partitions if len(partition.isr) < len(partition.replicas)}
+def read_weakened(node: BrokerNode, partitions: Iterable[Partition]) -> Replication:
+    """Read the replication of only those partitions that lack a replica in their ISR. A healthy cluster costs no request."""
+    weak = tuple(partition for partition in partitions if len(partition.isr) < len(partition.replicas))
+    return read_replication(node, weak) if weak else Replication()
 
 
 def cluster_metrics(view: View) -> list[Gauge]:
@@ -134,7 +129,7 @@ def _risk(view: View) -> Gauge:
     for partition in view.partitions:
         if len(partition.isr) == len(partition.replicas):
             continue
-        least = view.min_isr.get(partition.topic, 1)
+        least = view.find_min_isr(partition)
         brokers += len(partition.replicas) - 1 >= least > len(partition.isr) - 1
         whole, now = _after_a_rack(view, partition.replicas), _after_a_rack(view, partition.isr)
         racks += whole is not None and now is not None and whole >= least > now
@@ -153,14 +148,11 @@ def _after_a_rack(view: View, brokers: tuple[int, ...]) -> Optional[int]:
 
 def find_state(view: View, partition: Partition) -> str:
     """Return the worst of STATES that applies to a partition, by the rules of kafka.cluster.Partition; empty for none."""
-    in_sync, replicas = len(partition.isr), len(partition.replicas)
     if partition.leader < 0:
         return OFFLINE
-    if in_sync < min(view.min_isr.get(partition.topic, 1), replicas):
+    if view.is_under_minimum(partition):
         return UNDER_MIN_ISR
-    # A replica that is still being added is not missing.
-    coming = view.adding.get((partition.topic, partition.number), ())
-    return UNDER_REPLICATED if in_sync < replicas - len(coming) else ""
+    return UNDER_REPLICATED if len(partition.isr) < view.find_factor(partition) else ""
 
 
 def _health(view: View) -> list[Gauge]:

@@ -49,7 +49,7 @@ def make_state():
         for number, replicas in enumerate(PLACES)
     ]
     return State(
-        11,
+        asked=11,
         quorum=make_quorum(),
         racks={11: "a", 12: "b", 13: "c"},
         serving=frozenset((11, 12, 13)),

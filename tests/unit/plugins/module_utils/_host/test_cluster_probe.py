@@ -5,6 +5,7 @@ from __future__ import annotations
 import socket
 import threading
 from collections.abc import Iterator
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -21,6 +22,10 @@ def part(
 ) -> Partition:
     """Return a partition; in sync and led by its first replica unless said."""
     return Partition(topic, number, leader or replicas[0], tuple(replicas), tuple(replicas if isr is None else isr))
+
+
+def make_view(racks, partitions, min_isr=None, **more) -> View:
+    return View(partitions, min_isr or {}, racks=racks, **more)
 
 
 def samples(name: str, view: View) -> dict[tuple[str, ...], float]:
@@ -44,7 +49,7 @@ def samples(name: str, view: View) -> dict[tuple[str, ...], float]:
     ],
 )
 def test_placement(racks: dict[int, Any], replicas: list[int], violated: int) -> None:
-    assert samples("kafka_placement_violated_partitions", View(racks, (part(replicas),))) == {(): violated}
+    assert samples("kafka_placement_violated_partitions", make_view(racks, (part(replicas),))) == {(): violated}
 
 
 @pytest.mark.parametrize(
@@ -61,17 +66,19 @@ def test_placement(racks: dict[int, Any], replicas: list[int], violated: int) ->
     ],
 )
 def test_risk(replicas: list[int], isr: list[int], least: int, broker: int, rack: int) -> None:
-    view = View(RACKS, (part(replicas, isr),), {"t": least})
+    view = make_view(RACKS, (part(replicas, isr),), {"t": least})
     assert samples("kafka_partitions_at_risk", view) == {("broker",): broker, ("rack",): rack}
 
 
 def test_without_racks_no_rack_is_at_risk() -> None:
-    view = View(dict.fromkeys((1, 2, 3)), (part([1, 2, 3], [1, 2]),), {"t": 2})
+    view = make_view(dict.fromkeys((1, 2, 3)), (part([1, 2, 3], [1, 2]),), {"t": 2})
     assert samples("kafka_partitions_at_risk", view) == {("broker",): 1, ("rack",): 0}
 
 
 def test_only_weakened_topics_are_asked_for_their_minimum() -> None:
-    assert probe.weakened_topics([part([1, 2]), part([1, 2], [1], topic="weak")]) == {"weak"}
+    node = SimpleNamespace(reassignments=dict, min_isr=lambda topics: dict.fromkeys(topics, 2))
+    assert probe.read_weakened(node, [part([1, 2]), part([1, 2], [1], topic="weak")]).min_isr == {"weak": 2}
+    assert probe.read_weakened(None, [part([1, 2])]).min_isr == {}
 
 
 @pytest.mark.parametrize(
@@ -87,7 +94,7 @@ def test_only_weakened_topics_are_asked_for_their_minimum() -> None:
     ],
 )
 def test_state_of_a_partition(partition: Partition, least: int, coming: tuple[int, ...], state: str) -> None:
-    view = View(RACKS, (partition,), {"t": least}, adding={("t", 0): coming})
+    view = make_view(RACKS, (partition,), {"t": least}, adding={"t-0": coming})
     assert probe.find_state(view, partition) == state
     assert {key for (key,), count in samples("kafka_partitions_unhealthy", view).items() if count} == {state} - {""}
 
@@ -95,7 +102,7 @@ def test_state_of_a_partition(partition: Partition, least: int, coming: tuple[in
 def test_the_worst_partitions_become_series() -> None:
     weak = [part([1, 2], [1], topic="weak", number=number) for number in range(30)]
     headless = Partition("z", 7, -1, (1, 2), (1,))
-    view = View({1: None, 2: None}, (part([1, 2]), *weak, headless))
+    view = make_view({1: None, 2: None}, (part([1, 2]), *weak, headless))
     worst = samples("kafka_partition_unhealthy", view)
     assert list(worst)[:2] == [("z", "7", "none", "offline"), ("weak", "0", "1", "under_replicated")]
     assert len(worst) == probe.MOST_PARTITIONS
@@ -107,7 +114,7 @@ def test_the_worst_partitions_become_series() -> None:
 
 
 def test_partitions_without_a_leader_are_known() -> None:
-    view = View({1: None}, (part([1]), Partition("t", 1, -1, (2,), (2,)), part([1], topic="a")))
+    view = make_view({1: None}, (part([1]), Partition("t", 1, -1, (2,), (2,)), part([1], topic="a")))
     assert samples("kafka_topic_metadata_partitions", view) == {("a",): 1, ("t",): 2}
 
 
@@ -116,7 +123,7 @@ def test_brokers_and_topics() -> None:
     skewed = [part([1, 2], topic="s", number=number) for number in range(4)]
     lonely = [part([3], topic="one")]
     headless = [Partition("none", 0, -1, (1, 2), ())]
-    view = View({1: None, 2: None, 3: None}, (*even, *skewed, *lonely, *headless))
+    view = make_view({1: None, 2: None, 3: None}, (*even, *skewed, *lonely, *headless))
     assert samples("kafka_broker_leaders", view) == {("1",): 5, ("2",): 1, ("3",): 2}
     assert samples("kafka_broker_replicas", view) == {("1",): 7, ("2",): 7, ("3",): 3}
     # Four leaders on one of three brokers, where two would be even.
@@ -126,7 +133,7 @@ def test_brokers_and_topics() -> None:
 
 
 def test_a_broker_with_nothing_is_counted() -> None:
-    view = View({1: None, 2: None}, tuple(part([1], number=number) for number in range(4)))
+    view = make_view({1: None, 2: None}, tuple(part([1], number=number) for number in range(4)))
     assert samples("kafka_broker_leaders", view)["2",] == 0
     assert samples("kafka_topic_leader_skew_ratio", view) == {("t",): 1}
 
@@ -134,7 +141,7 @@ def test_a_broker_with_nothing_is_counted() -> None:
 def test_few_topics_become_series() -> None:
     many = tuple(part([1], topic=f"t{number:03}") for number in range(150))
     skewed = tuple(part([2], topic="z", number=number) for number in range(6))
-    found = samples("kafka_topic_leader_skew_ratio", View({1: None, 2: None}, many + skewed))
+    found = samples("kafka_topic_leader_skew_ratio", make_view({1: None, 2: None}, many + skewed))
     assert len(found) == probe.MOST_TOPICS
     assert list(found)[:2] == [("z",), ("t000",)]
 
@@ -142,15 +149,15 @@ def test_few_topics_become_series() -> None:
 def test_throttles() -> None:
     rates = {1: {"leader.replication.throttled.rate": "1"}, 2: {"replica.alter.log.dirs.io.max.bytes.per.second": "1"}}
     for view, topics, brokers in (
-        (View({1: None}, ()), 0, 0),
-        (View({1: None}, (), throttled=frozenset({"a", "b"}), rates=rates), 2, 1),
+        (make_view({1: None}, ()), 0, 0),
+        (make_view({1: None}, (), throttled=frozenset({"a", "b"}), rates=rates), 2, 1),
     ):
         assert samples("kafka_throttled_topics", view) == {(): topics}
         assert samples("kafka_throttled_brokers", view) == {(): brokers}
 
 
 def test_features() -> None:
-    view = View(
+    view = make_view(
         {1: None}, (), finalized={"metadata.version": 29}, supported={"metadata.version": 30, "kraft.version": 1}
     )
     assert samples("kafka_feature_finalized_level", view) == {("kraft.version",): 0, ("metadata.version",): 29}
