@@ -18,6 +18,11 @@ NICE = ("nice", "-n", "10")
 # Steps of one lane never run at the same time. On two cores, two busy scenarios each take nearly three times as long.
 CLAIMS, BESIDE, DOCKER, PYTEST = "claims", "beside", "docker", "pytest"
 PLAYBOOK_TESTS = "tests/unit/playbooks"
+# antsibull-docs looks for Ansible's commands in PATH.
+LINT_DOCS = (
+    'PATH="$(tools/venv)/bin:$PATH" exec antsibull-docs lint-collection-docs'
+    " --plugin-docs --skip-rstcheck --validate-collection-refs=self ."
+)
 
 PYTHON_SCRIPTS = ("tools/containers", "tools/demo", "tools/promtool-check")
 BASH_SCRIPTS = (
@@ -90,7 +95,7 @@ def _cheap_steps() -> list[Step]:
         _pytest_step("unit tests", "unit", "tests/unit", f"--ignore={PLAYBOOK_TESTS}"),
         _pytest_step("playbook tests", "playbooks", PLAYBOOK_TESTS),
         Step("dashboards in Grafana", "unit", venv_command("pytest", "tests/grafana")),
-        Step("ansible-doc", "package", venv_command("python", "tools/check_docs.py")),
+        Step("antsibull-docs", "package", ["bash", "-c", LINT_DOCS]),
         Step("changelog", "package", venv_command("antsibull-changelog", "lint")),
         Step("tarball", "package", venv_command("python", "tools/check_tarball.py")),
     ]
