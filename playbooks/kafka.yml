@@ -3,19 +3,8 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
 
-- name: Check the hosts
-  ansible.builtin.import_playbook: stages/preflight.yml
-  vars:
-    __kafka_take_over: true
-
-- name: Request certificates
-  ansible.builtin.import_playbook: stages/request_certificates.yml
-
-- name: Lock the clusters
-  ansible.builtin.import_playbook: stages/lock.yml
-
-- name: Plan
-  ansible.builtin.import_playbook: stages/plan_changes.yml
+- name: Check the hosts, lock the clusters and plan
+  ansible.builtin.import_playbook: stages/lock_and_plan.yml
 
 - name: Accept the plan
   ansible.builtin.import_playbook: stages/accept_plan.yml
@@ -40,27 +29,5 @@
   vars:
     __kafka_canary_monitors: []
 
-- name: Change running nodes
-  ansible.builtin.import_playbook: stages/change.yml
-
-- name: Create the missing topics
-  ansible.builtin.import_playbook: stages/create_topics.yml
-  when: __kafka_backup_reason is not defined # an upgrade or a replacement does nothing else
-
-- name: Verify the log levels
-  ansible.builtin.import_playbook: stages/verify_log_levels.yml
-
-- name: Ship the logs
-  ansible.builtin.import_playbook: stages/ship_logs.yml
-
-- name: Close ports
-  ansible.builtin.import_playbook: stages/close_ports.yml
-
-- name: Look again
-  ansible.builtin.import_playbook: stages/compare_again.yml
-
-- name: Release the locks
-  ansible.builtin.import_playbook: stages/unlock.yml
-
-- name: Report
-  ansible.builtin.import_playbook: stages/report.yml
+- name: Change running nodes, verify, unlock and report
+  ansible.builtin.import_playbook: stages/change_and_report.yml
