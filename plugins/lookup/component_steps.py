@@ -11,9 +11,10 @@ version_added: 0.1.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
-  - Reads the C(steps.yml) of each role, and contacts no host. So it is not for roles whose steps depend on C(register).
+  - Reads the C(steps.yml) of each role, and contacts no host. A step that depends on C(register) sees no result.
 options:
   _terms: {description: "Roles, without the name of the collection.", type: list, elements: str, required: true}
+  stage: {description: "Only the steps of these stages. By default, all steps.", type: list, elements: str, default: []}
 """
 
 EXAMPLES = r"""
@@ -39,7 +40,9 @@ from ..plugin_utils._role_steps import RoleSteps
 class LookupModule(LookupBase):
     """The lookup, as Ansible looks for it."""
 
-    def run(self, terms: list[Any], variables: Any = None, **_options: Any) -> list[dict[str, Any]]:
+    def run(self, terms: list[Any], variables: Any = None, **options: Any) -> list[dict[str, Any]]:
         """Return the steps."""
+        self.set_options(direct=options)
+        stages = self.get_option("stage")
         roles = {str(role): RoleSteps(str(role), self._loader, self._templar, variables or {}) for role in terms}
-        return [{role: {"steps": [step.as_question() for step in steps.read()]} for role, steps in roles.items()}]
+        return [{role: {"steps": [step.as_question() for step in steps.read(stages)]} for role, steps in roles.items()}]

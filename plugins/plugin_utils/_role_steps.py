@@ -8,7 +8,7 @@ The run, the comparison and the uninstall all get their steps here. The format i
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any
@@ -18,11 +18,10 @@ from ansible.plugins.loader import lookup_loader
 from ansible.release import __version__ as ansible_core
 
 from ._role_specs import ROLES
+from ._step_format import KEYWORDS, LABELS, find_mistakes
 
-# Since then, only a text that is marked as trusted is a template. Before, every text was one unless it was marked as unsafe.
+# From 2.19 on, only a string that is marked as trusted is a template. In older versions, every string is one unless it is marked as unsafe.
 HAS_TRUST = tuple(map(int, ansible_core.split(".")[:2])) >= (2, 19)
-KEYWORDS = ("when", "loop", "vars")
-LABELS = ("name", "stage", "register")
 # Options that are the same in all steps of a kind, with their variables.
 SHARED = {
     "artifact_install": {"source": "kafka_artifacts", "catalogue": "kafka_artifacts_catalogue"},
@@ -47,14 +46,14 @@ class Step:
 
 
 def keep_kind(entries: list[Any], kind: str) -> list[Any]:
-    """Return the steps of one kind, in their blocks. The others are not evaluated, so they may need what is not known yet."""
+    """Return the steps of one kind, in their blocks. Other steps are not evaluated, because they may need facts that are not known yet."""
     pruned = ({**entry, "block": keep_kind(entry["block"], kind)} if "block" in entry else entry for entry in entries)
     return [entry for entry in pruned if kind in entry or entry.get("block")]
 
 
 def list_packages(roles: Sequence[str], loader: Any, templar: Any, variables: Variables) -> list[str]:
     """Return the packages that the steps of some roles install on a host."""
-    # Loading a role takes much longer than this.
+    # Searching the text is much faster than loading a role.
     having = [role for role in roles if "packages:" in (ROLES / role / "steps.yml").read_text(encoding="utf-8")]
     steps = (step for role in having for step in RoleSteps(role, loader, templar, variables).read(only="packages"))
     return list(dict.fromkeys(name for step in steps for name in step.arguments["name"]))
@@ -75,7 +74,7 @@ class RoleSteps:
 
     def read(self, stages: Sequence[str] = (), only: str = "") -> Iterator[Step]:
         """Yield the steps that apply to the host: all, those of some stages, or `only` those of one kind."""
-        listed = [step for step in self._load(self._role, "steps.yml") if not stages or step.get("stage") in stages]
+        listed = [step for step in self._load_steps() if not stages or step.get("stage") in stages]
         if unknown := set(stages) - {step.get("stage") for step in listed}:
             raise AnsibleError(f"The role {self._role} has no stage {', '.join(sorted(unknown))}.")
         for step, names in self._select(keep_kind(listed, only) if only else listed, {}):
@@ -96,6 +95,18 @@ class RoleSteps:
         trust = {"trusted_as_template": True} if HAS_TRUST else {}
         return self._loader.load_from_file(str(file), unsafe=True, **trust) if file.is_file() else {}
 
+    def _load_steps(self) -> list[Any]:
+        folder = ROLES / self._role
+        steps: list[Any] = self._load(self._role, "steps.yml")
+        registers = "register" in (folder / "steps.yml").read_text(encoding="utf-8")
+        files = [folder / "steps.yml", *folder.glob("vars/*.yml"), *folder.glob("templates/*.j2")] if registers else []
+        sources = {str(file.relative_to(folder)): file.read_text(encoding="utf-8") for file in files}
+        if mistakes := find_mistakes(steps, sources):
+            raise AnsibleError(
+                "\n".join([f"roles/{self._role}/steps.yml is not valid (docs/architecture.md):", *mistakes])
+            )
+        return steps
+
     def _load_variables(self) -> dict[str, Any]:
         needed = self._load(self._role, "meta/main.yml")["dependencies"]
         roles = [*(name.rpartition(".")[2] for name in needed), self._role]
@@ -109,14 +120,33 @@ class RoleSteps:
                 yield entry, names
                 continue
             rest = {key: value for key, value in entry.items() if key not in KEYWORDS}
-            items = [{"item": item} for item in self._evaluate(entry["loop"], names)] if "loop" in entry else [{}]
-            for item in items:
-                own = {**names, **item}
-                if "when" in entry and not self._holds(entry["when"], own):
+            # As in a task, `loop` and `when` see the entry's variables, and these see each other.
+            variables = entry.get("vars", {})
+            conditions = entry.get("when", [])
+            for item in self._list_items(entry, {**names, **variables}):
+                own = {**names, **variables, **item}
+                if not all(
+                    self._holds(test, own) for test in (conditions if isinstance(conditions, list) else [conditions])
+                ):
                     continue
-                # Once, whereas Ansible would evaluate a variable again at every use.
-                own |= {name: self._evaluate(value, own) for name, value in entry.get("vars", {}).items()}
+                # Evaluated once here, whereas Ansible would evaluate a variable again at every use.
+                for name in (*entry.get("cache", []), *variables):
+                    own[name] = self._evaluate(self._look_up(name, own), own)
                 yield from self._select(rest["block"], own) if "block" in rest else [(rest, own)]
+
+    def _list_items(self, entry: Variables, names: Variables) -> list[dict[str, Any]]:
+        if "loop" not in entry:
+            return [{}]
+        items = self._evaluate(entry["loop"], names)
+        if isinstance(items, (str, Mapping)) or not isinstance(items, Iterable):
+            raise AnsibleError(f"roles/{self._role}/steps.yml: `loop: {entry['loop']}` must evaluate to a list.")
+        return [{"item": item} for item in items]
+
+    def _look_up(self, name: str, names: Variables) -> Any:
+        scope = self._scope(names)
+        if name not in scope:
+            raise AnsibleError(f"roles/{self._role}/steps.yml: `cache` lists {name}, which is undefined.")
+        return scope[name]
 
     def _fill(self, value: Any, names: Variables) -> Any:
         """Return a value with its templates evaluated."""
@@ -135,7 +165,7 @@ class RoleSteps:
 
     @contextmanager
     def _enter(self, names: Variables) -> Iterator[None]:
-        """Not with a copy of the templar: before ansible-core 2.19, its lookups would see the variables of the original."""
+        """Swap the variables of the templar. Before ansible-core 2.19, the lookups of a copy would see the variables of the original."""
         outer, self._templar.available_variables = self._templar.available_variables, self._scope(names)
         try:
             yield
@@ -153,7 +183,7 @@ class RoleSteps:
 
         return wrap_var(found)
 
-    def _holds(self, condition: str, names: Variables) -> bool:
+    def _holds(self, condition: str | bool, names: Variables) -> bool:
         with self._enter(names):
             if HAS_TRUST:
                 return bool(self._templar.evaluate_conditional(condition))

@@ -1,7 +1,8 @@
 ---
+# The steps that set up Alertmanager. They are not Ansible tasks: see "Steps" in docs/architecture.md.
+
 - when: alertmanager_install | bool
-  vars:
-    __alertmanager_made: "{{ __alertmanager_made }}"
+  cache: [__alertmanager_made]
   block:
     - name: Check the receivers
       when: __alertmanager_made.problems | length > 0

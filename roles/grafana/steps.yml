@@ -1,4 +1,6 @@
 ---
+# The steps that set up Grafana and its dashboards. They are not Ansible tasks: see "Steps" in docs/architecture.md.
+
 - name: Install Grafana
   when: grafana_install | bool
   artifact_install: {component: grafana, version: "{{ grafana_version }}", optional: true}

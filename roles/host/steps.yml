@@ -1,4 +1,6 @@
 ---
+# The steps that prepare a host for Kafka. They are not Ansible tasks: see "Steps" in docs/architecture.md.
+
 # Also where needrestart is not installed: it may come later.
 - name: Keep needrestart from restarting Kafka
   config_files:

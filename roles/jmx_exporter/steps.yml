@@ -1,4 +1,6 @@
 ---
+# The steps that set up the JMX exporter. They are not Ansible tasks: see "Steps" in docs/architecture.md.
+
 - name: Install the Java agent
   artifact_install: {component: jmx_exporter, version: "{{ jmx_exporter_version }}"}
 

@@ -1,5 +1,7 @@
 ---
-# What a node has before its turn. On a first start, every node must finish a stage before any begins the next; the files in tasks/ call them.
+# The steps that set up a Kafka controller or broker. They are not Ansible tasks: see "Steps" in docs/architecture.md.
+
+# The files in tasks/ call one stage at a time, because on a first start every node must finish a stage before any node begins the next.
 - stage: install
   block:
     - name: Install Kafka
@@ -10,8 +12,7 @@
 
 - name: Write Kafka's files
   stage: files
-  vars:
-    __kafka_tools: "{{ __kafka_tools }}"
+  cache: [__kafka_node, __kafka_log_config, __kafka_running, __kafka_other_version, __kafka_tools]
   config_files:
     digest_key: "{{ __kafka_digest_key }}"
     directories:
@@ -20,15 +21,31 @@
       # The same as CacheDirectory= of the unit, because kafka-storage runs before the first start.
       - {path: /var/cache/kafka, owner: kafka, group: kafka}
     files:
-      - "{{ __kafka_start_files }}"
+      # A running node gets held files only at its turn in a rolling restart, so that an unplanned restart never loads untested files.
+      - path: /etc/kafka/server.properties
+        template: server.properties.j2
+        mode: "0640"
+        group: kafka
+        hold: "{{ __kafka_running }}"
+        secrets: "{{ __kafka_secret_names }}"
+      - {path: /etc/kafka/jvm.options, template: jvm.options.j2, hold: "{{ __kafka_running }}"}
+      # This script is never held: it must exist before the unit that calls it, and it does not affect what Kafka loads.
+      - {path: "{{ __kafka_loaded_script }}", content: "{{ lookup('ansible.builtin.file', 'kafka-loaded', rstrip=False) }}", mode: "0755"}
+      - {path: /etc/systemd/system/kafka.service, template: kafka.service.j2, hold: "{{ __kafka_running }}"}
+      # Kafka 4 reloads its log4j configuration while it runs (monitorInterval). Kafka 3.9 (reload4j) reads it at the next start, which is safe.
+      - path: /etc/kafka/{{ __kafka_log_config.file }}
+        content: "{{ __kafka_log_config.content }}"
+        hold: "{{ __kafka_other_version | bool }}"
+      - path: /etc/kafka/loggers.json
+        content: "{{ __kafka_log_config.declared | to_nice_json(sort_keys=true) }}\n"
+        hold: "{{ __kafka_other_version | bool }}"
       - "{{ __kafka_tools.files | map('combine', {'hold': __kafka_other_version | bool}) | list }}"
     absent_marked: "{{ __kafka_tools.stale }}"
 
 - name: Write the commands of the collection
   stage: commands
+  cache: [__kafka_node, __kafka_textfile_dir]
   vars:
-    __kafka_node: "{{ __kafka_node }}"
-    __kafka_textfile_dir: "{{ __kafka_textfile_dir }}"
     # The commands import modules of the collection, which are installed beside them.
     __kafka_library: >-
       {{ lookup('kraftops.kafka.host_library', *(__kafka_commands | map('regex_replace', '^', role_path ~ '/files/')),

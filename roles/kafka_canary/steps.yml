@@ -1,7 +1,8 @@
 ---
+# The steps that set up the canary. They are not Ansible tasks: see "Steps" in docs/architecture.md.
+
 # One monitoring host probes a cluster; a second one would double every count.
-- vars:
-    __kafka_canary_here: "{{ __kafka_canary_here }}"
+- cache: [__kafka_canary_here]
   block:
     - when: __kafka_canary_here | length > 0
       block:

@@ -1,8 +1,9 @@
 ---
+# The steps that set up the lag exporter. They are not Ansible tasks: see "Steps" in docs/architecture.md.
+
 # Each exporter reports a whole cluster, so only one monitoring host runs it; a second one would double the load and every sum.
 - when: inventory_hostname == __kafka_model.monitoring | first
-  vars:
-    __kafka_exporter_clusters: "{{ __kafka_exporter_clusters }}"
+  cache: [__kafka_exporter_clusters]
   block:
     - name: Install the lag exporter
       artifact_install: {component: "{{ __kafka_exporter_program.component }}", version: "{{ __kafka_exporter_program.version }}"}

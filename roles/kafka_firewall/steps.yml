@@ -1,9 +1,10 @@
 ---
+# The steps that open and close ports. They are not Ansible tasks: see "Steps" in docs/architecture.md.
+
 # A run opens ports before anything listens on them, and closes others at its end (tasks/close.yml), when nothing needs them any more.
 - name: Open and close ports
   when: kafka_firewall_enabled | bool
-  vars:
-    __kafka_firewall_wanted: "{{ __kafka_firewall_wanted }}"
+  cache: [__kafka_firewall_wanted]
   firewall_rules:
     ports: "{{ __kafka_firewall_wanted.ports }}"
     users: "{{ __kafka_firewall_wanted.users }}"

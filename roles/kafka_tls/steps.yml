@@ -1,4 +1,6 @@
 ---
+# The steps that set up a node's certificates. They are not Ansible tasks: see "Steps" in docs/architecture.md.
+
 - when: __kafka_node.step > 0
   block:
     - name: Install openssl

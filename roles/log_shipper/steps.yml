@@ -1,4 +1,6 @@
 ---
+# The steps that set up the log shipper. They are not Ansible tasks: see "Steps" in docs/architecture.md.
+
 - when: log_shipper_enabled | bool
   vars:
     # The program imports modules of the collection, which are installed beside it.

@@ -1,4 +1,6 @@
 ---
+# The steps that set up TLS between the monitoring programs. They are not Ansible tasks: see "Steps" in docs/architecture.md.
+
 - when: __kafka_model.monitoring_tls is not none
   block:
     - name: Install openssl

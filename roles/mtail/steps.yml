@@ -1,4 +1,6 @@
 ---
+# The steps that set up mtail. They are not Ansible tasks: see "Steps" in docs/architecture.md.
+
 # Debian's own unit is left unchanged; it starts nothing unless logs are listed in /etc/default/mtail.
 - name: Install mtail
   when: __mtail_runs | bool

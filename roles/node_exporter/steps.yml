@@ -1,4 +1,6 @@
 ---
+# The steps that set up node_exporter. They are not Ansible tasks: see "Steps" in docs/architecture.md.
+
 - when: node_exporter_install | bool
   block:
     - name: Install node_exporter

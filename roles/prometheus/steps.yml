@@ -1,4 +1,6 @@
 ---
+# The steps that set up Prometheus. They are not Ansible tasks: see "Steps" in docs/architecture.md.
+
 - when: prometheus_install | bool
   block:
     - name: Install Prometheus
@@ -18,7 +20,7 @@
           register: __prometheus_group
 
         - name: Check who may read the secrets of the added jobs
-          when: __prometheus_group is defined and not __prometheus_group.exists
+          when: not __prometheus_group.exists | default(true)
           fail:
             msg: >-
               prometheus_scrape_configs has secrets, which only the group prometheus may read, but {{ inventory_hostname }} has no such
@@ -26,8 +28,8 @@
               (password_file, credentials_file).
 
     - name: Write configuration, rules and targets
+      cache: [__prometheus_rules]
       vars:
-        __prometheus_rules: "{{ __prometheus_rules }}"
         __prometheus_jobs: "{{ (__kafka_model | kraftops.kafka.scrape_targets(hostvars)).jobs }}"
         # In the folders of an existing Prometheus, this tells our files from the others.
         __prometheus_prefix: "{{ '' if prometheus_install | bool else 'kraftops-' }}"

@@ -29,9 +29,6 @@ __kafka_secret_variables:
   kafka_controller_properties: "{{ kafka_controller_properties }}"
 __kafka_loaded_script: /usr/local/lib/kafka-loaded
 
-# Most are held back while the node is running, so that an unplanned restart never loads files that no rolling restart has tested.
-__kafka_start_files: "{{ lookup('kraftops.kafka.template_text', 'start_files.yml.j2') | from_yaml }}"
-
 __kafka_held: "{{ inventory_hostname in __kafka_plan.held | default([]) }}"
 __kafka_stays_stopped: "{{ __kafka_held | bool and not __kafka_controller_address }}"
 # After a plan, the guard has judged brokers by their copies, and holds those back that must not start. Controllers are asked about again.
@@ -66,7 +63,8 @@ __kafka_probe_facts: >-
       'lower': __kafka_cluster.bootstrap[:__kafka_cluster.brokers.index(inventory_hostname)] if __kafka_broker_address else []} }}
 
 # --- A node's turn in a rolling restart. ---
-__kafka_turn_files: "{{ (__kafka_start_files + __kafka_tools.files) | map('combine', {'hold': false}) }}"
+__kafka_turn_files: >-
+  {{ lookup('kraftops.kafka.component_steps', 'kafka', stage=['files']).kafka.steps[0].config_files.files | map('combine', {'hold': false}) }}
 __kafka_emptied: "{{ __kafka_drained.emptied | default([]) }}"
 __kafka_is_short: "{{ inventory_hostname in __kafka_starts.unclean | default([]) }}"
 # A run that was killed before the restart has written these.

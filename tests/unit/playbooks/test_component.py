@@ -13,8 +13,6 @@ import sys
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.components import COMPONENTS
-from ansible_collections.kraftops.kafka.plugins.module_utils._steps.compare import KINDS
 from tests.unit.playbooks.conftest import ROOT
 from tests.unit.playbooks.steps import read_steps
 
@@ -43,6 +41,14 @@ STEPS = """
   config_files:
     files: ["{{ [{'path': folder ~ '/last', 'content': 'end', 'owner': owner, 'group': group}] }}"]
 """
+AS_IN_A_TASK = """
+- name: Write the files
+  vars: {shop_line: "{{ item }}={{ shop_word }}", shop_word: "{{ word | upper }}", shop_files: [a, b]}
+  loop: "{{ shop_files }}"
+  when: [true, shop_word == 'BOTH', item != 'c']
+  config_files:
+    files: [{path: "{{ folder }}/{{ item }}", content: "{{ shop_line }}", owner: "{{ owner }}", group: "{{ group }}"}]
+"""
 PLAY = """
 - hosts: localhost
   gather_facts: false
@@ -60,7 +66,6 @@ def shop(validate, tmp_path, environment):
     for name in ("plugins", "meta"):
         shutil.copytree(ROOT / name, collection / name)
     files = {
-        "steps.yml": STEPS,
         "meta/main.yml": "dependencies: []",
         "defaults/main.yml": "shop_word: default",
         "templates/unit.j2": "word={{ __shop_word }}\n",
@@ -76,10 +81,11 @@ def shop(validate, tmp_path, environment):
     )
     (tmp_path / "play.yml").write_text(PLAY)
 
-    def run(*options):
+    def run(*options, steps=STEPS):
+        (collection / "roles/shop/steps.yml").write_text(steps)
         outcome = validate(None, "-e", "@vars.yml", *options, playbook=str(tmp_path / "play.yml"))
-        assert (tmp_path / "compared.json").exists(), outcome.output
-        return outcome, json.loads((tmp_path / "compared.json").read_text())
+        compared = tmp_path / "compared.json"
+        return outcome, json.loads(compared.read_text()) if compared.exists() else None
 
     return run
 
@@ -136,18 +142,27 @@ def test_every_program_comes_from_the_users_source_and_catalogue(validate, tmp_p
     assert [(step["source"], step["catalogue"]) for step in given] == [("https://mirror.example.com/", catalogue)] * 3
 
 
-def flatten(steps):
-    for step in steps:
-        yield from flatten(step["block"]) if "block" in step else [step]
+@pytest.mark.parametrize(("word", "written"), [("both", ["a", "b"]), ("none", [])])
+def test_conditions_and_variables_work_as_in_a_task(shop, tmp_path, word, written):
+    """All conditions of a list must hold. They and the loop see the step's variables, which see each other and hide the role's."""
+    outcome, _compared = shop("-e", f"word={word}", steps=AS_IN_A_TASK)
+    assert read_folder(tmp_path) == {name: f"{name}=BOTH" for name in written}, outcome.output
+    assert outcome.code == 0
 
 
-@pytest.mark.parametrize("path", sorted(ROOT.glob("roles/*/steps.yml")), ids=lambda path: path.parent.name)
-def test_the_steps_of_a_role_are_known(path):
-    assert path.parent.name in {component.name for component in COMPONENTS if component.tags}
-    for step in flatten(yaml.safe_load(path.read_text())):
-        [kind] = step.keys() - {"name", "when", "loop", "vars", "stage", "register"}
-        assert step[kind].keys() - {"template"} <= KINDS[kind].options.keys()
-        assert "register" not in step or KINDS[kind].answers
+@pytest.mark.parametrize(
+    ("keywords", "said"),
+    [
+        ("tags: [never]", "Block 2: a block does not support tags."),
+        ("loop: '{{ shop_word }}'", "`loop: {{ shop_word }}` must evaluate to a list."),
+        ("cache: [shop_wrod]", "`cache` lists shop_wrod, which is undefined."),
+    ],
+)
+def test_a_mistake_ends_the_run_before_any_step(shop, tmp_path, keywords, said):
+    outcome, _compared = shop(steps=f"{STEPS.partition('- name: Write the files')[0]}- {keywords}\n  block: []\n")
+    assert (outcome.code, read_folder(tmp_path)) == (2, {})
+    assert "roles/shop/steps.yml" in outcome.output
+    assert said in outcome.output
 
 
 def test_the_tasks_of_kafka_call_every_stage():
