@@ -134,8 +134,9 @@
         name: kraftops.kafka.kafka_uninstall
       vars:
         __kafka_with_storage: false # the manifest and the data stay
-        # A host that also monitors needs these.
-        __kafka_kept: "{{ ['monitoring', 'node_exporter'] if inventory_hostname in groups['monitoring'] | default([]) else [] }}"
+        # A host that is also a monitoring host keeps the components that both kinds of host have.
+        __kafka_kept: >-
+          {{ 'monitoring' | kraftops.kafka.tagged_components(['all']) if inventory_hostname in groups['monitoring'] | default([]) else [] }}
         __kafka_installed: >-
           {{ lookup('kraftops.kafka.component_steps', *('kafka' | kraftops.kafka.tagged_components(['all'])))
              | kraftops.kafka.installed_items(__kafka_kept) }}

@@ -19,7 +19,7 @@ options:
     type: list
     elements: str
     required: true
-  hostvars: {description: The variables of all hosts, with the cluster model., type: dict, required: true}
+  hostvars: {description: "The variables of all hosts, with the cluster model.", type: dict, required: true}
 """
 
 EXAMPLES = r"""

@@ -114,7 +114,7 @@ def test_a_controller_is_replaced_under_a_leader_that_never_saw_its_disk(live, l
 def test_a_requested_restart_continues_and_comments_need_none(live):
     two, before = ("--limit", "controller-1,broker-1"), Processes(live)
     run("rolling_restart", *two, "-e", "kafka_roll_max_nodes=1")
-    assert "done since then: controller-1" in words(run("rolling_restart", *two).output)
+    assert "nodes already done: controller-1" in words(run("rolling_restart", *two).output)
     after = Processes(live)
     assert before.restarted(after) == {"controller-1": 1, "broker-1": 1}
 

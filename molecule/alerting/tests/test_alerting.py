@@ -92,7 +92,9 @@ def test_a_service_that_ends_at_every_start_fails_every_run(live: Live) -> None:
         for _run in range(2):
             play = playbook(*wrong)
             assert play.code != 0, play.output
-            assert "kafka_exporter-orders.service did not become ready: it ends at every start" in words(play.output)
+            assert "kafka_exporter-orders.service did not become ready: it exits every time it starts" in words(
+                play.output
+            )
         assert live.run(live.monitors[0], "systemctl is-active prometheus").strip() == "active"
     finally:
         play = playbook("playbooks/monitoring.yml")

@@ -338,7 +338,9 @@ def test_a_directory_that_holds_replicas_is_emptied_before_it_leaves(live: Live)
         plan = told(*PLAN, *FURTHER)
         assert node.replicas()[ADDED] == 3
     assert not plan.plan["refused"], plan.play.output
-    assert f"[restart] {ADDED} leaves after its 3 replicas moved to the other directories." in words(plan.play.output)
+    assert f"[restart] {ADDED} is removed after moving its 3 replicas to the other directories." in words(
+        plan.play.output
+    )
     before, run = Processes(live), told(*SITE, *FURTHER, "--limit", broker.name)
     assert run.play.code == 0, run.play.output
     assert 0 <= run.play.output.find(f"{broker.name}, emptying data directories") < run.play.output.find(RESTART)

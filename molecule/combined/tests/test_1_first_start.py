@@ -56,7 +56,7 @@ def test_a_machine_with_two_names_and_a_foreign_user_are_refused(installed: Inst
         on("node-1", "userdel kafka; groupdel shared")
     assert outcome.code != 0
     assert "is the same machine as node-2" in outcome.words
-    assert "node-1: user = kafka: already exists with other settings than ours" in outcome.words
+    assert "node-1: user = kafka: already exists with settings that differ from this collection's" in outcome.words
     assert not any(holds(node, "/etc/kafka") or holds(node, "/opt/kafka") for node in NODES)
 
 

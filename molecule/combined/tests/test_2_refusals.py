@@ -96,7 +96,7 @@ def test_swapped_and_unexpected_disks_two_clusters_and_a_changed_user_are_refuse
         outcome = refused(installed, "--extra-vars=host_kafka_uid=4321")
         assert on("node-1", "getent passwd kafka").endswith(":/bin/sh")
     assert f"node-1: kafka_log_dirs = {DATA}: belongs to another node: expected node.id 1, found 7" in outcome.words
-    assert "user = kafka: already exists with other settings than ours: uid" in outcome.words
+    assert "user = kafka: already exists with settings that differ from this collection's: uid" in outcome.words
     assert "but host_kafka_uid is 4321, shell /bin/sh" in outcome.words
     assert f"node-2: kafka_log_dirs = {DATA}: is already formatted" in outcome.words
     assert "kafka_cluster_name = small: its nodes belong to 2 clusters" in outcome.words

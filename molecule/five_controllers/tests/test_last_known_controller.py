@@ -49,11 +49,11 @@ def test_the_broker_restarts_before_its_controller_moves_or_leaves(live, monkeyp
     (tmp_path / "moved.yml").write_text(json.dumps({"all": {"hosts": hosts}}))
     monkeypatch.setenv("ANSIBLE_INVENTORY", f"{os.environ['ANSIBLE_INVENTORY']},{tmp_path}/moved.yml")
     said, restarted = follow_refusal(live, "kraftops.kafka.kafka", "--limit=controller-1")
-    assert f"the running Kafka of {BROKER} knows no other controller" in said
+    assert f"Kafka on {BROKER} was started with no other controller's address" in said
     assert restarted == {BROKER: 1}
 
     start_with(live, "controller-4")
     said, restarted = follow_refusal(live, "kraftops.kafka.remove", "-e", "kafka_remove=controller-4,controller-5")
-    assert f"the running Kafka of {BROKER} knows none of the controllers that stay" in said
+    assert f"Kafka on {BROKER} was started without the address of any remaining controller" in said
     assert restarted == {BROKER: 1}
     wait_for_next_election(live, "after-the-removal")

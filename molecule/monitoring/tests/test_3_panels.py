@@ -24,7 +24,7 @@ SPAN = 300
 REFUSALS = (
     ("kafka-brokers", "Errors by code"),
     ("kafka-topics", "Failed requests"),
-    ("kafka-topics", "Records refused"),
+    ("kafka-topics", "Rejected records"),
 )
 
 
@@ -172,7 +172,7 @@ def test_a_level_that_was_left_on_is_named(boards: Boards, unrest: Unrest) -> No
     shown = boards.panel("kafka-logs", "Undeclared levels").series
     assert len(shown) == 1
     assert shown[0]["metric"].items() >= {("instance", unrest.broker.name), ("logger", LOGGER), ("live", "DEBUG")}
-    assert boards.panel("kafka-logs", "Loggers off their level").values() == [1.0]
+    assert boards.panel("kafka-logs", "Loggers at an undeclared level").values() == [1.0]
 
 
 def test_what_the_monitoring_costs(boards: Boards) -> None:

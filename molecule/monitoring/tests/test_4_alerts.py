@@ -144,7 +144,7 @@ def test_a_stopped_broker_is_seen_and_told_with_all_that_helps_and_clears(
         wait_for(title, 150, partial(boards.above, uid, title))
     (brokers,) = boards.panel("kafka-overview", "Brokers").series
     assert (brokers["metric"]["up"], brokers["metric"]["expected"]) == ("2", "3")
-    (down_now,) = boards.panel("kafka-overview", "Nodes that do not serve").series
+    (down_now,) = boards.panel("kafka-overview", "Unavailable nodes").series
     assert (down_now["metric"]["instance"], down_now["value"][1]) == (victim, "-1")
     alerts = [one["metric"] for one in boards.panel("kafka-overview", "Alerts").series]
     assert ("KafkaNodeDown", "firing", victim) in {
@@ -155,6 +155,6 @@ def test_a_stopped_broker_is_seen_and_told_with_all_that_helps_and_clears(
     assert messages & HIDDEN == set(), messages
     live.run(victim, "systemctl start kafka.service")
     wait_for("its end", 120, lambda: receiver.has("KafkaNodeDown", "resolved", instance=victim))
-    wait_for("ISR changes", 180, partial(boards.above, "kafka-brokers", "ISR changes in a minute"))
+    wait_for("ISR changes", 180, partial(boards.above, "kafka-brokers", "ISR changes per minute"))
     for uid, title in RAISED:
         wait_for(f"{title} again", 240, lambda uid=uid, title=title: not boards.above(uid, title))

@@ -106,9 +106,9 @@ def test_all_bad_input_is_named_at_once_and_can_be_corrected(validate: Validate,
     }
     outcome = validate(EXAMPLE, *give(tmp_path, **variables))
     expected = [
-        f"grafana_dashboard_files[{own}/a.json]: its uid kafka-overview is also that of a dashboard of the collection",
-        "b.json]: its title Kafka hosts is also that of a dashboard of the collection",
-        "kafka-logs.json]: its file name kafka-logs.json is also that of a dashboard of the collection",
+        f"grafana_dashboard_files[{own}/a.json]: its uid kafka-overview is already used by a dashboard of the collection",
+        "b.json]: its title Kafka hosts is already used by a dashboard of the collection",
+        "kafka-logs.json]: its file name kafka-logs.json is already used by a dashboard of the collection",
         "d.json]: its input DS_PROMETHEUS needs a data source of type tempo. Add one to grafana_datasources",
         "e.json]: not a dashboard, because it is not JSON",
         "f.json]: not a dashboard, because it is not UTF-8",

@@ -149,7 +149,7 @@ CASES = {
         [
             "monitor-1: port = 9090: is in use by python3 (pid 7, user root) of taken.service.",
             "broker-1: kafka_log_dirs = /var/lib/kafka/data: contains lost+found, and Kafka does not start",
-            "broker-2: user = kafka: already exists with other settings than ours: uid 0 (root)",
+            "broker-2: user = kafka: already exists with settings that differ from this collection's: uid 0 (root)",
             f"3 problem(s) found, listed above. {UNTOUCHED}",
         ],
         changes=[

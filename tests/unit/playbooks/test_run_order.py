@@ -337,7 +337,7 @@ def test_without_a_majority_nothing_is_changed(run: Any, tmp_path: Path) -> None
     output = done.output
     assert done.code == 2
     said = " ".join(output.split())
-    why = "Cluster orders could be locked on only 1 of 3 controllers (2 required). Without controller-2 (does not answer), "
+    why = "Cluster orders could be locked on only 1 of 3 controllers (2 required). Without a lock on controller-2 (does not answer), "
     assert why in said, output
     wait_for(lambda: locks(tmp_path) == [])
 
