@@ -40,6 +40,9 @@ from ..plugin_utils._role_steps import RoleSteps
 class LookupModule(LookupBase):
     """The lookup, as Ansible looks for it."""
 
+    # Otherwise, from ansible-core 2.19 on, `undefined.key | default(...)` fails inside a lookup, although it works in the run.
+    accept_lazy_markers = True
+
     def run(self, terms: list[Any], variables: Any = None, **options: Any) -> list[dict[str, Any]]:
         """Return the steps."""
         self.set_options(direct=options)

@@ -49,7 +49,7 @@ def test_nothing_is_lost_and_only_what_the_plan_names_restarts(live, tmp_path):
     heads = [line.split(": ")[:2] for line in plan.output.splitlines() if line.count(": ") >= 2]
     shown = {(host.strip(), component) for hosts, component in heads for host in hosts.split(",")}
     assert [component for component in components if component not in shown] == [], plan.output
-    reports = [FIXTURES / release / "stored/report/report.json" for release in RELEASES]
+    reports = FIXTURES.glob("*/stored/report/report.json")
     assert set().union(*map(list_keys, reports)) - list_keys(tmp_path / "report.json") == set()
     assert "DEPRECATION" not in words(done.output)
     figure(f"from {LAST} to today: {done.total('changed')} changes, restarts of Kafka {planned}, of others {restarted}")
