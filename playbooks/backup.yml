@@ -1,5 +1,5 @@
 ---
-# Save what the Kafka nodes consist of, except their messages, on their hosts, and on this machine with -e kafka_backup_dir=<folder>. See
+# Back up the Kafka nodes, except their messages, on their own hosts and, with -e kafka_backup_dir=<folder>, on this machine too. See
 # docs/backup.md.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
@@ -34,8 +34,8 @@
   tasks:
     - name: Backup | Fail if a node did not answer
       kraftops.kafka.refuse:
-        msg: "Not saved, because these hosts did not answer: {{ __kafka_backup_missing | join(', ') }}."
+        msg: "These hosts did not answer, so they were not backed up: {{ __kafka_backup_missing | join(', ') }}."
         next_steps:
-          - {text: "Make them reachable, and save them too", playbook: again, limit: "{{ __kafka_backup_missing | sort | join(',') }}"}
+          - {text: "Make these hosts reachable, then back them up too", playbook: again, limit: "{{ __kafka_backup_missing | sort | join(',') }}"}
       run_once: true
       when: __kafka_backup_missing | length > 0

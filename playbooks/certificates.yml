@@ -50,8 +50,8 @@
           kraftops.kafka.refuse:
             msg: "{{ inventory_hostname }} does not serve a renewed certificate (details above). No further node was renewed."
             next_steps:
-              - {text: "Renew it with a restart, behind the gate", playbook: site, limit: "{{ inventory_hostname }}"}
-              - {text: Then renew those of the other nodes, playbook: again}
+              - {text: "Renew the certificate with a restart, after the usual health checks", playbook: site, limit: "{{ inventory_hostname }}"}
+              - {text: Then renew the certificates of the other nodes, playbook: again}
 
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml
@@ -69,7 +69,7 @@
       kraftops.kafka.show_text:
         lines: >-
           {{ ('Would renew' if ansible_check_mode else 'Renewed') ~ ' the certificates of ' ~ __kafka_renewed ~ ', without a restart.'
-             if __kafka_renewed else 'No certificate of a running node was due, so none was renewed.' }}
+             if __kafka_renewed else 'No certificate of a running node was due for renewal, so none was renewed.' }}
       run_once: true
 
 - name: Name the nodes that are missing

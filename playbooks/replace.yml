@@ -15,7 +15,7 @@
         that: __kafka_replaced.split(',') is subset(groups['kafka'] | default([]))
         fail_msg: >-
           kafka_replace = {{ __kafka_replaced }}: must be hosts of group kafka. Nothing was changed.
-          Use -e kafka_replace=<host>; in the inventory, it does not count.
+          Use -e kafka_replace=<host>; a value in the inventory is ignored.
         quiet: true
       run_once: true
 
@@ -35,8 +35,8 @@
   tasks:
     - name: Replace | Check that the other nodes take part
       kraftops.kafka.refuse:
-        msg: Only the other nodes know whether their copies are complete. Nothing was changed.
-        next_steps: [{text: "Run again without --limit, or with the whole cluster in it", playbook: again, limit: all}]
+        msg: The other nodes must take part in this run, because only they know whether their copies are complete. Nothing was changed.
+        next_steps: [{text: "Run again without --limit, or with a limit that includes the whole cluster", playbook: again, limit: all}]
       run_once: true
       when: __kafka_members is not subset(ansible_play_hosts_all)
 

@@ -36,6 +36,6 @@
 
     - name: Users | Name the clusters without users
       kraftops.kafka.show_text:
-        lines: "{{ item }}: has no TLS, and so no users; nothing was changed."
+        lines: "{{ item }}: has no TLS, so it has no users; nothing was changed."
       loop: "{{ __kafka_model.clusters.values() | rejectattr('secured') | map(attribute='name') | list }}"
       run_once: true

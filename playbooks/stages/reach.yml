@@ -8,7 +8,7 @@
   tasks:
     - name: Reach | Stop if the limit has no broker
       kraftops.kafka.refuse:
-        msg: "--limit {{ ansible_limit }}: has no broker, and this playbook works through one. Nothing was changed."
+        msg: "--limit {{ ansible_limit }}: includes no broker, and this playbook needs one. Nothing was changed."
         next_steps:
           - {text: Run again with the brokers, playbook: again, limit: all}
       run_once: true

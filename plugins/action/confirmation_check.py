@@ -41,7 +41,7 @@ class ActionModule(ActionBase):
                     places.setdefault(name, []).append(host)
         for name, hosts in sorted(places.items()):
             yield (
-                f"{list_hosts(hosts)}: {name} is set in the inventory, where it does not count: a confirmation lasts one run. "
+                f"{list_hosts(hosts)}: {name} is set in the inventory, where it is ignored: a confirmation applies to one run only. "
                 f"Delete it there, and use -e {name}=... when you need it."
             )
 
@@ -55,9 +55,9 @@ class ActionModule(ActionBase):
                 continue
             yield from check_confirmed(name, plain, model.clusters, chosen or list(model.clusters), model.nodes)
             for item in find_left_out(name, plain, model.clusters, chosen):
-                yield f"{name} = {item}: --limit leaves out its cluster, so it would not be done. Run again without --limit."
+                yield f"{name} = {item}: --limit excludes its cluster, so it would have no effect. Run again without --limit."
             if CONFIRMATIONS[name].is_task and not runs_kafka(variables):
-                yield f"{name}: the tags of this run leave out the tag kafka, so it would not be done. Run again without them."
+                yield f"{name}: this run skips the tag kafka, so the option would have no effect. Run again without --tags and --skip-tags."
 
 
 def runs_kafka(variables: dict[str, Any]) -> bool:

@@ -26,5 +26,5 @@ class ActionModule(ActionBase):
             if data := result.pop("data", ""):
                 store_part(str((task_vars or {})["inventory_hostname"]), data)
         except OSError as problem:
-            return {"failed": True, "msg": f"Cannot keep the files on the control node: {problem}"}
+            return {"failed": True, "msg": f"Cannot store the files on the control node: {problem}"}
         return result

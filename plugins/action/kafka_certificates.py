@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Run the module kafka_certificates, and give it what another authority has signed, or sign its requests with the cluster's own."""
+"""Run the module kafka_certificates, with certificates from an external authority, or sign its requests with the cluster's own CA."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ class ActionModule(ActionBase):
             result = self._module({**arguments, "private_key": read_key(owner, read)}, task_vars)
         if result.get("reasons") and not self._task.check_mode:
             raise AnsibleActionFail(
-                f"{find_files(owner)[0]} is missing, or not for the key on this host. Run site.yml, which requests it."
+                f"{find_files(owner)[0]} is missing, or does not match the key on this host. Run site.yml, which requests a certificate."
             )
         return result
 

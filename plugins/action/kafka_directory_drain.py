@@ -26,7 +26,7 @@ class StoppedError(Exception):
     """The work has stopped."""
 
     def __init__(self, reason: str, step: NextStep) -> None:
-        """Keep the reason and the way out."""
+        """Keep the reason and the next step."""
         super().__init__(reason)
         self.refusal = Refusal(reason, step)
 
@@ -42,7 +42,7 @@ class Tally:
         self.progress = Progress(what, {"moves": [], "disk_moves": [], "elections": []})
 
     def add_step(self, sizes: Mapping[str, int], left: Mapping[str, int], now: float) -> None:
-        """Count a step. A replica that grows faster than it is copied receives data for ever, so only a new low is an advance."""
+        """Count a step. A replica that grows faster than it is copied receives data for ever, so only a new minimum counts as progress."""
         lowest = {name: min(remaining, self.lowest.get(name, remaining)) for name, remaining in left.items()}
         if not self.lowest or any(lowest.get(name) != before for name, before in self.lowest.items()):
             self.advanced = now
@@ -61,7 +61,7 @@ class ActionModule(ActionBase):
     _requires_connection = True
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        """Return what was moved; after a failure, the state in which the broker is left and the way out."""
+        """Return what was moved; after a failure, the state in which the broker is left, and the next step."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         self._vars = task_vars or {}
         self._changed = False
@@ -99,7 +99,7 @@ class ActionModule(ActionBase):
             # The replicas of a failed directory vanish from Kafka's answer just like those that have moved.
             failed = ", ".join(sorted(healthy - set(seen["emptied"])))
             if failed:
-                step = NextStep("Let the next run judge what the failed disk still held", AGAIN)
+                step = NextStep("Run again to check which replicas were still on the failed disk", AGAIN)
                 raise StoppedError(f"{failed} failed while it was being emptied", step)
             if tally.sizes and not self._task.check_mode:
                 self._display.display(f"  {tally.format_line(seen['left'], now)}")
@@ -109,12 +109,12 @@ class ActionModule(ActionBase):
                 rest = f"{count_things(len(seen['left']), 'replica')} with {format_size(sum(seen['left'].values()))}"
                 advice = "Raise the throttle if producers write faster than it allows, or else look for errors in the broker's server.log"
                 raise StoppedError(
-                    f"no move has come closer to its end for {format_duration(now - tally.advanced)}, with {rest} to go",
+                    f"no move has made progress for {format_duration(now - tally.advanced)}, with {rest} to go",
                     NextStep(advice, AGAIN),
                 )
 
     def _stop(self) -> str:
-        """Cancel the moves and remove the throttle; return a sentence if something of them remains."""
+        """Cancel the moves and remove the throttle; return a sentence if any move continues."""
         if self._task.check_mode:
             return ""
         try:

@@ -34,13 +34,13 @@ class StoppedError(Exception):
     """The execution has stopped; the message has the reason."""
 
     def __init__(self, reason: str, *steps: NextStep) -> None:
-        """Keep the ways out; without one, the doctor has to find it."""
+        """Keep the next steps; if there are none, suggest the doctor."""
         super().__init__(reason)
         self.steps = steps or (DIAGNOSE,)
 
 
 def read_steps(answer: Mapping[str, Any]) -> list[NextStep]:
-    """Return the ways out that the module has named."""
+    """Return the next steps that the module has named."""
     return [NextStep(**step) for step in answer.get("next_steps", ())]
 
 
@@ -159,7 +159,7 @@ class ActionModule(ActionBase):
                 return
             idle = progress.idle(seen["left"], seen["came"], now)
             if seen["away"]:
-                raise StoppedError(f"stopped: not serving: {', '.join(seen['away'])}")
+                raise StoppedError(f"stopped: these brokers are not serving: {', '.join(seen['away'])}")
             if idle > STALLED_SECONDS:
                 raise StoppedError(f"stopped: the moving replicas have received no data for {format_duration(idle)}")
             if seen["behind"]:

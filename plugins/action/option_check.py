@@ -49,7 +49,7 @@ def check_file(variable: str, given: str) -> Iterator[Problem]:
     """Try to write beside a file; permissions alone say nothing for root, or on a read-only file system."""
     path = os.path.abspath(os.path.expanduser(given))
     if given.endswith("/") or os.path.islink(path) or (os.path.exists(path) and not os.path.isfile(path)):
-        yield Problem("", variable, given, "is a folder, a link or a device", "Name a file")
+        yield Problem("", variable, given, "is a folder, a link or a device", "Specify a regular file")
         return
     try:
         tempfile.TemporaryFile(dir=os.path.dirname(path)).close()

@@ -52,7 +52,9 @@ class ActionModule(ActionBase):
             lines += render_answer(name, answers[name][0]) if hosts or racks else render_survey(name, answers[name])
         self._display.display("\n".join(["", *map(wrap_line, lines)]))
         if not answers and not failures:
-            failures.append("--limit leaves out the brokers of the cluster in question. Run without it.")
+            failures.append(
+                "--limit excludes the brokers of the cluster that you asked about. Run again without --limit."
+            )
         failures += store_answers(str(given.get("path") or ""), answers)
         return {**result, "failed": True, "msg": "\n".join(failures)} if failures else {**result, "changed": False}
 

@@ -59,11 +59,11 @@ from ..module_utils._canary.result import NOT_PROBED, Probe, Round
 from ..module_utils._canary.settings import Settings, read_password, read_settings
 from ..module_utils._canary.verdict import AFTER, BACK, BEFORE, judge_round
 
-# After so long, no further round starts.
+# No further round starts after this many seconds.
 SECONDS = 30
 OVERRIDE = "To continue anyway, use -e kafka_roll_canary=warn"
 ADVICE = {
-    BEFORE: f"No further node was restarted. Fix the problem first; if that takes a restart, use --limit with that broker. {OVERRIDE}",
+    BEFORE: f"No further node was restarted. Fix the problem first; if that needs a restart, use --limit with that broker. {OVERRIDE}",
     BACK: f"If a rollback does not fix the problem, see the runbook KafkaCanaryFailing. {OVERRIDE}",
     AFTER: f"No further node was restarted. See the runbook KafkaCanaryFailing. {OVERRIDE}",
 }
@@ -75,7 +75,7 @@ def wait_for_round(params: dict[str, Any], settings: Settings) -> tuple[Round, l
     try:
         canary = Canary(settings, read_password(settings.cluster))
     except OSError as problem:
-        raise InputError(f"The canary cannot use its files for TLS: {problem}. Run site.yml.") from problem
+        raise InputError(f"The canary cannot use its TLS files: {problem}. Run site.yml.") from problem
     visit = target if gate != BEFORE and any(broker.node_id == target for broker in settings.brokers) else None
     # Clients learn a moment after the election that the broker leads again.
     patience = 5 * PAUSE if gate == AFTER else 0

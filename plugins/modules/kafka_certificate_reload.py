@@ -76,7 +76,7 @@ class Listeners:
     """The listeners with TLS of this host's node."""
 
     def __init__(self, module: KafkaModule) -> None:
-        """Find them; raise InputError if the node is not among `nodes`."""
+        """Find the listeners; raise InputError if the node is not among `nodes`."""
         self.module, self.node_id = module, module.params["node_id"]
         node = next((node for node in module.params["nodes"] if node["node_id"] == self.node_id), None)
         if node is None:
@@ -86,19 +86,19 @@ class Listeners:
         self.ports = parse_ports(read_network(running=True), with_tls=True)
 
     def read(self) -> dict[str, Certificate]:
-        """Return what they serve."""
+        """Return the certificate that each listener serves."""
         return read_served(self.endpoint.host, self.ports, make_context())
 
     def find_obstacle(self, served: Collection[Certificate], new: Certificate) -> str:
-        """Return why they cannot change to the new certificate without a restart, or an empty string."""
+        """Return why the listeners cannot change to the new certificate without a restart, or an empty string."""
         if not node_scope_works(self.role, kafka_version(running=True)):
-            return "controllers can do that from Kafka 4.3 on"
+            return "controllers can reload certificates only in Kafka 4.3 and later"
         if find_changed([TRUST_FILE]):
             return "the trusted authorities have changed too"
         return next(filter(None, (find_reload_obstacle(old, new) for old in served)), "")
 
     def reload(self, names: Collection[str]) -> str:
-        """Reload some of them; return why Kafka rejects the certificate, or an empty string. In check mode, only ask."""
+        """Reload the named listeners; return why Kafka rejects the certificate, or an empty string. In check mode, only ask."""
         keys, resource = [f"listener.name.{name.lower()}.ssl.keystore.location" for name in names], str(self.node_id)
         with ConfigsNode(self._find_receiver(), timeout_ms=TIMEOUT_MS) as node:
             try:
@@ -163,7 +163,7 @@ def describe_restart() -> list[str]:
 
 
 def serve_certificate(module: KafkaModule) -> dict[str, Any]:
-    """Reload the listeners that serve another certificate than the file has."""
+    """Reload the listeners whose certificate differs from the one in the file."""
     listeners = Listeners(module)
     try:
         new, before = read_certificate(NODE_FILE, TRUST_FILE, listeners.endpoint.host), listeners.read()

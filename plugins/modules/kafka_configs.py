@@ -194,7 +194,7 @@ def store_changes(module: KafkaModule, endpoints: ClusterEndpoints, changes: lis
         where = f"stopped after {len(stored)} of {len(changes)} changes: " if stored else ""
         module.fail_json(msg=f"{where}{problem}", **report_changes(endpoints, stored))
     if waited.missing:
-        text = f"stored, but after {module.params['timeout']} s: " + "; ".join(waited.missing)
+        text = f"the changes were stored, but after {module.params['timeout']} s: " + "; ".join(waited.missing)
         module.fail_json(msg=text, **report_changes(endpoints, changes), **describe_silent(endpoints, waited.silent))
     return waited.silent
 

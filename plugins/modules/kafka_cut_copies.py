@@ -58,7 +58,7 @@ WAIT_SECONDS = 40
 
 
 def read_leaders(module: KafkaModule, names: Collection[str]) -> dict[Partition, int]:
-    """Return those of some partitions that another broker leads without this one, each with its oldest offset there."""
+    """Return the named partitions that another broker leads while this one is out of sync, each with the leader's oldest offset."""
     broker, wait = module.params["node_id"], Wait(WAIT_SECONDS, pause=1)
     with first_current(GroupsNode, module.read_bootstrap()) as node:
         for _attempt in wait:
@@ -78,7 +78,7 @@ def read_leaders(module: KafkaModule, names: Collection[str]) -> dict[Partition,
 
 
 def renew_copies(module: KafkaModule) -> dict[str, Any]:
-    """Set the copies aside. A broker without others has nothing to fetch."""
+    """Set the copies aside. The only broker of a cluster has nothing to fetch."""
     broker, (_metadata, directories) = module.params["node_id"], read_layout(module.params["config"])
     is_cut = bool(module.params["bootstrap"] and find_cut_copies(directories))
     if module.check_mode or not is_cut:
@@ -97,14 +97,15 @@ def renew_copies(module: KafkaModule) -> dict[str, Any]:
     paths = set_aside([cut[name].folder for name in names], directories)
     if paths:
         module.warn(
-            f"Broker {broker} had lost the oldest segments of {shorten_names(names)}, and fetches all their messages again. "
-            f"When it is in sync, delete what was left of them: {shorten_names(paths)}."
+            f"Broker {broker} had lost the oldest segments of {shorten_names(names)}, and is fetching all their messages again. "
+            f"When the broker is in sync, delete the old copies: {shorten_names(paths)}."
         )
     if unknown := sorted(cut.keys() - {item.name for item in leaders}):
         module.warn(
-            f"Broker {broker} has lost the oldest segments of {shorten_names(unknown)}, and no other broker leads them. If another "
-            "broker still has those messages, it will delete them when this one leads. To prevent that, wait for another leader, "
-            "stop Kafka here, move these folders out of the data directory, and run kraftops.kafka.site."
+            f"Broker {broker} has lost the oldest segments of {shorten_names(unknown)}, and no other broker leads these partitions. "
+            "If another broker still has those messages, it will delete them when this broker becomes the leader. To prevent that, "
+            "wait for another leader, stop Kafka here, move these partitions' folders out of the data directory, "
+            "and run kraftops.kafka.site."
         )
     return {"changed": True, "set_aside": paths}
 

@@ -100,7 +100,7 @@ class Broker:
     def store_values(self, values: Mapping[str, Optional[str]]) -> None:
         """Set or remove dynamic values, and wait until the broker has them.
 
-        A cordon on an unknown directory goes in the same request, because Kafka rejects every change that leaves it.
+        A cordon on an unknown directory goes in the same request, because Kafka rejects every change that leaves such a cordon in place.
         """
         values = {CORDON: trim_cordon(self.configs), **values}
         operations = self._differing(values)
@@ -116,7 +116,7 @@ class Broker:
             if not self._differing(values):
                 return
         keys = ", ".join(key for key, _value in operations)
-        raise AdminError(f"the change of {keys} has not arrived after {format_duration(STALL_SECONDS)}")
+        raise AdminError(f"the change of {keys} has not taken effect after {format_duration(STALL_SECONDS)}")
 
     def send_replicas(self, wanted: Mapping[str, list[Name]]) -> str:
         """Send replicas to directories; return those that Kafka rejected, as text."""
@@ -157,7 +157,7 @@ def move_replicas(broker: Broker, throttle: int, seconds: float) -> dict[str, An
         rejected = broker.send_replicas(drain.choose_next())
         if rejected:
             step = NextStep("Look for the cause in the broker's server.log, and correct it", AGAIN)
-            return describe_refusal(Refusal(f"Kafka does not move {rejected}", step))
+            return describe_refusal(Refusal(f"Kafka refused to move {rejected}", step))
         if broker.check_mode:
             break
     left = {} if broker.check_mode else {shift.label: shift.remaining for shift in drain.shifts}

@@ -226,7 +226,7 @@ def begin(params: dict[str, Any], crew: Crew, batch: Batch, found: Found) -> dic
     stale = [move.name for move in batch.moves if changed.get((move.topic, move.number)) != move.before]
     if stale and not params["work"].get("adopted"):
         return refuse_batch(
-            f"{', '.join(stale[: steps.NAMED])}: changed since the plan was made; run it again", PLAN_AGAIN
+            f"{', '.join(stale[: steps.NAMED])}: changed since the plan was made; run the playbook again", PLAN_AGAIN
         )
     refused = steps.find_refusal(crew, batch, throttle)
     if refused:

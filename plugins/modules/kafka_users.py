@@ -106,7 +106,9 @@ def keep_users(module: KafkaModule) -> dict[str, Any]:
     declared = read_declared(module)
     clients = [module.parse_endpoint("clients", text) for text in module.params["clients"]]
     if not clients and any(user.password for user in declared.users if user.state == PRESENT):
-        module.fail_json(msg="clients: empty, so no password can be tried. Name a listener with the protocol SASL_SSL")
+        module.fail_json(
+            msg="clients: empty, so no password can be verified. Specify a listener with the protocol SASL_SSL"
+        )
     with first_current(AccessNode, module.read_bootstrap()) as node:
         clients.sort(key=lambda client: client.host != node.endpoint.host)
         plan = plan_access(declared, read_access(node, declared, clients), module.params["remove_acls"])

@@ -14,7 +14,7 @@
     - name: Create the user alertmanager
       account: {name: alertmanager, home: "{{ alertmanager_data_dir }}"}
 
-    # Before the configuration, whose check reads them.
+    # The secrets come before the configuration, because its validation reads them.
     - name: Write Alertmanager's secrets
       config_files:
         directories:

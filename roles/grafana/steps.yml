@@ -20,7 +20,7 @@
       grafana_secret_key: {path: /etc/grafana/secret_key, database: "{{ grafana_data_dir }}/grafana.db"}
       register: __grafana_secret_key
 
-# An existing Grafana may run in a container, so that this host does not have its group.
+# An existing Grafana may run in a container, in which case this host does not have the group grafana.
 - name: Find the group of an existing Grafana
   when: not __grafana_runs | bool and __grafana_has_secrets | bool
   group_info: {name: grafana}
@@ -31,7 +31,7 @@
     directories:
       - {path: "{{ grafana_provisioning_dir | dirname }}"}
       - {path: "{{ grafana_provisioning_dir }}"}
-      # Grafana logs an error for each missing one.
+      # Grafana logs an error for each of these folders that is missing.
       - {path: "{{ grafana_provisioning_dir }}/{{ item }}", loop: [datasources, dashboards, plugins, alerting, access-control]}
       - {path: "{{ grafana_dashboards_dir | dirname }}"}
       - {path: "{{ grafana_dashboards_dir }}"}
@@ -43,7 +43,7 @@
       - when: not __grafana_prometheus_user
         path: "{{ grafana_provisioning_dir }}/datasources/kafka.yml"
         template: datasource.yml.j2
-      # Under another name, because the diff of kafka.yml would show the password when the login is taken out.
+      # With a login, the file has another name: the diff of kafka.yml would otherwise show the password when the login is removed.
       - when: __grafana_prometheus_user | string | length > 0
         vars: {__grafana_with_login: true}
         path: "{{ grafana_provisioning_dir }}/datasources/kafka-login.yml"
@@ -70,7 +70,7 @@
         block:
           - {path: /etc/grafana/grafana.ini, template: grafana.ini.j2, group: grafana, mode: "0640"}
           - {path: /etc/systemd/system/grafana.service, template: grafana.service.j2}
-          # Grafana reads it only when it creates its database.
+          # Grafana reads this file only when it creates its database.
           - path: /etc/grafana/admin_password
             content: "{{ grafana_admin_password | default('') }}"
             group: grafana
@@ -91,7 +91,7 @@
       systemd_units:
         units:
           - name: grafana.service
-            # The folder, because removing a data source is a change too.
+            # The whole folder is listed, because removing a data source is a change too.
             files: [/etc/grafana/grafana.ini, "{{ grafana_provisioning_dir }}/datasources", "{{ __grafana_tls_files }}"]
             ready_url: "{{ __grafana_url }}/api/health"
         timeout: 180

@@ -1,7 +1,7 @@
 ---
 # The steps that prepare a host for Kafka. They are not Ansible tasks: see "Steps" in docs/architecture.md.
 
-# Also where needrestart is not installed: it may come later.
+# This file is written even if needrestart is not installed, because it may be installed later.
 - name: Keep needrestart from restarting Kafka
   config_files:
     directories: [{path: /etc/needrestart/conf.d}]

@@ -18,7 +18,7 @@
     directories:
       - {path: /etc/kafka}
       - {path: "{{ __kafka_node.app_log_dir }}", owner: kafka, group: kafka, mode: "0750"}
-      # The same as CacheDirectory= of the unit, because kafka-storage runs before the first start.
+      # The unit's CacheDirectory= is created here too, because kafka-storage runs before the first start.
       - {path: /var/cache/kafka, owner: kafka, group: kafka}
     files:
       # A running node gets held files only at its turn in a rolling restart, so that an unplanned restart never loads untested files.
@@ -52,7 +52,7 @@
                 directory=__kafka_command_home ~ '/lib') }}
   config_files:
     directories:
-      # Lists all levels, so that no permissions depend on the umask.
+      # Every level of the tree is listed, so that no permissions depend on the umask.
       - {path: "{{ __kafka_command_home }}"}
       - {path: "{{ __kafka_command_home }}/bin"}
       - "{{ __kafka_library.directories }}"

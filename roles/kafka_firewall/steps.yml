@@ -10,5 +10,5 @@
     users: "{{ __kafka_firewall_wanted.users }}"
     open: "{{ __kafka_firewall_opens | default(true) }}"
     close: "{{ __kafka_firewall_closes | default(true) }}"
-    # The runs that take nodes away open nothing, but the inventory may have changes that were not rolled out yet.
+    # Runs that remove nodes open no ports, but the inventory may have changes that were not rolled out yet.
     needs_successors: "{{ __kafka_firewall_leaving is defined }}"

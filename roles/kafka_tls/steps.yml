@@ -6,14 +6,14 @@
     - name: Install openssl
       packages: {name: [openssl]}
 
-    # Its members may use Kafka's command line tools on this host. The collection adds no members.
+    # Members of this group may use Kafka's command line tools on this host. The collection adds no members.
     - name: Create the group of administrators
       group: {name: "{{ __kafka_tls_group }}"}
 
 - stage: certificates
   when: __kafka_node.step > 0
   block:
-    # Paths are those of module_utils/_base/identity.py.
+    # Paths must match module_utils/_base/identity.py.
     - name: Issue or renew the certificates
       kafka_certificates:
         folder: "{{ __kafka_cluster.tls_dir }}"

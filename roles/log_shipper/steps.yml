@@ -63,7 +63,7 @@
               - "{{ __log_shipper_home }}/bin/log-shipper"
               - "{{ __log_shipper_library.files | map(attribute='path') | list }}"
 
-# Only a host with this unit has a shipper to remove (tasks/remove.yml). It goes last, so the next run finishes an interrupted removal.
+# Only a host with this unit has a shipper to remove (tasks/remove.yml). The unit is removed last, so the next run finishes an interrupted removal.
 - name: Remove the shipper's unit
   when: not log_shipper_enabled | bool
   config_files: {absent_globs: [/etc/systemd/system/log_shipper.service]}

@@ -6,7 +6,7 @@
     - name: Install openssl
       packages: {name: [openssl]}
 
-    # Its members may use the certificate: the users of the monitoring programs.
+    # The users of the monitoring programs are members of this group, which lets them use the certificate.
     - name: Create the group of the certificate
       group: {name: "{{ __kafka_model.monitoring_tls.group }}"}
 
@@ -25,7 +25,7 @@
       when: __monitoring_has_proxy | bool
       packages: {name: [stunnel4]}
 
-    # Not every package creates it.
+    # Not every stunnel package creates this user.
     - name: Create the user of the proxy
       when: __monitoring_has_proxy | bool
       account: {name: stunnel4}

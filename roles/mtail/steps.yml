@@ -6,12 +6,12 @@
   when: __mtail_runs | bool
   packages: {name: [mtail]}
 
-# Not every package creates it.
+# Not every mtail package creates this user.
 - name: Create the user mtail
   when: __mtail_runs | bool
   account: {name: mtail}
 
-# As the role host does, which a play of the user's own may not have run.
+# The role host creates this user too, but a custom play may not have run that role.
 - name: Create the user kafka
   when: __mtail_runs | bool and not __mtail_external
   account: {name: kafka, uid: "{{ __mtail_node.kafka_uid }}", gid: "{{ __mtail_node.kafka_gid }}"}

@@ -9,7 +9,7 @@
     - name: Create the user node_exporter
       account: {name: node_exporter}
 
-# As the role host does, which a play of the user's own may not have run.
+# The role host creates this user too, but a custom play may not have run that role.
 - name: Create the user kafka
   when: __node_exporter_node | length > 0
   account: {name: kafka, uid: "{{ __node_exporter_node.kafka_uid }}", gid: "{{ __node_exporter_node.kafka_gid }}"}

@@ -31,7 +31,7 @@
       cache: [__prometheus_rules]
       vars:
         __prometheus_jobs: "{{ (__kafka_model | kraftops.kafka.scrape_targets(hostvars)).jobs }}"
-        # In the folders of an existing Prometheus, this tells our files from the others.
+        # In the folders of an existing Prometheus, this prefix distinguishes the collection's files from the others.
         __prometheus_prefix: "{{ '' if prometheus_install | bool else 'kraftops-' }}"
         __prometheus_group_name: "{{ 'prometheus' if __prometheus_added.private else 'root' }}"
         __prometheus_mode: "{{ '0640' if __prometheus_added.private else '0644' }}"

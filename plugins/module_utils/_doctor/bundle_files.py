@@ -24,9 +24,9 @@ from .._logs.range import Range, read_range
 from .read_host import read_secrets
 from .redaction import redact_text
 
-# Never keys, client.properties, the heap dump, the request log, segments or the metadata log, which has the users' credentials.
+# Never collected: keys, client.properties, the heap dump, the request log, segments, and the metadata log (it has users' credentials).
 KAFKA_FILES = ("log4j2.yaml", "log4j.properties", "loggers.json", "manifest.json", "node.json", "dynamic-keys")
-# Their journals may quote the addresses of receivers and data sources, with tokens in them.
+# The journals of these units may quote the addresses of receivers and data sources, with tokens in them.
 PRIVATE_UNITS = ("alertmanager", "grafana")
 COMMANDS = {
     "df": ("df", "-hT"),
@@ -43,7 +43,7 @@ Source = tuple[str, Callable[[], str]]
 
 
 def collect_files(asked: Mapping[str, Any], most_bytes: int) -> tuple[dict[str, str], list[str]]:
-    """Return texts by their name in the archive, and what is missing or cut. Logs get what the rest leaves, at least half."""
+    """Return texts by their name in the archive, and what is missing or cut. The logs get the remaining space, at least half."""
     since, secrets = time.time() - asked["seconds"], read_secrets(asked["secrets"])
     files, gaps, left = {}, [], most_bytes // 2 if asked["node"] else most_bytes
     for name, read in list_sources(asked, since):
@@ -56,7 +56,7 @@ def collect_files(asked: Mapping[str, Any], most_bytes: int) -> tuple[dict[str, 
             continue
         files[name] = keep_end(text, left // 2)
         left -= len(files[name].encode())
-        gaps += [f"{name}: only its end fits"] if files[name] != text else []
+        gaps += [f"{name}: too large, so only its end is included"] if files[name] != text else []
     if asked["node"]:
         left = most_bytes - sum(len(text.encode()) for text in files.values())
         logs, cut = _read_logs(asked["node"]["log_dir"], since, left)
@@ -74,7 +74,7 @@ def _read_logs(directory: str, since: float, most_bytes: int) -> tuple[list[tupl
         return [], [f"logs: {problem}"]
     # Others may write in this directory, and a link there could lead to any file.
     texts = [(name, text) for name, text in excerpt.texts if not os.path.islink(os.path.join(directory, name))]
-    return texts, ["logs: only the newest events fit"] if excerpt.cut is not None else []
+    return texts, ["logs: too large, so only the newest events are included"] if excerpt.cut is not None else []
 
 
 def keep_end(text: str, most_bytes: int) -> str:
@@ -84,7 +84,7 @@ def keep_end(text: str, most_bytes: int) -> str:
 
 
 def list_sources(asked: Mapping[str, Any], since: float) -> Iterator[Source]:
-    """Yield everything but Kafka's logs, what is small and important first."""
+    """Yield every source except Kafka's logs, starting with the small and important ones."""
     if asked["node"]:
         yield "config/server.properties", partial(_describe_config, process_state.CONFIG_FOLDER, asked["secrets"])
         yield "config/server_as_started.properties", partial(_describe_config, process_state.FOLDER, asked["secrets"])

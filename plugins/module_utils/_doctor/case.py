@@ -61,15 +61,15 @@ class Host:
     routes: list[Route]
     asked: bool = True
     report: Mapping[str, Any] = field(default_factory=dict)
-    """Of host_info."""
+    """The result of host_info."""
     symptoms: Mapping[str, Any] = field(default_factory=dict)
-    """Of kafka_symptom_info."""
+    """The result of kafka_symptom_info."""
     failed: Mapping[str, Any] = field(default_factory=dict)
-    """Ansible's result of the first of them that did not run."""
+    """Ansible's result for the first of those two modules that did not run."""
     waiting: Mapping[str, Any] = field(default_factory=dict)
-    """Of kafka_offline_info."""
+    """The result of kafka_offline_info."""
     copies: Mapping[str, Any] = field(default_factory=dict)
-    """Of kafka_replica_info."""
+    """The result of kafka_replica_info."""
 
     @property
     def is_silent(self) -> bool:
@@ -115,7 +115,7 @@ class Host:
 
     @property
     def has_bad_certificate(self) -> bool:
-        """Whether requests from this host may fail for that alone."""
+        """Whether an invalid or expired certificate is enough to explain failed requests from this host."""
         return any(
             item["flaw"] or item["ends"] < self.symptoms["time"] for item in self.symptoms.get("certificates", [])
         )
@@ -167,7 +167,7 @@ class Case:
 
     @cached_property
     def nodes(self) -> list[tuple[Host, Node]]:
-        """The hosts that have a node, with it."""
+        """Each host that has a node, paired with that node."""
         return [(host, host.node) for host in self.hosts.values() if host.node]
 
     @cached_property

@@ -56,7 +56,7 @@ PARTS = {
     "certificates": "the certificates",
     "canaries": "the canary",
     "process": "Kafka's process",
-    "answer": "the node's own answers",
+    "answer": "the node's responses to requests",
     "metadata_log": "the controllers' addresses in the metadata log",
     "logs": "Kafka's logs",
     "last_words": "Kafka's last error",
@@ -76,13 +76,13 @@ class Entry:
 
     @cached_property
     def is_of_hosts(self) -> bool:
-        """Whether any trouble of its hosts may be its cause. The host of a client, or a node that only reports it, is none."""
+        """Whether any problem on its hosts may be the cause. A client's host, or a node that only reports the finding, does not count."""
         has_own_cause = self.finding.explains or any(subject.kind != "replica" for subject in self.finding.about)
         return self.stage <= Stage.CLIENT and not has_own_cause
 
     @cached_property
     def subjects(self) -> frozenset[Subject]:
-        """What it is a trouble of. That includes its nodes, if they run and fail to do their work."""
+        """What the finding affects. That includes its nodes, if they are running but not doing their work."""
         hosts = self.finding.hosts if self.is_of_hosts and self.stage >= Stage.NODE else ()
         return self.finding.about | {Subject("node", host) for host in hosts}
 
@@ -121,7 +121,7 @@ def _put_causes_first(entries: list[Entry]) -> list[Entry]:
 
 
 def merge_findings(findings: Iterable[Finding]) -> Iterator[Finding]:
-    """Merge findings that say the same; evidence that only some hosts have gets their names."""
+    """Merge findings that say the same thing. Evidence that applies to only some hosts is prefixed with their names."""
     same: dict[str, list[Finding]] = {}
     for finding in findings:
         same.setdefault(finding.what, []).append(finding)
@@ -181,13 +181,17 @@ def list_unchecked(case: Case) -> list[str]:
 
 
 def _list_missing_series(host: Host) -> list[tuple[str, str]]:
-    """Return what a broker's exporter does not tell. A broker that is still starting has no such beans yet."""
+    """Return the metrics that a broker's exporter lacks. A broker that is still starting has no such beans yet."""
     metrics = host.symptoms.get("metrics")
     if not metrics or not host.node or not host.node.is_broker or not host.follows or host.held:
         return []
     lacking = "the JMX exporter has no series for"
     return [
-        *([] if metrics["held"] else [("quotas", f"{lacking} them; site.yml brings the collection's rules")]),
+        *(
+            []
+            if metrics["held"]
+            else [("quotas", f"{lacking} them; site.yml installs the collection's exporter rules")]
+        ),
         *([("the log cleaner", f"{lacking} it")] if metrics["dead_cleaners"] is None else []),
     ]
 
@@ -196,11 +200,11 @@ def _list_cluster_gaps(case: Case) -> Iterator[str]:
     if not case.nodes:
         return
     if not case.quorums and not rules_cluster.is_quorum_lost(case):
-        yield f"the quorum of {case.name}: no node could be asked"
+        yield f"the quorum of {case.name}: no node could be queried"
     if rules_network.are_clients_apart(case):
-        yield f"the clients' port of {case.name}: it is closed to all brokers, perhaps on purpose"
+        yield f"the client port of {case.name}: it is closed to all brokers, perhaps on purpose"
     if case.has_canary and not case.canary:
-        yield f"the clients' way to {case.name}: no recent result of its canary was read"
+        yield f"whether clients can use {case.name}: no recent canary result was read"
     if case.state is None:
         yield f"partitions, throttles and consumer groups of {case.name}: {case.no_state}"
         return
@@ -208,6 +212,6 @@ def _list_cluster_gaps(case: Case) -> Iterator[str]:
         [asked] = case.name_nodes([case.state.asked])
         yield f"whether the partitions of {case.name} are still as {asked} last knew them: no broker has current metadata"
     if unread := [group for group in case.state.unread_groups if not case.policy_of(group).ignore]:
-        yield f"the lag of {shorten_names(unread)} in {case.name}: Kafka did not report it; for share groups, it does from 4.2 on"
+        yield f"the lag of {shorten_names(unread)} in {case.name}: Kafka did not report it (share groups need Kafka 4.2 or later)"
     for node_id, why in case.state.silent.items():
         yield f"disks, throttles and groups of {case.name_nodes([node_id])[0]}: {why}"

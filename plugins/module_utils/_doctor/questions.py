@@ -14,7 +14,7 @@ from .._model.model import Model, Node
 from .._monitoring.consumer_policies import list_policies
 
 KAFKA = "kafka"
-CONTROLLER, BROKER, CLIENTS, METRICS = "controller", "broker", "clients'", "metrics"
+CONTROLLER, BROKER, CLIENTS, METRICS = "controller", "broker", "client", "metrics"
 
 
 class Route(NamedTuple):

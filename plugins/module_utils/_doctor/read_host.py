@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Read what the preflight does not: how processes ended, whom this host reaches, and what its node answers and logs. Changes nothing."""
+"""Read what the preflight does not: how processes ended, which ports this host reaches, and its node's state and logs. Changes nothing."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ def read_host(asked: Questions) -> dict[str, Any]:
         parts.update(process=read_process, answer=ask_node, logs=read_logs, last_words=read_last_words)
         parts.update(metrics=ask_exporter, pauses=read_gc_log)
     found = {"time": time.time(), **read_parts(parts, asked)}
-    # Only now, because the log may be long, and matters only without a quorum.
+    # The metadata log is read last, because it may be long and matters only when there is no quorum.
     if asked["node"] and asked["node"]["controller"] and not found.get("answer", {}).get("quorum"):
         left = max(asked["timeout"] - int(time.time() - found["time"]), 1)
         more = read_parts({"metadata_log": read_voters}, {**asked, "timeout": left})
@@ -94,7 +94,7 @@ def read_parts(parts: Mapping[str, Callable[[Questions], Any]], asked: Questions
     done = dict(found)
     late = f"no answer within {asked['timeout']} s"
     why = {
-        name: late if thread.is_alive() else errors.get(name, "the doctor has a bug here")
+        name: late if thread.is_alive() else errors.get(name, "the check failed because of a bug in the doctor")
         for name, thread in threads.items()
     }
     return {**done, "unread": {name: why[name] for name in parts if name not in done}}
@@ -133,7 +133,7 @@ def read_disks(asked: Questions) -> dict[str, dict[str, Any]]:
 
 
 def read_kernel(asked: Questions) -> dict[str, Any]:
-    """Return the kernel's complaints, and how many processes it has killed for memory since the boot."""
+    """Return the kernel's complaints, and how many processes its OOM killer has killed since boot."""
     kills = re.search(r"^oom_kill (\d+)", read_text("/proc/vmstat"), re.MULTILINE)
     # A container's kernel also serves others.
     messages = [] if find_container() else journal.read_kernel_trouble(time.time() - asked["seconds"])
@@ -181,7 +181,7 @@ def read_canaries(asked: Questions) -> dict[str, Any]:
 
 
 def read_process(asked: Questions) -> dict[str, Any]:
-    """Return the state of Kafka's process, the cluster's lock, and what waits for a restart."""
+    """Return the state of Kafka's process, the cluster's lock, and the changes that are pending a restart."""
     node, pid = asked["node"], _find_pid()
     limit = re.search(r"^Max open files +(\d+)", read_text(f"/proc/{pid}/limits"), re.MULTILINE)
     has_copies = bool(pid) and process_state.read_loaded(process_state.FOLDER, False)["invocation"] == read_invocation()

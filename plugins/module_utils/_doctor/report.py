@@ -17,7 +17,7 @@ from .rule import PLAYBOOK, Stage
 
 FORMAT, MOST_EVIDENCE, MOST_OF_A_RULE, WIDTH = 1, 4, 10, 120
 INDENT = " " * len("   evidence: ")
-# Clients choose the names of groups and users, and so what reaches the terminal.
+# Clients choose the names of groups and users, so they could send control characters to the terminal.
 CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]")
 
 
@@ -75,7 +75,7 @@ def render_report(report: Mapping[str, Any]) -> list[str]:
                 number += 1
                 lines += [*_render_finding(number, finding, len(report["clusters"]) > 1), ""]
         if more := sum(max(count - MOST_OF_A_RULE, 0) for count in seen.values()):
-            lines += [f"The JSON report has {more} more of these kinds.", ""]
+            lines += [f"The JSON report has {more} more findings of these kinds.", ""]
     if report["unchecked"]:
         lines += ["NOT CHECKED", "", *(wrap_line(f"  {text}") for text in report["unchecked"]), ""]
     return [*lines, summarize_report(report)]

@@ -24,7 +24,7 @@ def find_canary_failing(case: Case) -> Iterator[Finding]:
     """Find brokers that the canary cannot use."""
     for probe in (probe for probe in case.canary if probe.state == FAILED):
         hosts = [probe.broker] if probe.broker in case.hosts else []
-        advice = "Remove the causes above. If there are none, the runbook explains each stage"
+        advice = "Fix the problems above. If there are none, the runbook explains each stage"
         yield Finding(
             hosts,
             f"clients fail at the stage {probe.stage}",
@@ -44,7 +44,7 @@ def find_log_level_left(case: Case) -> Iterator[Finding]:
                 [host.name],
                 "a verbose log level was left on",
                 evidence,
-                "Set the declared levels",
+                "Restore the declared levels",
                 f"{PLAYBOOK}log_levels",
             )
 
@@ -65,7 +65,7 @@ def find_logins_failed(case: Case) -> Iterator[Finding]:
 
 @make_rule(Stage.RISK, "KafkaLogErrors")
 def find_errors_logged(case: Case) -> Iterator[Finding]:
-    """Find errors in Kafka's logs, except those that every start and every busy moment brings."""
+    """Find errors in Kafka's logs, except those that are normal at startup or under load."""
     for host, _node in case.nodes:
         uptime = host.read_part("process", "uptime")
         settled = host.symptoms["time"] - uptime + START_SECONDS if uptime is not None and host.follows else 0
@@ -75,11 +75,11 @@ def find_errors_logged(case: Case) -> Iterator[Finding]:
             if error["last"] > settled and (SLOW not in error["text"] or error["count"] >= MANY_SLOW)
         ]
         if errors:
-            # One example keeps the causes on the screen.
+            # Show only one example, so that the causes do not scroll off the screen.
             message, slash, exception = errors[0]["text"].partition(" / ")
             example = textwrap.shorten(message, EXAMPLE) + slash + textwrap.shorten(exception, EXAMPLE)
             evidence = [
-                f"{sum(error['count'] for error in errors)} x, such as at {format_time(errors[0]['last'])}: {example}"
+                f"{sum(error['count'] for error in errors)} x, for example at {format_time(errors[0]['last'])}: {example}"
             ]
             what = f"Kafka has logged errors in the last {format_duration(case.seconds)}"
-            yield Finding([host.name], what, evidence, "Read them in their order", f"{PLAYBOOK}logs")
+            yield Finding([host.name], what, evidence, "Read the errors in chronological order", f"{PLAYBOOK}logs")

@@ -19,7 +19,7 @@ from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
 from .rules_hosts import is_gone
 from .state import State
 
-FIRST = "Remove the causes above"
+FIRST = "Fix the problems above"
 
 
 def list_lost_voters(case: Case) -> list[str]:
@@ -33,7 +33,7 @@ def list_lost_voters(case: Case) -> list[str]:
 
 
 def is_quorum_lost(case: Case) -> bool:
-    """Return whether no controller leads a majority; not if that is only unknown."""
+    """Return whether it is known that no controller leads a majority."""
     if case.quorums or not any(host.unit.get("exists") for host in case.hosts.values()):
         return False
     controllers = sum(node.is_controller for _host, node in case.nodes)
@@ -46,7 +46,7 @@ def find_controllers_moved(case: Case) -> Iterator[Finding]:
     if case.moves:
         step, what = (
             plan_return(case.moves),
-            "nodes look for these controllers at other addresses than the inventory has",
+            "nodes look for these controllers at addresses that differ from the inventory",
         )
         hosts, evidence = [move.host for move in case.moves], [str(move) for move in case.moves]
         yield Finding(hosts, what, evidence, step.text, PLAYBOOK + step.playbook)
@@ -63,10 +63,11 @@ def find_quorum_lost(case: Case) -> Iterator[Finding]:
             if name not in lost and (why := case.hosts[name].read_part("answer", "astray"))
         ]
         evidence = [
-            f"{len(controllers) - len(lost)} of {len(controllers)} controllers run, and {count_majority(len(controllers))} must agree",
+            f"{len(controllers) - len(lost)} of {len(controllers)} controllers are running, "
+            f"and the quorum needs {count_majority(len(controllers))}",
             *quotes,
         ]
-        advice = "Bring the controllers back; until then no leader is elected. Only if their disks are lost, use recover_quorum.yml"
+        advice = "Bring the controllers back; until then no leader is elected. Use recover_quorum.yml only if their disks are lost"
         advice = FIRST if case.moves else advice
         yield Finding(lost or controllers, "the quorum is lost", evidence, advice, f"{PLAYBOOK}status")
 
@@ -78,31 +79,33 @@ def find_voter_behind(case: Case) -> Iterator[Finding]:
         return
     good = {voter["node_id"] for view in case.quorums for voter in view["voters"] if voter["caught_up"]}
     voters = {voter["node_id"]: voter for voter in case.quorums[-1]["voters"]}
-    spare = f"{len(good)} of {len(voters)} voters are caught up, and {count_majority(len(voters))} must be"
+    spare = f"{len(good)} of {len(voters)} voters are caught up, and the quorum needs {count_majority(len(voters))}"
     for node_id in voters.keys() - good:
-        advice = f"{FIRST}. Restart no other controller until then"
-        yield Finding(case.name_nodes([node_id]), "the quorum misses a voter", [spare], advice, f"{PLAYBOOK}status")
+        advice = f"{FIRST}. Until then, do not restart any other controller"
+        yield Finding(case.name_nodes([node_id]), "the quorum is missing a voter", [spare], advice, f"{PLAYBOOK}status")
     for host, node in case.nodes:
         if node.is_controller and node.node_id not in voters and host.runs:
             evidence = [f"the voters are {format_ids(voters)}"]
-            yield Finding([host.name], "the controller is not a voter", evidence, "Let it join", f"{PLAYBOOK}site")
+            yield Finding(
+                [host.name], "the controller is not a voter", evidence, "Add it to the quorum", f"{PLAYBOOK}site"
+            )
 
 
 @make_rule(Stage.NODE, "KafkaFencedBrokers")
 def find_broker_fenced(case: Case) -> Iterator[Finding]:
-    """Find brokers that answer, although the controllers do not count on them."""
+    """Find brokers that answer although the controllers have fenced them."""
     state = case.state
     for host, node in case.nodes if state and not state.stale else ():
         if state and node.is_broker and host.answers and not host.held and node.node_id not in state.serving:
             evidence = [host.read_part("answer", "astray") or "the active controller does not list it as serving"]
-            advice = "Check its way to the controllers, and its pauses in gc.log"
+            advice = "Check its connection to the controllers, and look for long pauses in gc.log"
             yield Finding([host.name], "the broker runs, but is fenced", evidence, advice, f"{PLAYBOOK}logs")
 
 
 def describe_partitions(
     case: Case, applies: Callable[[State, Partition], bool], words: str, advice: str, playbook: str
 ) -> Iterator[Finding]:
-    """Yield one finding for all partitions of a kind, about the brokers that they miss."""
+    """Yield one finding for all partitions of a kind, naming the brokers whose replicas are missing."""
     state = case.state
     found = [partition for partition in state.partitions if applies(state, partition)] if state else []
     if state and found:
@@ -140,7 +143,7 @@ def find_partitions_under_minimum(case: Case) -> Iterator[Finding]:
 
 @make_rule(Stage.PARTITION, "KafkaUnderReplicatedPartitions")
 def find_partitions_under_replicated(case: Case) -> Iterator[Finding]:
-    """Find the other partitions that miss a replica."""
+    """Find the other partitions that are missing a replica."""
 
     def applies(state: State, partition: Partition) -> bool:
         return partition.leader >= 0 and not state.is_under_minimum(partition) and bool(state.find_missing(partition))
@@ -162,14 +165,19 @@ def find_partitions_moving(case: Case) -> Iterator[Finding]:
 
 @make_rule(Stage.RISK, "KafkaAtMinIsrPartitions")
 def find_no_spare_replica(case: Case) -> Iterator[Finding]:
-    """Find topics that any restart stops. With one broker, that is no news."""
+    """Find topics whose writes stop at any broker restart. With a single broker, that is expected."""
     state = case.state
     if state is None or sum(node.is_broker for _host, node in case.nodes) < 2:
         return
     found = [item for item in state.partitions if len(item.replicas) <= state.find_minimum(item)]
     for is_internal, noun, advice, playbook in (
         (False, "topic", "Add replicas in kafka_topics", "what_if"),
-        (True, "internal topic", "Plan the moves that give them kafka_replication_factor replicas", "balance"),
+        (
+            True,
+            "internal topic",
+            "Plan the moves that raise these topics to kafka_replication_factor replicas",
+            "balance",
+        ),
     ):
         weak = [item for item in found if (item.topic in INTERNAL_TOPICS) == is_internal]
         topics = {item.topic: (len(item.replicas), state.min_isr.get(item.topic, 1)) for item in weak}
@@ -179,7 +187,7 @@ def find_no_spare_replica(case: Case) -> Iterator[Finding]:
         ]
         if weak:
             hosts = case.name_nodes(replica for item in weak for replica in item.replicas)
-            what = f"{count_things(len(topics), noun)} cannot spare a replica: the loss of one broker stops acks=all"
+            what = f"{count_things(len(topics), noun)} cannot spare a replica: the loss of one broker stops writes with acks=all"
             yield Finding(hosts, what, evidence, advice, PLAYBOOK + playbook)
 
 
@@ -235,7 +243,7 @@ def find_skew(case: Case) -> Iterator[Finding]:
 
 @make_rule(Stage.RISK, "KafkaNodeNotInInventory")
 def find_node_unknown(case: Case) -> Iterator[Finding]:
-    """Find brokers and voters that no run looks after."""
+    """Find brokers and voters that are not in the inventory."""
     members = {
         *(case.state.racks if case.state else ()),
         *(voter["node_id"] for view in case.quorums for voter in view["voters"]),

@@ -36,22 +36,22 @@ def describe_lag(case: Case, reading: Reading, positions: list[Position]) -> str
     # Messages that compaction has removed look older than any that are left, however young they were.
     is_known = seconds and case.state and reading.topic not in case.state.compacted
     waits = f", the oldest for more than {format_duration(seconds)}" if is_known else ""
-    return f"{reading.topic}: {sum(position.lag - position.lost for position in positions)} messages wait{waits}"
+    return f"{reading.topic}: {sum(position.lag - position.lost for position in positions)} messages are waiting{waits}"
 
 
 def describe_idle(reading: Reading, _positions: list[Position]) -> str:
-    """Return since when a group has not moved."""
-    return f", and it commits nothing{f' new for {format_duration(reading.idle)}' if reading.idle else ''}"
+    """Return for how long a group has not committed anything new."""
+    return f", and the group has committed nothing new{f' for {format_duration(reading.idle)}' if reading.idle else ''}"
 
 
 def name_partitions(_reading: Reading, positions: list[Position]) -> str:
-    """Return in which partitions."""
+    """Return the phrase that names the partitions."""
     numbers = [str(position.number) for position in positions]
     return f", in {'partition' if len(numbers) == 1 else 'partitions'} {shorten_names(numbers)}"
 
 
 def list_subjects(reading: Reading, verdict: consumers.Verdict) -> frozenset[Subject]:
-    """Return what a cause must explain to explain this finding. Behind a transaction, nothing else holds the group."""
+    """Return what a cause must explain to explain this finding. A group that waits for a transaction has no other cause."""
     if verdict.kind == consumers.HELD:
         return frozenset(Subject("held", f"{reading.topic}-{position.number}") for position in verdict.positions)
     return frozenset([Subject("group", reading.group), Subject("topic", reading.topic)])
@@ -84,11 +84,11 @@ def describe_groups(case: Case, kind: str, trouble: Trouble) -> Iterator[Finding
 
 @make_rule(Stage.CLIENT, "KafkaConsumerLostData")
 def find_consumer_overtaken(case: Case) -> Iterator[Finding]:
-    """Find groups whose next messages are deleted."""
+    """Find groups whose unread messages have been deleted."""
     trouble = Trouble(
         "has missed messages",
-        "Tell its owners. Lengthen the retention, or make the group faster",
-        lambda _reading, positions: f"; {sum(item.lost for item in positions)} were deleted before it read them",
+        "Tell the group's owners. Increase the retention, or make the group faster",
+        lambda _reading, positions: f"; {sum(item.lost for item in positions)} were deleted before the group read them",
     )
     return describe_groups(case, consumers.LOST, trouble)
 
@@ -97,7 +97,7 @@ def find_consumer_overtaken(case: Case) -> Iterator[Finding]:
 def find_consumer_stalled(case: Case) -> Iterator[Finding]:
     """Find groups that commit nothing while messages wait."""
     advice = (
-        "Start the application, or look in its log why it hangs. "
+        "Start the application, or check its log to see why it hangs. "
         "If it pauses on purpose, give it a max_pause in kafka_consumer_policies"
     )
     return describe_groups(case, consumers.STALLED, Trouble("is stalled", advice, describe_idle))
@@ -107,24 +107,24 @@ def find_consumer_stalled(case: Case) -> Iterator[Finding]:
 def find_consumer_stuck(case: Case) -> Iterator[Finding]:
     """Find groups that move in some partitions of a topic, and not in others."""
     advice = (
-        "Look in the log of the member that owns the partition: it may fail on one message again and again. "
+        "Look in the log of the member that owns the partition: it may be failing repeatedly on one message. "
         "If it is busy with its other partitions instead, add consumers"
     )
-    return describe_groups(case, consumers.STUCK, Trouble("is stuck in a part of its topic", advice, name_partitions))
+    return describe_groups(case, consumers.STUCK, Trouble("is stuck on some partitions", advice, name_partitions))
 
 
 @make_rule(Stage.CLIENT, "KafkaConsumerBlockedByTransaction")
 def find_consumer_held(case: Case) -> Iterator[Finding]:
     """Find groups that have read everything before an open transaction."""
-    advice = "The application is not at fault. It goes on by itself when the transaction ends"
-    return describe_groups(case, consumers.HELD, Trouble("waits for an open transaction", advice, name_partitions))
+    advice = "The application is not at fault. It continues by itself when the transaction ends"
+    return describe_groups(case, consumers.HELD, Trouble("is waiting for an open transaction", advice, name_partitions))
 
 
 @make_rule(Stage.RISK, "KafkaConsumerNearDataLoss")
 def find_consumer_near_retention(case: Case) -> Iterator[Finding]:
-    """Find groups that read what is deleted next."""
-    advice = "Lengthen the retention now, or make the group faster"
-    return describe_groups(case, consumers.NEAR, Trouble("is near the end of the retention", advice))
+    """Find groups that are reading the messages that retention will delete next."""
+    advice = "Increase the retention now, or make the group faster"
+    return describe_groups(case, consumers.NEAR, Trouble("is close to losing messages to retention", advice))
 
 
 @make_rule(Stage.RISK, "KafkaConsumerLagGrowing")
@@ -139,4 +139,4 @@ def find_consumer_lagging(case: Case) -> Iterator[Finding]:
 def find_consumer_abandoned(case: Case) -> Iterator[Finding]:
     """Find groups that have not read a topic for a day, or only ever looked at it."""
     advice = "Start its application. If it has finished with the topic, delete its offsets there (--delete-offsets), or the group"
-    return describe_groups(case, consumers.ABANDONED, Trouble("no longer runs", advice))
+    return describe_groups(case, consumers.ABANDONED, Trouble("is no longer running", advice))

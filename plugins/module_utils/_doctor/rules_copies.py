@@ -17,9 +17,11 @@ from .case import Case
 from .copies import find_disks, find_view, list_stopped
 from .rule import PLAYBOOK, Finding, Stage, format_step, make_rule
 
-# These end by themselves, or with the start of another broker.
+# These conditions clear by themselves, or when another broker starts.
 PASSING = (Kind.COUNTED, Kind.WAITS)
-START_OTHERS = NextStep("This run starts only the nodes that lose nothing, and then says what to do", "site")
+START_OTHERS = NextStep(
+    "This command starts only the nodes that can start without data loss, and then says what to do", "site"
+)
 
 
 def choose_step(known: Known, planned: Round) -> NextStep:
@@ -29,7 +31,9 @@ def choose_step(known: Known, planned: Round) -> NextStep:
     step = merge_steps(refusal.step for refusal in planned.refusals)[0]
     if CONFIRM in step.variables:
         # The doctor may have read only some hosts, and none of its commands deletes anything.
-        return NextStep(f"{step.text}. This run gives up nothing, and ends with the command that does", "site")
+        return NextStep(
+            f"{step.text}. This command discards no data; at its end, it prints the command that does", "site"
+        )
     return NextStep(step.text, "site") if step.playbook in (AGAIN, "") else step
 
 
@@ -49,7 +53,7 @@ def find_copy_short(case: Case) -> Iterator[Finding]:
         step = choose_step(known, planned)
         yield Finding(
             case.name_nodes(short),
-            "partitions wait for a broker whose copy is missing or short",
+            "partitions are waiting for a broker whose copy is missing or incomplete",
             [refusal.reason for refusal in planned.refusals],
             f"Do not start Kafka there with systemctl, and do not reboot. {step.text}",
             format_step(step),
@@ -61,8 +65,8 @@ def find_broker_held(case: Case) -> Iterator[Finding]:
     """Find brokers that a run has held back."""
     for host, _node in case.nodes:
         if host.held:
-            evidence = [f"a run has written {HOLD_FILE}, because its start could lose messages"]
+            evidence = [f"a run has written {HOLD_FILE}, because starting the broker could lose messages"]
             if host.held == CONTROLLER and host.runs:
                 evidence.append("the node runs as a controller only")
-            advice = "Do not delete that file. This run starts the broker, or says what it waits for"
+            advice = "Do not delete that file. This command starts the broker, or says what the broker is waiting for"
             yield Finding([host.name], "the broker is held back", evidence, advice, f"{PLAYBOOK}site")

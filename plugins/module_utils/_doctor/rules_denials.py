@@ -29,7 +29,7 @@ def measure_standstill(case: Case, reading: Reading) -> int:
 
 
 def find_stalled_groups(case: Case, host: Host, denial: Denial) -> set[str]:
-    """Return the groups that make no progress, and need the right that was denied."""
+    """Return the groups that make no progress, and need the permission that was denied."""
     request, state = (denial["operation"].upper(), denial["kind"]), case.state
     if state is None or request not in (("READ", "Group"), ("DESCRIBE", "Group"), ("READ", "Topic")):
         return set()
@@ -41,7 +41,7 @@ def find_stalled_groups(case: Case, host: Host, denial: Denial) -> set[str]:
         and (seconds := measure_standstill(case, reading))
         and age <= seconds + SLACK_SECONDS
         and not case.policy_of(reading.group, reading.topic).ignore
-        # If the members are elsewhere, the denied client is a stranger.
+        # If the members are elsewhere, the denied client is not one of them.
         and denial["address"] in (state.groups[reading.group].members or [denial["address"]])
     }
 
@@ -56,8 +56,8 @@ def find_reading_denied(case: Case) -> Iterator[Finding]:
                 yield Finding(
                     [host.name],
                     f"{denial['user']} may not {denial['operation']} {denial['kind'].lower()} {denial['name']}",
-                    [f"{denial['count']} x denied from {denial['address']}, last {ago} ago"],
-                    "Grant the right in kafka_users, or remove the denial from kafka_acls, and run users.yml. Then start the "
+                    [f"{denial['count']} x denied from {denial['address']}, most recently {ago} ago"],
+                    "Grant the permission in kafka_users, or remove the deny rule from kafka_acls, and run users.yml. Then start the "
                     "application, if it has given up. This command shows what differs from the inventory",
                     CHECK,
                     explains=frozenset(Subject("group", name) for name in groups),
@@ -67,7 +67,7 @@ def find_reading_denied(case: Case) -> Iterator[Finding]:
 
 @make_rule(Stage.RISK, "KafkaAuthorizationDenials")
 def find_requests_denied(case: Case) -> Iterator[Finding]:
-    """Find the other clients without the rights that they ask for."""
+    """Find the other clients that lack the permissions for their requests."""
     for host, _node in case.nodes:
         denials = [
             item for item in host.read_part("logs", "denials") or [] if not find_stalled_groups(case, host, item)
@@ -78,4 +78,4 @@ def find_requests_denied(case: Case) -> Iterator[Finding]:
                 for item in denials[:SHOWN]
             ]
             what = f"requests were denied in the last {format_duration(case.seconds)}"
-            yield Finding([host.name], what, evidence, "Grant the right in kafka_users, or stop the client", CHECK)
+            yield Finding([host.name], what, evidence, "Grant the permission in kafka_users, or stop the client", CHECK)

@@ -19,14 +19,14 @@ from .._preflight.nodes import MAX_CLOCK_DIFFERENCE, clock_bounds
 from .case import Case, Host
 from .rule import PLAYBOOK, Finding, Stage, make_rule
 
-# A file system with less than both is full: the next segment does not fit.
+# A file system is full if its free space is below both the share and the bytes: the next segment does not fit.
 FULL_SHARE, FULL_BYTES, FULL_INODES = 0.01, 1 << 30, 10
 NO_SPACE = re.compile(r"No space left on device|No usable temporary directory")
-# From this difference on, certificates and retention go wrong.
+# A clock that is off by this much or more breaks certificates and retention.
 FAR_SECONDS = 60
 DAY = 86400
 LOST_DISK = (
-    "With a new disk, use replace.yml. To go on without a data disk, take it out of kafka_log_dirs and run site.yml"
+    "With a new disk, use replace.yml. To continue without a data disk, remove it from kafka_log_dirs and run site.yml"
 )
 
 
@@ -182,7 +182,7 @@ def describe_clock(host: str, seconds: float) -> Finding:
         f"it is at least {format_duration(abs(seconds))} {'ahead of' if seconds > 0 else 'behind'} the other nodes"
     )
     return Finding(
-        [host], "the clock is wrong", [evidence], "Synchronise it, with chrony or systemd-timesyncd", "timedatectl"
+        [host], "the clock is wrong", [evidence], "Synchronise it with chrony or systemd-timesyncd", "timedatectl"
     )
 
 
@@ -209,7 +209,7 @@ def find_certificate_invalid(case: Case) -> Iterator[Finding]:
             elif item["loaded"] and item["ends"] < host.symptoms["time"]:
                 what, evidence = (
                     "the certificate that Kafka was started with has expired",
-                    f"it ended at {format_time(item['ends'])}",
+                    f"it expired at {format_time(item['ends'])}",
                 )
                 yield Finding([host.name], what, [evidence], "Restart the node", f"{PLAYBOOK}rolling_restart")
 
@@ -223,13 +223,15 @@ def find_clock_off(case: Case) -> Iterator[Finding]:
 
 @make_rule(Stage.RISK, "KafkaNodeExporterDown")
 def find_host_unreadable(case: Case) -> Iterator[Finding]:
-    """Find hosts that Ansible cannot read, although Kafka misses nothing."""
+    """Find hosts that Ansible cannot read, although the cluster is not affected."""
     for host in case.hosts.values():
         if host.is_silent and not is_gone(case, host) and not NO_SPACE.search(host.errors):
             what = "Ansible cannot read the host" + (
                 ", but its node works" if host.node else ", so alerts may reach no one"
             )
-            yield Finding([host.name], what, [host.failure], "Check the host, its ssh and sudo", "sudo true")
+            yield Finding(
+                [host.name], what, [host.failure], "Check the host, and that ssh and sudo work on it", "sudo true"
+            )
 
 
 @make_rule(Stage.RISK, "KafkaLogDirSpaceLow")
@@ -239,7 +241,7 @@ def find_disk_filling(case: Case) -> Iterator[Finding]:
         for disk in list_disks(host):
             is_low = disk["free"] < case.limits.log_dir_free * disk["size"]
             if not is_full(disk) and (is_low or disk["free_inodes"] < case.limits.log_dir_inodes * disk["inodes"]):
-                advice = "Enlarge the disk, shorten a retention, or move partitions with balance.yml"
+                advice = "Enlarge the disk, reduce a topic's retention, or move partitions with balance.yml"
                 yield Finding(
                     [host.name],
                     f"the disk {disk['mountpoint']} is nearly full",
@@ -261,7 +263,7 @@ def find_certificate_expiring(case: Case) -> Iterator[Finding]:
         for item, left in soon:
             evidence = [f"in {format_duration(left)}"]
             if not item["loaded"]:
-                advice = "Renew it; an authority needs replace_authority.yml"
+                advice = "Renew it; for a certificate authority, use replace_authority.yml"
                 yield Finding(
                     [host.name],
                     f"the certificate {item['path']} expires soon",
@@ -275,7 +277,7 @@ def find_certificate_expiring(case: Case) -> Iterator[Finding]:
                     [host.name],
                     what,
                     evidence,
-                    "Restart the node, to load the renewed one",
+                    "Restart the node to load the renewed certificate",
                     f"{PLAYBOOK}rolling_restart",
                 )
 
@@ -286,4 +288,6 @@ def find_clock_unsynchronised(case: Case) -> Iterator[Finding]:
     for host in case.hosts.values():
         if host.report and not host.report["clock"]["synchronized"] and not host.report["container"]:
             advice = "Install and start chrony or systemd-timesyncd"
-            yield Finding([host.name], "the clock is not synchronised", ["the kernel says so"], advice, "timedatectl")
+            yield Finding(
+                [host.name], "the clock is not synchronised", ["reported by the kernel"], advice, "timedatectl"
+            )

@@ -25,7 +25,7 @@ class Attempt(NamedTuple):
 
 
 def find_wrong_names(case: Case, target: Host, address: str) -> tuple[dict[str, str], str]:
-    """Return the hosts on which an address means something else than on most, with what; and what it means on those."""
+    """Return the hosts that resolve an address differently from the majority, with their answers, and the majority's answer."""
     answers = {name: found for name, host in case.hosts.items() if (found := host.report.get("names", {}).get(address))}
     # On the host itself, Debian's 127.0.1.1 is fine.
     if any(is_loopback(item) for item in answers.get(target.name, {}).get("addresses", [])):
@@ -44,14 +44,18 @@ def find_wrong_names(case: Case, target: Host, address: str) -> tuple[dict[str, 
 
 @make_rule(Stage.HOST, "KafkaNodeDown")
 def find_name_wrong(case: Case) -> Iterator[Finding]:
-    """Find names that do not resolve, or to another host. The name of a host that is down may be gone with it."""
+    """Find names that do not resolve, or resolve to another host. The name of a host that is down may be gone with it."""
     for target, node in case.nodes:
         wrong, right = find_wrong_names(case, target, node.address) if not target.is_silent else ({}, "")
         for name, found in wrong.items():
             evidence = f"it resolves to {found}" + (f", but to {right} on the other nodes" if right else "")
             command = f"getent hosts {shlex.quote(node.address)}; cat /etc/hosts"
             yield Finding(
-                [name], f"the name {node.address} resolves wrongly", [evidence], "Correct /etc/hosts or DNS", command
+                [name],
+                f"the name {node.address} does not resolve correctly",
+                [evidence],
+                "Correct /etc/hosts or DNS",
+                command,
             )
 
 
@@ -77,9 +81,10 @@ def describe_blocks(attempts: list[Attempt], hosts: list[str], what: str) -> Fin
     for attempt in attempts:
         sources.setdefault((attempt.route.target, attempt.reason), []).append(attempt.source)
     evidence = [
-        f"{target} listens, but from {list_hosts(names)}: {reason}" for (target, reason), names in sources.items()
+        f"{target} is listening, but cannot be reached from {list_hosts(names)}: {reason}"
+        for (target, reason), names in sources.items()
     ]
-    advice = "Open it in the firewalls of both hosts and between them, and check the routes"
+    advice = "Open the port in the firewalls on both hosts and between them, and check the routes"
     return Finding(hosts, what, evidence, advice, "sudo nft list ruleset; sudo iptables -S; ip route")
 
 
@@ -92,7 +97,7 @@ def find_blocks(attempts: list[Attempt]) -> Iterator[Finding]:
         if len(targets) > 1 and all(attempt.reason for attempt in own) and any(not item.reason for item in attempts):
             cut = [attempt for attempt in failed if source in (attempt.source, attempt.route.host)]
             failed = [attempt for attempt in failed if attempt not in cut]
-            yield describe_blocks(cut, [source], "it reaches no port of another node")
+            yield describe_blocks(cut, [source], "the host cannot reach any port on the other nodes")
     for route in dict.fromkeys(attempt.route for attempt in failed):
         blocked = [attempt for attempt in failed if attempt.route == route]
         sources, port = [attempt.source for attempt in blocked], f"the {route.kind} port {route.port} of {route.host}"
@@ -103,7 +108,7 @@ def find_blocks(attempts: list[Attempt]) -> Iterator[Finding]:
 
 
 def are_clients_apart(case: Case) -> bool:
-    """Return whether a firewall admits only clients to their port: no broker reaches it on another, though all else works."""
+    """Return whether a firewall admits only clients to the client port: no broker reaches it on another broker, but all else works."""
     attempts = list_attempts(case, CLIENTS)
     return (
         bool(attempts)
@@ -120,7 +125,7 @@ def find_port_blocked(case: Case) -> Iterator[Finding]:
 
 @make_rule(Stage.NETWORK, "KafkaNodeDown")
 def find_clients_port_blocked(case: Case) -> Iterator[Finding]:
-    """Find brokers whose clients' port is closed to hosts that reach their other port."""
+    """Find brokers whose client port is closed to hosts that reach their other port."""
     broken = {(attempt.source, attempt.route.host) for attempt in list_attempts(case) if attempt.reason}
     attempts = [
         attempt for attempt in list_attempts(case, CLIENTS) if (attempt.source, attempt.route.host) not in broken

@@ -21,14 +21,14 @@ from .rule import PLAYBOOK, Finding, Stage, format_step, make_rule
 from .rules_hosts import LOST_DISK
 
 JOURNAL = "sudo journalctl -u kafka -n 50"
-# Unlike systemctl, it compares a broker's copies with the others first.
+# Unlike systemctl, site.yml compares a broker's copies with the others first.
 START = f"{PLAYBOOK}site"
 # A node that does not answer for so long after its start is no longer just starting.
 START_SECONDS = 180
 
 
 def find_memory_kill(host: Host) -> str:
-    """Return the proof that the kernel has killed Kafka for memory; empty without one."""
+    """Return the proof that the kernel has killed Kafka for lack of memory; empty if there is none."""
     end = host.unit["end"]
     if end["out_of_memory"] or host.unit["result"] == "oom-kill":
         return "systemd reports the kernel's OOM killer"
@@ -43,7 +43,7 @@ def explain_end(host: Host) -> Optional[Finding]:
         return None
     evidence = [f"{format_duration(end['seconds'])} ago: {end['how']}, status {end['status']}"]
     if host.unit["restarts"]:
-        evidence.append(f"systemd has started it again {count_things(host.unit['restarts'], 'time')}")
+        evidence.append(f"systemd has restarted it {count_things(host.unit['restarts'], 'time')}")
     if not host.runs:
         evidence.append(f"it is not running now ({host.unit['state']})")
     limit = host.unit["memory_limit"]
@@ -54,7 +54,7 @@ def explain_end(host: Host) -> Optional[Finding]:
     )
     memory, more = f"the heap is {node.heap}, and {has}", "Give it more memory, or lower kafka_heap"
     if any("OutOfMemoryError" in line for line in end["printed"]):
-        advice = "Raise kafka_heap, or find what fills it in heap-dump.hprof beside its logs"
+        advice = "Raise kafka_heap, or find out what fills the heap from heap-dump.hprof in the folder of Kafka's logs"
         return Finding(
             [host.name], "Kafka ran out of heap memory", [*evidence, end["printed"][-1], memory], advice, JOURNAL
         )
@@ -70,7 +70,7 @@ def explain_end(host: Host) -> Optional[Finding]:
         return Finding([host.name], "Kafka was killed", evidence, advice, JOURNAL)
     quotes = [host.symptoms["last_words"]] if host.symptoms.get("last_words") else end["printed"]
     return Finding(
-        [host.name], "Kafka has ended with an error", [*quotes, *evidence], "Remove the cause, and start it", START
+        [host.name], "Kafka exited with an error", [*quotes, *evidence], "Fix the cause, then start Kafka", START
     )
 
 
@@ -130,7 +130,11 @@ def find_kafka_suspended(case: Case) -> Iterator[Finding]:
         if host.read_part("process", "suspended"):
             evidence = [f"process {host.unit.get('pid')} is in state T, as after SIGSTOP"]
             yield Finding(
-                [host.name], "Kafka is frozen", evidence, "Let it continue", "sudo systemctl kill --signal=CONT kafka"
+                [host.name],
+                "Kafka is frozen",
+                evidence,
+                "Resume the process",
+                "sudo systemctl kill --signal=CONT kafka",
             )
 
 
@@ -147,9 +151,9 @@ def find_kafka_recovering(case: Case) -> Iterator[Finding]:
 
 
 def advise_directories(host: Optional[Host], paths: list[str]) -> NextStep:
-    """Return the step for a broker with failed directories. Kafka would not start again with a blank one."""
+    """Return the step for a broker with failed directories. Kafka would not start again with a blank directory."""
     if host is None:
-        return NextStep("Add the broker to the inventory, and ask again", "doctor")
+        return NextStep("Add the broker to the inventory, and run the doctor again", "doctor")
     if any(found["path"] in paths and not found["meta"] for found in host.report.get("directories", [])):
         return advise_replacement(host.name)
     text = f"Repair the disk or its permissions, then restart the broker with this command. {LOST_DISK}"
@@ -158,7 +162,7 @@ def advise_directories(host: Optional[Host], paths: list[str]) -> NextStep:
 
 @make_rule(Stage.PROCESS, "KafkaOfflineLogDir")
 def find_directory_offline(case: Case) -> Iterator[Finding]:
-    """Find data directories that a running broker has given up."""
+    """Find data directories that a running broker has taken offline."""
     for node_id, paths in case.state.failed_directories.items() if case.state else ():
         hosts = case.name_nodes([node_id])
         errors = case.hosts[hosts[0]].read_part("logs", "errors") if hosts[0] in case.hosts else None
@@ -175,7 +179,7 @@ def find_kafka_not_answering(case: Case) -> Iterator[Finding]:
         if not error or uptime is None or host.has_bad_certificate or host.read_part("process", "suspended"):
             continue
         if host.unit.get("end") and uptime < START_SECONDS:
-            continue  # to wait would be bad advice for one that fails again and again
+            continue  # waiting would be bad advice for a node that keeps failing
         logged = [
             item for item in host.read_part("logs", "errors") or [] if item["last"] > host.symptoms["time"] - uptime
         ]
@@ -191,10 +195,10 @@ def find_kafka_not_answering(case: Case) -> Iterator[Finding]:
         elif uptime < START_SECONDS or not case.quorums:
             advice = "Wait. A broker opens its ports only after it has reached the quorum"
             yield Finding(
-                [host.name], "Kafka is starting, or waits for the quorum", evidence, advice, f"{PLAYBOOK}doctor"
+                [host.name], "Kafka is starting, or is waiting for the quorum", evidence, advice, f"{PLAYBOOK}doctor"
             )
         else:
-            advice = "Look for long pauses in gc.log and for a lack of CPU. If it stays so, restart it with rolling_restart.yml --limit"
+            advice = "Look for long pauses in gc.log and a lack of CPU. If this persists, restart Kafka with rolling_restart.yml --limit"
             yield Finding(
                 [host.name],
                 "Kafka runs but does not answer",
@@ -210,7 +214,7 @@ def find_kafka_restarted(case: Case) -> Iterator[Finding]:
     for host, _node in case.nodes:
         found = explain_end(host)
         if found and is_back(case, host) and host.unit["end"]["seconds"] < case.seconds:
-            yield found._replace(what=f"{found.what}, and runs again", command=JOURNAL)
+            yield found._replace(what=f"{found.what}, and is running again", command=JOURNAL)
 
 
 @make_rule(Stage.RISK, "KafkaNodeExporterDown")
@@ -248,11 +252,11 @@ def find_restart_pending(case: Case) -> Iterator[Finding]:
     """Find processes whose files have changed."""
     for host, _node in case.nodes:
         if pending := host.read_part("process", "pending"):
-            advice = "Look at the plan before an unplanned restart loads the change"
+            advice = "Review the plan before an unplanned restart loads the change"
             yield Finding(
                 [host.name],
                 "a restart is pending",
-                [f"changed since the start: {', '.join(pending)}"],
+                [f"changed since Kafka started: {', '.join(pending)}"],
                 advice,
                 f"{PLAYBOOK}plan",
             )
@@ -269,5 +273,9 @@ def find_run_in_progress(case: Case) -> Iterator[Finding]:
             if (host.read_part("process", "lock") or {"run": ""}).get("run") == lock.get("run")
         ]
         what = "a run is changing the cluster" if lock["left_seconds"] else "a run was interrupted"
-        advice = "Ask its owner before you change anything" if lock["left_seconds"] else "See what it has left undone"
+        advice = (
+            "Ask the person who started it before you change anything"
+            if lock["left_seconds"]
+            else "See what it has left undone"
+        )
         yield Finding(hosts, what, [f"locked by {describe_lock(lock)}"], advice, f"{PLAYBOOK}plan")

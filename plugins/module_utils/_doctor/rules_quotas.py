@@ -19,7 +19,7 @@ QUOTAS = {
     "Request": ("request_percentage", True),
     "ControllerMutation": ("controller_mutation_rate", False),
 }
-# A client that runs at its quota on purpose waits briefly. This many times the alert's threshold, it is far above it.
+# A client that runs at its quota on purpose waits briefly. At this multiple of the alert's threshold, it is far over its quota.
 HEAVY = 10
 # Kafka forgets a delay after 30 to 60 s, even while it lasts.
 REMEMBERED_SECONDS = 30
@@ -27,7 +27,7 @@ DESCRIBE = "sudo kafka-configs --describe"
 
 
 def name_client(delayed: Mapping[str, Any]) -> str:
-    """Return whom a quota counts for. Kafka names only the parts that the quota has."""
+    """Return the user or client that a quota applies to. Kafka names only the parts that the quota has."""
     parts = [f"{noun} {delayed[key]}" for key, noun in (("user", "user"), ("client", "client id")) if delayed[key]]
     return " with ".join(parts) or "clients without an id"
 
@@ -43,7 +43,7 @@ def find_slowed_groups(case: Case, delayed: Mapping[str, Any]) -> set[str]:
         if any(position.find_wait(case.limits.lag_ignored) for position in reading.positions)
         and not case.policy_of(reading.group, reading.topic).ignore
     }
-    # A right to all groups says nothing about any of them.
+    # A permission for all groups says nothing about any of them.
     rights = [right for right in delayed["rights"] if right[1] != "*"]
     allowed = {
         group
@@ -60,8 +60,8 @@ def find_slowed_groups(case: Case, delayed: Mapping[str, Any]) -> set[str]:
 def advise_quota(setting: str) -> str:
     """Return what to do about a quota that is reached."""
     return (
-        f"Raise {setting} in kafka_users or kafka_quotas and run users.yml, or have the client ask for less. "
-        "This command shows the quotas, also those that were set by hand"
+        f"Raise {setting} in kafka_users or kafka_quotas and run users.yml, or reduce the client's load. "
+        "This command shows the quotas, including those that were set by hand"
     )
 
 
@@ -91,7 +91,7 @@ def describe_held(host: Host) -> Iterator[Finding]:
             yield Finding(
                 [host.name],
                 f"the quota {QUOTAS[quota][0]} blocks a client",
-                [f"it has held {held} for more than {REMEMBERED_SECONDS} seconds; Kafka no longer reports whose"],
+                [f"it has held {held} for more than {REMEMBERED_SECONDS} seconds; Kafka no longer reports the client"],
                 advise_quota(QUOTAS[quota][0]),
                 f"{DESCRIBE} --entity-type users; {DESCRIBE} --entity-type clients; "
                 f"{DESCRIBE} --entity-type users --entity-type clients",

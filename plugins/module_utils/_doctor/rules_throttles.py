@@ -69,7 +69,7 @@ def list_held_replicas(case: Case) -> list[tuple[Partition, int, Throttle]]:
 
 
 def format_removal(case: Case) -> str:
-    """Return the command that removes all throttles. Unlike an execution, it does not wait for replicas to be in sync."""
+    """Return the command that removes all throttles. Unlike executing a plan, it does not wait for replicas to be in sync."""
     return format_step(NextStep("", "balance", {"kafka_balance_cancel": case.name}))
 
 
@@ -101,10 +101,10 @@ def find_replica_throttled(case: Case) -> Iterator[Finding]:
     names = sorted({partition.name for partition, _follower, _throttle in held})
     hosts = case.name_nodes(follower for _partition, follower, _throttle in held)
     if case.state.adding:
-        advice = "Raise it. Partitions are being moved, and balance.yml would revert the moves to remove it"
+        advice = "Raise the throttle. Partitions are being moved, and removing the throttle with balance.yml would revert the moves"
         command = format_raise(throttles)
     else:
-        advice, command = "Remove it: no partition is being moved", format_removal(case)
+        advice, command = "Remove the throttle: no partition is being moved", format_removal(case)
     yield Finding(
         hosts,
         "a replication throttle keeps replicas out of sync",

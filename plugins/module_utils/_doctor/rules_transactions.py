@@ -29,17 +29,22 @@ def describe_transaction(transaction: Transaction, what: str) -> Finding:
     else:
         evidence += f"; open for {format_duration(transaction.seconds)}"
     if transaction.is_hanging:
-        advice = "Its coordinator has forgotten it, so it never ends. Once its owner agrees, abort it, which discards its messages"
+        advice = (
+            "The coordinator has lost track of this transaction, so it will never end. "
+            "Once its owner agrees, abort it, which discards its messages"
+        )
         place = f"--topic={transaction.topic} --partition={transaction.number} --start-offset={transaction.offset}"
         command = f"sudo kafka-transactions abort {place}"
     elif transaction.name:
         advice = (
             "Restart the application that has this transactional.id: that aborts the transaction. "
-            f"Otherwise Kafka does so once it is {format_duration(transaction.timeout)} old"
+            f"Otherwise Kafka aborts it once it is {format_duration(transaction.timeout)} old"
         )
         command = f"sudo kafka-transactions describe --transactional-id={shlex.quote(transaction.name)}"
     else:
-        advice = "Its coordinator did not answer, and the transaction cannot end without it. Bring all brokers back"
+        advice = (
+            "The transaction's coordinator did not answer, and only the coordinator can end it. Bring all brokers back"
+        )
         command = (
             f"sudo kafka-transactions describe-producers --topic={transaction.topic} --partition={transaction.number}"
         )
@@ -47,7 +52,7 @@ def describe_transaction(transaction: Transaction, what: str) -> Finding:
 
 
 def list_open(case: Case, least: int) -> list[Transaction]:
-    """Return the transactions that have been open for some seconds of the usual pace."""
+    """Return the transactions that have been open for at least `least` seconds, scaled by prometheus_time_scale."""
     listed = case.state.transactions if case.state else ()
     return [transaction for transaction in listed if transaction.seconds >= case.pace.scale_seconds(least)]
 
@@ -60,6 +65,6 @@ def find_transaction_hanging(case: Case) -> Iterator[Finding]:
 
 @make_rule(Stage.RISK, "KafkaHangingTransactions")
 def find_transaction_open(case: Case) -> Iterator[Finding]:
-    """Find transactions that outlast the default timeout. Some applications, such as Flink, have such long ones on purpose."""
+    """Find transactions that outlast the default timeout. Some applications, such as Flink, keep them open that long on purpose."""
     hanging = list_open(case, USUAL_PAUSE)
     return (describe_transaction(item, "is still open") for item in list_open(case, MINUTE) if item not in hanging)

@@ -13,7 +13,7 @@ from .._base.units import format_duration, format_size
 from .case import Case
 from .rule import Finding, Stage, Subject, format_step, make_rule
 
-# One minute just above the alert's threshold may be a busy moment. This many times above it, it is not.
+# One minute just above the alert's threshold may be a busy moment. This multiple of the threshold is a real problem.
 HEAVY = 3
 
 
@@ -29,10 +29,10 @@ def find_gc_time_high(case: Case) -> Iterator[Finding]:
             f"the longest {format_duration(pauses['longest'])}"
         ]
         if pauses["live_bytes"]:
-            evidence.append(f"{format_size(pauses['live_bytes'])} stayed in use, of a heap of {node.heap}")
+            evidence.append(f"{format_size(pauses['live_bytes'])} of the {node.heap} heap stayed in use")
         yield Finding(
             [host.name],
-            "Kafka spends its time in garbage collection",
+            "Kafka spends too much time in garbage collection",
             evidence,
             "If the heap stays nearly full, raise kafka_heap and run site.yml. If not, look for swapping or a lack of CPU",
             f"sudo grep Pause {shlex.quote(f'{node.app_log_dir}/gc.log')} | tail; vmstat 1 5",
@@ -51,7 +51,9 @@ def find_log_cleaner_dead(case: Case) -> Iterator[Finding]:
     """Find brokers whose threads for compaction have died."""
     for host, _node in case.nodes:
         if dead := host.read_part("metrics", "dead_cleaners"):
-            evidence = [f"{count_things(dead, 'dead thread')}; compacted topics, also __consumer_offsets, keep growing"]
+            evidence = [
+                f"{count_things(dead, 'dead thread')}; compacted topics, including __consumer_offsets, keep growing"
+            ]
             advice = "Read the reason in log-cleaner.log, then restart the broker"
             yield Finding([host.name], "the log cleaner has died", evidence, advice, format_restart(host.name))
 
@@ -67,7 +69,7 @@ def find_partitions_uncleanable(case: Case) -> Iterator[Finding]:
             yield Finding(
                 [host.name],
                 "the log cleaner has given up on partitions, which keep growing",
-                [*evidence, *([f"lately: {shorten_names(names)}"] if names else [])],
-                "Search log-cleaner.log for 'uncleanable', and remove the reason. After a restart, the broker tries again",
+                [*evidence, *([f"recently: {shorten_names(names)}"] if names else [])],
+                "Search log-cleaner.log for 'uncleanable', and fix the cause. After a restart, the broker tries again",
                 format_restart(host.name),
             )

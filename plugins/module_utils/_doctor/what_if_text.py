@@ -29,7 +29,7 @@ SHOWN_BROKERS = 10
 
 
 def name_loss(answer: Answer) -> str:
-    """Return what a question takes away."""
+    """Return the racks and hosts whose loss a question assumes."""
     hosts = list_hosts(answer["hosts"], 6)
     return f"rack {', '.join(answer['racks'])} ({hosts})" if answer["racks"] else hosts
 
@@ -40,7 +40,7 @@ def summarize_answer(answer: Answer) -> str:
     parts += [
         f"{count_things(len(answer[fate]), 'partition')} {words}" for fate, words in FATES.items() if answer[fate]
     ]
-    return "; ".join(parts) or "clients can go on"
+    return "; ".join(parts) or "clients can continue"
 
 
 def render_answer(cluster: str, answer: Answer) -> list[str]:
@@ -85,7 +85,7 @@ def render_survey(cluster: str, answers: Sequence[Answer]) -> list[str]:
     tried = f"{count_things(racks, 'rack')} and {count_things(len(answers) - racks, 'host')}"
     hurting = [answer for answer in answers if answer["hurts"]]
     if not hurting:
-        return [f"{cluster}: clients can go on after the loss of any one of {tried}."]
+        return [f"{cluster}: clients can continue after the loss of any one of {tried}."]
     lines = [f"{cluster}: of {tried}, the loss of these would hurt:"]
     for answer in hurting:
         topics = shorten_names(sorted({topic for found in answer["topics"].values() for topic in found}), 4)
@@ -111,5 +111,9 @@ def render_present(cluster: str, state: State, nodes: Sequence[Node]) -> list[st
             if facts
             else []
         ),
-        *([f"The groups and the load of {list_hosts(silent)} are missing below: no answer."] if silent else []),
+        *(
+            [f"{list_hosts(silent)} did not answer, so the groups and the load there are missing below."]
+            if silent
+            else []
+        ),
     ]

@@ -30,15 +30,15 @@ __grafana_own_alertmanager: >-
 __grafana_alertmanager_url: >-
   {{ __grafana_own_alertmanager if __grafana_own_alertmanager in __kafka_model.alertmanagers
      else __kafka_model.alertmanagers | first | default('') }}
-# Grafana's first page is an error if this file is missing.
+# Grafana's home page shows an error if this file is missing.
 __grafana_has_overview: "{{ not grafana_content_dir or (grafana_content_dir ~ '/kafka-overview.json') is file }}"
 # If Grafana's artifact is not available, everything except Grafana itself is set up.
 __grafana_runs: "{{ grafana_install | bool and (__grafana_artifact.available | default(false)) }}"
 __grafana_has_secrets: >-
   {{ __grafana_logs_urls | length > 0 or grafana_datasources | length > 0 or __grafana_prometheus_user | string | length > 0 }}
-# Without the group grafana, it is root: Grafana's container image runs with that group.
+# If the group grafana does not exist, the secrets belong to the group root, which Grafana's container image runs with.
 __grafana_secrets_group: "{{ 'grafana' if __grafana_runs | bool or __grafana_group.exists | default(false) else 'root' }}"
-# Without a login, only this file tells whether the administrator has the password of the inventory.
+# Short of logging in, only this file shows whether the administrator's password is the one in the inventory.
 __grafana_password_record: /etc/grafana/admin_password.applied
 # Shared with the role log_shipper.
 __grafana_logs_urls: "{{ log_shipper_urls | default([], true) }}"

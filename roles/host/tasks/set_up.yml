@@ -8,7 +8,7 @@
   ansible.builtin.debug:
     msg: >-
       {{ inventory_hostname }} is a container, so the kernel settings in {{ __host_sysctl_file }} are not loaded. Set the same values on
-      its host.
+      the container's host.
   when:
     - not __host_owns_kernel
     - __host_sysctl_file in __host_done.written | map(attribute='path')

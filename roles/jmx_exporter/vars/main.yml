@@ -1,12 +1,12 @@
 ---
-# On a host that is only monitored, /etc/kafka belongs to its own installation. module_utils/_preflight/external.py has that path too.
+# On a host that is only monitored, /etc/kafka belongs to the existing installation. module_utils/_preflight/external.py repeats this path.
 __jmx_exporter_file: "{{ '/etc/jmx_exporter/kafka.yml' if inventory_hostname in __kafka_model.external_nodes else '/etc/kafka/jmx_exporter.yml' }}"
 __jmx_exporter_endpoint: "{{ jmx_exporter_bind_address | kraftops.kafka.endpoint(jmx_exporter_port) }}"
 __jmx_exporter_option: >-
   -javaagent:/opt/jmx_exporter/jmx_exporter-{{ jmx_exporter_version }}/jmx_prometheus_javaagent.jar={{
     __jmx_exporter_endpoint }}:{{ __jmx_exporter_file }}
 
-# The request types in the rules. There are 81 on a broker and 45 on a controller; the others are rare or always zero.
+# The request types that the rules export. A broker has 81 types and a controller 45; those not listed here are rare or always zero.
 __jmx_exporter_roles: "{{ (__kafka_model.nodes[inventory_hostname] | default(__kafka_model.external_nodes[inventory_hostname])).roles }}"
 __jmx_exporter_client_requests: [Produce, FetchConsumer, FetchFollower]
 __jmx_exporter_controller_requests: [BrokerHeartbeat, BrokerRegistration, AlterPartition]

@@ -1,5 +1,5 @@
 ---
-# For a node that did not come back healthy with its new files. One that was taken over goes back to its previous unit.
+# For a node that did not come back healthy with its new files. An adopted node goes back to its previous unit.
 - name: Rollback | Restore the previous files
   kraftops.kafka.config_files:
     digest_key: "{{ __kafka_digest_key }}"
@@ -42,7 +42,7 @@
 - name: Rollback | Fail if the host was not rebooted
   ansible.builtin.fail:
     msg: >-
-      {{ inventory_hostname }} was not rebooted (details above). Kafka had been stopped for it, and
+      {{ inventory_hostname }} was not rebooted (details above). Kafka had been stopped for the reboot, and
       {{ 'is serving again' if __kafka_turn_again.cluster_id is defined else 'is still not ready: ' ~
          __kafka_turn_back.msg | default(__kafka_turn_again.msg, true) }}. No further host was rebooted.
   when: __kafka_not_rebooted | bool

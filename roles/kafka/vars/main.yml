@@ -18,7 +18,7 @@ __kafka_log_options:
   log4j2.yaml: -Dlog4j2.configurationFile=/etc/kafka/log4j2.yaml
   log4j.properties: -Dlog4j.configuration=file:/etc/kafka/log4j.properties
 __kafka_tools: "{{ __kafka_model | kraftops.kafka.tools(inventory_hostname, __kafka_java, __kafka_system.programs.sudo_tools) }}"
-# While a node runs another version than the declared one, its tools and log configuration are held until its turn, so that they always
+# While a node runs a version other than the declared one, its tools and log configuration are held until its turn, so that they always
 # match the running version.
 __kafka_other_version: "{{ __kafka_running and __kafka_report.report.kafka_version not in ['', __kafka_cluster.version] }}"
 
@@ -31,7 +31,7 @@ __kafka_loaded_script: /usr/local/lib/kafka-loaded
 
 __kafka_held: "{{ inventory_hostname in __kafka_plan.held | default([]) }}"
 __kafka_stays_stopped: "{{ __kafka_held | bool and not __kafka_controller_address }}"
-# After a plan, the guard has judged brokers by their copies, and holds those back that must not start. Controllers are asked about again.
+# After a plan, the guard has already checked the brokers' copies and held back those that must not start. Only controllers are checked again.
 __kafka_format: >-
   {{ __kafka_decision | combine({'guard': {'brokers': []}} if __kafka_decision.guard and __kafka_plan is defined else {}, recursive=true) }}
 
@@ -57,7 +57,7 @@ __kafka_textfile_dir: "{{ node_exporter_textfile_dir | default(__kafka_defaults.
 __kafka_host_node: >-
   {{ {'name': inventory_hostname, 'node_id': __kafka_node.node_id, 'cluster': __kafka_node.cluster,
       'broker': __kafka_broker_address, 'controller': __kafka_controller_address} }}
-# The broker with the lowest id that accepts connections reports about the cluster.
+# The broker with the lowest id that accepts connections reports the cluster-wide metrics.
 __kafka_probe_facts: >-
   {{ {'role': __kafka_node.role, 'broker': __kafka_broker_address, 'filters': __kafka_lag_filters,
       'lower': __kafka_cluster.bootstrap[:__kafka_cluster.brokers.index(inventory_hostname)] if __kafka_broker_address else []} }}
@@ -67,7 +67,7 @@ __kafka_turn_files: >-
   {{ lookup('kraftops.kafka.component_steps', 'kafka', stage=['files']).kafka.steps[0].config_files.files | map('combine', {'hold': false}) }}
 __kafka_emptied: "{{ __kafka_drained.emptied | default([]) }}"
 __kafka_is_short: "{{ inventory_hostname in __kafka_starts.unclean | default([]) }}"
-# A run that was killed before the restart has written these.
+# Files written by an earlier run that was killed before the restart.
 __kafka_turn_earlier: "{{ __kafka_turn_failed.written | map(attribute='path') | reject('in', __kafka_turn.changed_files) | list }}"
 __kafka_turn_reverted: >-
   {{ (['unit: kafka.service → ' ~ __kafka_predecessor.unit] if __kafka_predecessor else [])

@@ -1,3 +1,3 @@
 ---
-# From the current folder. Ansible would take a relative path from that of the playbook, which a reinstall of the collection replaces.
+# Relative to the current folder. Ansible would resolve the path against the playbook's folder, which reinstalling the collection replaces.
 __kafka_backup_here: "{{ kafka_backup_dir | expanduser | realpath }}/{{ __kafka_backup.folder | basename }}"

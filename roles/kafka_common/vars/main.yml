@@ -2,7 +2,7 @@
 # Values that all Kafka roles derive from the model, a fact that validate.yml sets.
 __kafka_node: "{{ __kafka_model.nodes[inventory_hostname] }}"
 __kafka_cluster: "{{ __kafka_model.clusters[__kafka_node.cluster] }}"
-# The metadata log's first. It may be in one of the others.
+# The metadata directory comes first; it may also be a data directory.
 __kafka_data_directories: "{{ ([__kafka_node.metadata_log_dir] + __kafka_node.log_dirs) | unique }}"
 __kafka_decision: "{{ __kafka_preflight.nodes[inventory_hostname] }}"
 __kafka_running: "{{ __kafka_report.report.kafka_active }}"
@@ -11,26 +11,26 @@ __kafka_predecessor: "{{ __kafka_preflight.predecessors[inventory_hostname] | de
 # How the directories of a running node change at its turn; empty if they do not.
 __kafka_disks: "{{ __kafka_plan.disks[inventory_hostname] | default({}) }}"
 __kafka_leaving_dirs: "{{ __kafka_disks.leaving | default([]) | difference(__kafka_node.log_dirs) }}"
-# A broker that does not answer cannot move anything; the guard then judges what it would leave behind.
+# A broker that does not answer cannot move anything; the guard then checks which replicas it would leave behind.
 __kafka_drains: "{{ __kafka_leaving_dirs | length > 0 and __kafka_data.reason | default('not asked') == '' and not ansible_check_mode }}"
 __kafka_controller_address: "{{ __kafka_node.controller }}"
 __kafka_broker_address: "{{ __kafka_node.broker }}"
 __kafka_properties: "{{ (__kafka_model | kraftops.kafka.server_properties(inventory_hostname)).properties }}"
 __kafka_secret_names: "{{ (__kafka_model | kraftops.kafka.server_properties(inventory_hostname)).secrets }}"
-# The same for the whole run. It is a secret itself, so use it only where digests are computed.
+# This key stays the same for the whole run. It is a secret itself, so use it only where digests are computed.
 __kafka_digest_key: "{{ lookup('kraftops.kafka.digest_key') }}"
 __kafka_log_config: "{{ __kafka_model | kraftops.kafka.log_config(inventory_hostname) }}"
-# The node that is asked about the whole cluster: the first one that answered and is running as far as known, preferably a broker.
+# The node that reads the state of the whole cluster: the first one that answered and is believed to be running, preferably a broker.
 __kafka_observer: >-
   {{ (__kafka_cluster.brokers + __kafka_cluster.controllers) | kraftops.kafka.running_first(hostvars, ansible_play_hosts_all) | first }}
-# The node that it is asked through. With --limit, all running nodes may be outside the run; and another installation's nodes lack our library.
+# The host on which that query runs. With --limit, all running nodes may be outside the run, and another installation's nodes lack our library.
 __kafka_informant: >-
   {{ inventory_hostname if __kafka_loaded.state.running and not __kafka_predecessor
      else __kafka_preflight.informants[__kafka_cluster.name] }}
 # Kafka was stopped for a reboot that did not happen.
 __kafka_not_rebooted: "{{ __kafka_reboot_stopped is defined and not (__kafka_rebooted | default({})).rebooted | default(false) }}"
 __kafka_absent: "{{ __kafka_cluster.nodes | difference(__kafka_preflight.nodes.keys() | list) }}"
-# The nodes of the cluster for modules that ask about the whole cluster.
+# The list of nodes to pass to modules that query the whole cluster.
 __kafka_cluster_nodes: "{{ __kafka_model | kraftops.kafka.cluster_nodes(__kafka_cluster.name, unavailable=__kafka_absent) }}"
 
 # Some playbooks only restart Kafka with its new files, and set up nothing else. No other component has this tag.

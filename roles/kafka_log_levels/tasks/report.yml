@@ -25,7 +25,7 @@
 
 - name: Log levels | Fail if nodes were skipped
   kraftops.kafka.refuse:
-    msg: "{{ __kafka_levels_found.skipped | length }} node(s) were skipped, listed above. All others have their levels."
+    msg: "{{ __kafka_levels_found.skipped | length }} node(s) were skipped, listed above. All other nodes have the requested levels."
     next_steps: "{{ __kafka_levels_found.next_steps }}"
   run_once: true
   when: __kafka_levels_found.skipped | length > 0

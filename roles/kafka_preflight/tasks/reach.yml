@@ -21,7 +21,7 @@
   kraftops.kafka.refuse:
     msg: "No broker of cluster {{ __kafka_cluster_name }} can be reached. Nothing was changed."
     next_steps:
-      - {text: "Make the host of one broker reachable, then run again", playbook: again}
+      - {text: "Make at least one broker's host reachable, then run again", playbook: again}
   vars:
     __kafka_cluster_name: "{{ __kafka_model.nodes[inventory_hostname].cluster }}"
   when: __kafka_model.clusters[__kafka_cluster_name].brokers | intersect(groups['kafka_reached'] | default([])) | length == 0

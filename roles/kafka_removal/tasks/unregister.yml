@@ -20,5 +20,5 @@
   kraftops.kafka.refuse:
     msg: "{{ __kafka_removal.undone | join(' ') }}"
     next_steps:
-      - {text: "Delete a host that is gone for good from the inventory. Otherwise, make it reachable, and run again", playbook: again}
+      - {text: "If a host is gone for good, delete it from the inventory; otherwise, make it reachable. Then run again", playbook: again}
   when: __kafka_removal.undone | length > 0

@@ -2,7 +2,7 @@
 # Alertmanager is called from a monitoring host, which can reach its own instance without an open port, or else from the node.
 __kafka_silence_host: "{{ (__kafka_model.monitoring + [inventory_hostname]) | first }}"
 __kafka_silencers: "{{ __kafka_model.alertmanagers if kafka_roll_silenced_alerts else [] }}"
-# Another broker judges a broker, never the broker itself; the gate for a pure controller runs on its own host.
+# A broker's health gate runs on another broker, if there is one; the gate for a dedicated controller runs on its own host.
 __kafka_gate_host: >-
   {{ (__kafka_cluster.brokers | difference([inventory_hostname] + __kafka_absent) + [inventory_hostname]) | first
      if 'broker' in __kafka_node.roles else inventory_hostname }}

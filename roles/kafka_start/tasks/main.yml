@@ -14,6 +14,6 @@
 
 - name: Start | Stop if a broker is still held back
   kraftops.kafka.refuse:
-    msg: Some brokers were not started (reasons above). They stay held back, also from a reboot and from systemctl.
+    msg: Some brokers were not started (reasons above). They remain held back, so neither a reboot nor systemctl will start them.
     next_steps: "{{ __kafka_starts.next_steps }}"
   when: inventory_hostname == __kafka_start_reader and __kafka_starts.refusals | length > 0

@@ -1,4 +1,4 @@
 ---
-# The node whose tasks read the others of its cluster, and its last verdict.
+# The node whose tasks read the other nodes of its cluster, and its latest decision about which brokers may start.
 __kafka_start_reader: "{{ __kafka_cluster.nodes | select('in', ansible_play_hosts_all) | first }}"
 __kafka_round: "{{ hostvars[__kafka_start_reader].__kafka_starts }}"

@@ -1,5 +1,5 @@
 ---
-# For a play of the user's own. The playbooks find the brokers and take the locks in their stages, and call manage.yml.
+# The entry point for users' own plays. The playbooks find the brokers and take the locks in their stages, and call manage.yml.
 - name: Check the play
   kraftops.kafka.role_check:
     groups: [kafka]
@@ -22,7 +22,7 @@
 
 - name: Users | Name the clusters without users
   kraftops.kafka.show_text:
-    lines: "{{ __kafka_cluster.name }}: has no TLS, and so no users; nothing was changed."
+    lines: "{{ __kafka_cluster.name }}: has no TLS, so it has no users; nothing was changed."
   when: not __kafka_cluster.secured and inventory_hostname == __kafka_observer
 
 - name: Release the locks

@@ -1,5 +1,5 @@
 ---
-# The lag exporter connects with a certificate, and may only describe.
+# The lag exporter connects with a certificate, and has only describe permissions.
 __kafka_users_monitor: "{{ __kafka_cluster.monitor_principal }}"
 __kafka_users_acls:
   - {principal: "{{ __kafka_users_monitor }}", operation: describe, cluster: true}

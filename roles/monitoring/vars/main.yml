@@ -3,7 +3,7 @@ __monitoring_textfile_dir: "{{ node_exporter_textfile_dir | default(__kafka_defa
 __monitoring_metrics: "{{ __monitoring_textfile_dir }}/monitoring_tls.prom"
 __monitoring_hosts: "{{ __kafka_model.nodes | combine(__kafka_model.external_nodes, __kafka_model.monitoring_nodes) }}"
 
-# The JMX exporter reads a key store only when Kafka starts, so with TLS of its own each renewal would take a rolling restart.
+# The JMX exporter reads a key store only when Kafka starts, so if it served TLS itself, each renewal would need a rolling restart.
 __monitoring_has_proxy: >-
   {{ monitoring_tls_jmx | bool and (inventory_hostname in __kafka_model.nodes or inventory_hostname in __kafka_model.external_nodes) }}
 __monitoring_system: >-

@@ -5,8 +5,8 @@ __mtail_node: "{{ __kafka_model.nodes[inventory_hostname] }}"
 __mtail_external: "{{ __kafka_model.external_nodes[inventory_hostname] | default({}) }}"
 __mtail_runs: "{{ __mtail_external.log_files | length > 0 if __mtail_external else mtail_enabled | bool }}"
 __mtail_system: "{{ __kafka_report.report | kraftops.kafka.host_system }}"
-# mtail serves its port even if it cannot compile a program. When it only compiles, it opens a port too, and it skips files with another
-# extension. In check mode it may be missing.
+# mtail serves its port even if it cannot compile a program. Even with --compile_only it opens a port, and it skips files that do not
+# end in .mtail. In check mode, mtail may not be installed yet.
 __mtail_check: >-
   /bin/sh -c '[ ! -x {{ __mtail_system.programs.mtail }} ] || { cp "$0" "$0.mtail"
   && {{ __mtail_system.programs.mtail }} --logtostderr --compile_only --address=127.0.0.1 --port=0 --progs "$0.mtail"; }' %s

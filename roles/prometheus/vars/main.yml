@@ -27,7 +27,7 @@ __prometheus_grafana_url: >-
      if __prometheus_grafana else '' }}
 # The promtool of an existing Prometheus knows what its version accepts.
 __prometheus_promtool: "{{ __prometheus_home ~ '/promtool' if prometheus_install | bool else 'promtool' }}"
-# How Prometheus connects to programs with TLS, which some still have when the inventory no longer asks for it. Paths are those of
+# How Prometheus connects to programs that use TLS; some still do after the inventory has turned it off. Paths must match
 # module_utils/_base/monitoring_tls.py.
 __prometheus_tls_config:
   ca_file: /etc/monitoring_tls/trust.pem

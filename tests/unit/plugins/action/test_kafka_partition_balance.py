@@ -142,7 +142,7 @@ STOPS: list[tuple[dict[str, dict[str, Any]], str]] = [
     ),
     (
         {"watch": {**WATCH, "away": ["broker-4"], "behind": ["x-1"]}},
-        "stopped: not serving: broker-4",
+        "stopped: these brokers are not serving: broker-4",
     ),
     ({"watch": {"failed": True, "msg": "no broker answered"}}, "watch: no broker answered"),
     ({"watch": {"unreachable": True}}, "watch: the host does not answer"),

@@ -35,5 +35,5 @@ def test_a_broker_that_refuses_clients_is_a_verdict(gate):
 def test_a_missing_file_is_no_verdict(gate, tmp_path):
     result = gate(trust=f"{tmp_path}/gone.pem")
     assert (result["failed"], "failing" in result) == (True, False)
-    assert "files for TLS" in result["msg"]
+    assert "TLS files" in result["msg"]
     assert "kafka_roll_canary" not in result["msg"]

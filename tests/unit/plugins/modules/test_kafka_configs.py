@@ -332,7 +332,10 @@ def test_what_the_inventory_knows_as_a_secret_is_a_digest(configs: Run, cluster:
     result = configs(to("broker 12", THREADS), secrets=[THREADS])
     assert [one["from"] for one in result["changes"]] == [digest_secret(THREADS, "4711")]
     deaf = configs(to("broker 12", THREADS, 9), secrets=[THREADS])
-    assert deaf["msg"] == f"stored, but after 0 s: broker 12: still uses {THREADS}={digest_secret(THREADS, '8')}"
+    assert (
+        deaf["msg"]
+        == f"the changes were stored, but after 0 s: broker 12: still uses {THREADS}={digest_secret(THREADS, '8')}"
+    )
     assert "4711" not in str(result)
 
 
@@ -391,7 +394,9 @@ def test_brokers_that_fall_silent_do_not_undo_what_the_others_use(configs: Run, 
 def test_a_broker_that_falls_silent_with_its_own_value(configs: Run, cluster: Cluster) -> None:
     cluster.falls_silent = {"b-12:9092"}
     result = configs(to("broker 12", THREADS, 9))
-    assert result["msg"] == ("stored, but after 0 s: broker 12 cannot be read: b-12:9092 did not answer: refused")
+    assert result["msg"] == (
+        "the changes were stored, but after 0 s: broker 12 cannot be read: b-12:9092 did not answer: refused"
+    )
 
 
 def test_who_serves_is_told_by_a_broker_that_is_current(configs: Run, cluster: Cluster) -> None:
@@ -422,7 +427,9 @@ def test_the_next_address_is_tried(configs: Run, cluster: Cluster) -> None:
 def test_a_node_that_stores_and_does_not_apply(configs: Run, cluster: Cluster) -> None:
     cluster.deaf = {1, 12}
     result = configs(to("cluster", THREADS, 9), nodes=[broker("b-11:9092"), *CONTROLLERS])
-    assert result["msg"] == "stored, but after 0 s: controller 1, broker 12: still uses num.io.threads=8"
+    assert (
+        result["msg"] == "the changes were stored, but after 0 s: controller 1, broker 12: still uses num.io.threads=8"
+    )
     assert result["changes"] == [changed("cluster", THREADS, None, "9")]
 
 
@@ -430,7 +437,7 @@ def test_every_node_is_waited_for(configs: Run, cluster: Cluster) -> None:
     cluster.late = {2, 12}
     result = configs(to("cluster", THREADS, 9), nodes=[broker("b-11:9092"), *CONTROLLERS])
     assert result["msg"] == (
-        "stored, but after 0 s: controller 2, broker 12: cluster-wide num.io.threads=9 is not live yet"
+        "the changes were stored, but after 0 s: controller 2, broker 12: cluster-wide num.io.threads=9 is not live yet"
     )
 
 

@@ -89,4 +89,4 @@ def test_a_copy_stays_unless_the_leader_has_more(run, data, answer, leader_start
     before = read_files(data)
     result = run(answer, leader_start=leader_start)
     assert (result.set_aside, read_files(data)) == ([], before)
-    assert ("oldest segments of cut-0, and no other broker leads them" in result.said) == warns
+    assert ("oldest segments of cut-0, and no other broker leads these partitions" in result.said) == warns

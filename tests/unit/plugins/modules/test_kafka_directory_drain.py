@@ -182,7 +182,7 @@ def test_nothing_moves_if_not_all_fits(drain, kafka):
 
 def test_a_move_that_never_catches_up_is_cancelled(drain, kafka):
     kafka.written = 51 * MB
-    assert "no move has come closer to its end for 35 seconds" in drain(stall_timeout=30)["msg"]
+    assert "no move has made progress for 35 seconds" in drain(stall_timeout=30)["msg"]
     assert (kafka.future, kafka.own) == ({}, {})
 
 
@@ -199,7 +199,7 @@ def test_moves_out_of_a_cordoned_directory_cannot_be_cancelled(drain, kafka):
 
 def test_a_rejected_move_leaves_no_throttle(drain, kafka):
     kafka.rejects = True
-    assert "Kafka does not move a-0 (InvalidReplicationAssignmentError)" in drain()["msg"]
+    assert "Kafka refused to move a-0 (InvalidReplicationAssignmentError)" in drain()["msg"]
     assert kafka.own == {}
 
 

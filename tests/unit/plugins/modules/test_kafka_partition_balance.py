@@ -228,7 +228,7 @@ def test_brokers_of_the_batch_that_go_away(balance: Run, cluster: Cluster) -> No
 def test_refused_when_the_cluster_has_changed(balance: Run, cluster: Cluster) -> None:
     cluster.partitions["orders", 0] = (12, 11, 13)
     told = balance(step="begin", work=WORK)["refused"]
-    assert told == "orders-0: changed since the plan was made; run it again"
+    assert told == "orders-0: changed since the plan was made; run the playbook again"
     assert balance(step="begin", work={**WORK, "adopted": True})["refused"] == ""
 
 

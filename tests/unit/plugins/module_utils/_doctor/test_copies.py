@@ -25,8 +25,8 @@ def examine(stopped, **offsets):
     ("stopped", "others", "words", "command"),
     [
         ([B3], 120, "pinned-0 is missing there", "recover_partitions -e kafka_recover_without=broker-3"),
-        ([B1, B2, B3], 120, "starts only the nodes that lose nothing", "site"),
-        ([B3], None, "This run gives up nothing", "site"),
+        ([B1, B2, B3], 120, "starts only the nodes that can start without data loss", "site"),
+        ([B3], None, "This command discards no data", "site"),
     ],
 )
 def test_a_missing_copy_leads_to_the_step_of_the_guard(stopped, others, words, command):

@@ -155,7 +155,7 @@ def test_a_hosts_part_has_only_listed_files_within_its_size(tmp_path, monkeypatc
     assert "PLANTED" not in "".join(files.values())
     assert sum(len(text.encode()) for text in files.values()) <= 50_000
     assert files["logs/server.log"].endswith("event 8999 (a)\n")
-    assert any(gap.startswith("logs") and "fit" in gap for gap in gaps)
+    assert any(gap.startswith("logs") and "too large" in gap for gap in gaps)
 
 
 def test_no_name_leads_out_of_the_archive(tmp_path):

@@ -132,7 +132,7 @@ CASES = [
         "Invalid value",
         [call("stop", B3, end={**END, "seconds": 99999}), put(B3, last_words="Invalid value x")],
     ),
-    ("kafka_failed", [B3], "again 2 times", [call("fence", B3), put(B3, "units", "kafka", end=END, restarts=2)]),
+    ("kafka_failed", [B3], "restarted it 2 times", [call("fence", B3), put(B3, "units", "kafka", end=END, restarts=2)]),
     (
         "copy_short",
         [B3],
@@ -140,7 +140,7 @@ CASES = [
         [call("stop", B3, end=KILLED), call("wait_for", B3, broker_1=100, broker_2=120, broker_3=90)],
     ),
     ("broker_held", [B3], "hold.conf", [call("stop", B3), call("hold", B3)]),
-    ("kafka_restarted", [B3], "runs again", [put(B3, "units", "kafka", end=KILLED, restarts=1)]),
+    ("kafka_restarted", [B3], "is running again", [put(B3, "units", "kafka", end=KILLED, restarts=1)]),
     ("kafka_stopped", [C1, C2], "the quorum is lost", [call("stop", C1, C2)]),
     ("kafka_stopped", [B1], "masked", [call("stop", B1, masked=True)]),
     (
@@ -169,7 +169,12 @@ CASES = [
     ("name_wrong", [C1], "nothing (unknown)", [put(C1, "report", "names", C2, addresses=[], error="unknown")]),
     ("port_blocked", [B1, B3], "9096 of broker-1 is blocked for broker-3", [call("block", "broker-1:9096", B3)]),
     ("port_blocked", [C2], "controller port", [call("block", C2, *IDS), call("fence", C2)]),
-    ("port_blocked", [B2], "reaches no port", [call("block", "", B2), call("block", B2, *IDS), call("fence", B2)]),
+    (
+        "port_blocked",
+        [B2],
+        "cannot reach any port",
+        [call("block", "", B2), call("block", B2, *IDS), call("fence", B2)],
+    ),
     ("clients_port_blocked", [B3], "9094", [call("block", "broker-3:9094", B1, B2)]),
     ("scrape_blocked", [B3, "monitor-1"], "9100", [call("block", "broker-3:9100", "monitor-1")]),
     ("quorum_lost", [C1, C2, "controller-3"], "no active controller", [call("fence", C1, C2)]),
@@ -218,10 +223,10 @@ CASES = [
     ),
     ("skew", BROKERS, "broker-1 has 72", [call("add_topic", "hot", *[(11, 12, 13)] * 70)]),
     ("node_unknown", ["node 14"], "kafka_remove=14", [call("change", racks={11: "a", 12: "b", 13: "c", 14: "a"})]),
-    ("consumer_stalled", [B2], "commits nothing", [read(waits=900)]),
+    ("consumer_stalled", [B2], "has committed nothing new", [read(waits=900)]),
     ("consumer_stalled", [B2], "no members", [read("Empty", waits=3600)]),
     ("consumer_stuck", [B2], "in partition 0", [read(waits=900, topic_idle=3)]),
-    ("consumer_held", [B2], "waits for an open transaction", [read(waits=900, unheld=0)]),
+    ("consumer_held", [B2], "is waiting for an open transaction", [read(waits=900, unheld=0)]),
     ("consumer_abandoned", [B2], "1 day", [read("Empty", waits=86400)]),
     ("consumer_overtaken", [B2], "7 were deleted", [read(lost=7)]),
     ("consumer_near_retention", [B2], "retention", [read(waits=120, headroom=0.05)]),
@@ -251,7 +256,7 @@ CASES = [
     (
         "partitions_uncleanable",
         [B2],
-        "lately: prices-0",
+        "recently: prices-0",
         [put(B2, "metrics", uncleanable={DATA: 1}), put(B2, "logs", uncleanable=["prices-0"])],
     ),
     ("logins_failed", [B1], "2 x from", [put(B1, "logs", logins=[["from 10.0.0.9: wrong", 2]])]),
@@ -301,7 +306,7 @@ def test_two_causes_come_before_all_effects():
     report = examine([call("stop", B2, end=END), put(B2, "disks", METADATA, free=0), call("stop", C1)])
     rules = [item["rule"] for item in report["problems"]]
     assert rules == ["disk_full", "kafka_failed", "kafka_stopped", "voter_behind", "partitions_under_replicated"]
-    assert report["problems"][0]["effects"] == ["Kafka has ended with an error", "6 partitions are under-replicated"]
+    assert report["problems"][0]["effects"] == ["Kafka exited with an error", "6 partitions are under-replicated"]
 
 
 def test_no_advice_works_against_the_return_to_the_recorded_addresses():
@@ -354,7 +359,7 @@ def test_an_old_round_of_the_canary_does_not_count():
     report = examine([switch_canary, put("monitor-1", canaries={"orders": {**ROUND, "time": NOW - 400}})])
     assert (report["problems"], report["unchecked"]) == (
         [],
-        ["the clients' way to orders: no recent result of its canary was read"],
+        ["whether clients can use orders: no recent canary result was read"],
     )
 
 

@@ -53,7 +53,7 @@ def test_a_rack_of_three_moves_the_load_and_hurts_nobody(patient):
         "messages_per_second": [1, 11.5],
     }
     assert render_answer("orders", answer) == [
-        "orders without rack a (controller-1, broker-1): clients can go on.",
+        "orders without rack a (controller-1, broker-1): clients can continue.",
         "  quorum: 2 of 3 voters are left: it survives",
         "  leader load on the remaining brokers:",
         "    broker-2: 2 -> 4 partitions, 0 bytes -> 1 KiB, 1 -> 12 messages a second",
