@@ -53,7 +53,7 @@ def test_the_doctor_finds_only_the_abandoned_group(company):
     about_groups = [
         item for item in visit.report["risks"] if item["rule"].startswith(("consumer_", "transaction_", "group_"))
     ]
-    assert [item["what"] for item in about_groups] == ["consumer group glance no longer runs"]
+    assert [item["what"] for item in about_groups] == ["consumer group glance is no longer running"]
     assert Path(about_groups[0]["runbook"]).read_text(encoding="utf-8").startswith("# KafkaConsumerGroupEmpty")
 
 

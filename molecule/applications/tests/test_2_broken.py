@@ -36,7 +36,7 @@ def test_applications_that_stop(company):
             company.wait_for_quiet(group, STALLED)
         visit = ask_doctor()
     [stuck] = visit.report["problems"]
-    assert (stuck["what"], stuck["hosts"]) == ("consumer group modern is stuck in a part of its topic", ["node-1"])
+    assert (stuck["what"], stuck["hosts"]) == ("consumer group modern is stuck on some partitions", ["node-1"])
     assert stuck["evidence"][0].endswith("in partition 1")
     figure(f"modern fails on one message: {stuck['what']}")
     risks = [item["what"] for item in visit.report["risks"]]

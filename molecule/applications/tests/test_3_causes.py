@@ -38,7 +38,7 @@ def test_an_open_transaction(company):
     assert about_group == {blocked}
     assert first["what"] == "transaction payments-import does not end"
     assert first["evidence"][0].startswith("payments-0 ")
-    assert first["effects"] == ["consumer group payments waits for an open transaction"]
+    assert first["effects"] == ["consumer group payments is waiting for an open transaction"]
     company.wait_for_quiet("payments")
 
 
@@ -96,7 +96,7 @@ def test_a_broker_in_garbage_collection(company):
     with plant(company.live, "node-3", collect, "systemctl stop collect"):
         company.wait_for_alerts(("KafkaJvmGcTimeHigh", "warning", "node-3"))
         first = ask_first("garbage collection")
-    assert (first["what"], first["hosts"]) == ("Kafka spends its time in garbage collection", ["node-3"])
+    assert (first["what"], first["hosts"]) == ("Kafka spends too much time in garbage collection", ["node-3"])
     wait_for("a quiet minute", 60, lambda: not ask_doctor().find("gc_time_high"))
 
 

@@ -50,7 +50,7 @@ def test_a_limit_is_named_as_unchecked(live):
 def test_no_single_loss_hurts(live):
     play, document = run_with_file("what_if")
     assert (play.code, [answer["hurts"] for answer in document["clusters"]["orders"]]) == (0, [False] * 9)
-    assert "clients can go on after the loss of any one of 3 racks and 6 hosts" in play.output
+    assert "clients can continue after the loss of any one of 3 racks and 6 hosts" in play.output
 
 
 def test_the_bundle_has_no_secret(live, tmp_path):

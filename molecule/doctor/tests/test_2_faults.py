@@ -191,7 +191,7 @@ def test_two_faults_at_once_and_no_prometheus(live):
     causes = [(item["what"], item["hosts"]) for item in visit.report["problems"]]
     assert causes[0][0].endswith("is read-only")
     assert causes[0][1] == ["broker-2"]
-    assert ("the clients' port 9094 of broker-3 is blocked", ["broker-3"]) in causes
+    assert ("the client port 9094 of broker-3 is blocked", ["broker-3"]) in causes
     assert "broker-3" in [host for item in visit.find("canary_failing") for host in item["hosts"]]
     assert visit.find("service_down")[0]["what"] == "prometheus is not running"
 

@@ -53,7 +53,7 @@ def test_who_is_down_is_skipped_and_named_and_the_others_have_the_levels(live: L
         assert f"{down}: skipped, " in said, play.output
         assert "its log configuration has the levels for its next start" in said, play.output
         assert f"{gone}: skipped, host unreachable" in said, play.output
-        assert "2 node(s) were skipped, listed above. All others have their levels." in said, play.output
+        assert "2 node(s) were skipped, listed above. All other nodes have the requested levels." in said, play.output
         assert effective(live, [RAFT], others) == alike(others, {RAFT: "DEBUG"})
     finally:
         live.run(down, "systemctl start kafka.service")
@@ -98,7 +98,7 @@ def test_a_host_that_cannot_have_its_file_is_skipped_and_named(live: Live) -> No
     assert play.code != 0, play.output
     said = words(play.output)
     assert f"{stuck}: skipped, cannot write {FILE}: Device or resource busy" in said, play.output
-    assert "1 node(s) were skipped, listed above. All others have their levels." in said, play.output
+    assert "1 node(s) were skipped, listed above. All other nodes have the requested levels." in said, play.output
     assert effective(live, [RAFT], others) == alike(others, {RAFT: "DEBUG"})
     assert effective(live, [RAFT], [stuck]) == {stuck: {RAFT: "INFO"}}
     assert log_levels().code == 0

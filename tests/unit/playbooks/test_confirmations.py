@@ -40,9 +40,7 @@ def test_none_counts_in_the_inventory_and_each_is_named(run):
     code, said = run(EXAMPLE, CONFIRMATIONS, left=LEFT)
     assert code == 0, said
     assert f"counts: {' '.join(' '.join(str(known.unset) for known in CONFIRMATIONS.values()).split())}" in said
-    assert [
-        name for name in CONFIRMATIONS if f"{name} is set in the inventory, where it does not count" not in said
-    ] == []
+    assert [name for name in CONFIRMATIONS if f"{name} is set in the inventory, where it is ignored" not in said] == []
 
 
 def test_the_command_line_and_a_playbook_count_even_beside_the_inventory(run):
@@ -66,7 +64,7 @@ def test_with_two_clusters_one_must_be_named_or_chosen(run):
 @pytest.mark.parametrize("tags", [("--tags", "monitoring"), ("--skip-tags", "kafka"), ("--tags", "untagged")])
 def test_tags_that_leave_out_what_was_asked_for_are_refused(run, tags):
     code, said = run(EXAMPLE, [], "-e", "kafka_remove=broker-1", *tags)
-    assert (code, "kafka_remove: the tags of this run leave out the tag kafka" in said) == (2, True), said
+    assert (code, "kafka_remove: this run skips the tag kafka" in said) == (2, True), said
 
 
 @pytest.mark.parametrize(

@@ -37,7 +37,7 @@ def test_with_all_hosts_down_there_is_a_report_and_a_bundle(validate, tmp_path):
     done = validate(EXAMPLE, "-e", f"kafka_doctor_file={file} kafka_doctor_bundle={bundle}", playbook=DOCTOR)
     [problem] = json.loads(file.read_text(encoding="utf-8"))["problems"]
     assert (done.code, problem["what"], len(problem["hosts"])) == (2, "the host cannot be read", 6)
-    assert "the quorum of orders: no node could be asked" in done.output
+    assert "the quorum of orders: no node could be queried" in done.output
     with tarfile.open(bundle) as archive:
         assert [Path(name).name for name in archive.getnames()] == ["findings.txt", "findings.json", "incomplete.txt"]
 

@@ -91,7 +91,7 @@ def test_a_host_that_was_never_set_up_keeps_no_temporary_level(validate: Any) ->
     done = validate(EXAMPLE, *arguments, playbook=path("log_levels.yml"))
     assert (done.code, done.connected) == (2, False), done.output
     assert "Unexpected" not in done.output
-    assert "1 node(s) were skipped, listed above. All others have their levels." in done.output
+    assert "1 node(s) were skipped, listed above. All other nodes have the requested levels." in done.output
 
 
 def test_hosts_that_were_never_set_up_are_skipped_step_by_step(validate: Any) -> None:
@@ -103,7 +103,7 @@ def test_hosts_that_were_never_set_up_are_skipped_step_by_step(validate: Any) ->
     # In the inventory's order: one, a quarter, the rest.
     assert [re.findall(r"\[([a-z]+-\d)\]", step)[0] for step in steps[:2]] == NODES[:2], done.output
     assert "Unexpected" not in done.output
-    assert f"{len(NODES)} node(s) were skipped, listed above. All others have their levels." in done.output
+    assert f"{len(NODES)} node(s) were skipped, listed above. All other nodes have the requested levels." in done.output
     if not Path("/etc/kafka").exists():
         why = "skipped, /etc/kafka/log4j2.yaml does not exist; run site.yml to set up this host"
         assert [name for name in NODES if f"{name}: {why}" not in done.output] == [], done.output

@@ -322,7 +322,10 @@ def test_kafka_is_started_again_if_the_upgrade_before_a_reboot_fails(replay):
     failure = Record("apt", ["*"], {"failed": True, "msg": "no mirror answers"})
     run = replay("playbooks/reboot.yml", "--limit", "broker-1", "-e", "kafka_reboot_upgrade=true", changes=[failure])
     assert (run.code, run.hosts_told("Rollback | Restart Kafka with them")) == (2, ["broker-1"]), run.output
-    assert "broker-1 was not rebooted (details above). Kafka had been stopped for it, and is serving again." in run.said
+    assert (
+        "broker-1 was not rebooted (details above). Kafka had been stopped for the reboot, and is serving again."
+        in run.said
+    )
 
 
 def test_a_reboot_continues_with_the_hosts_that_are_left(replay):

@@ -133,4 +133,4 @@ def test_site_monitors_an_external_cluster_without_contacting_it(replay, tmp_pat
 def test_users_need_tls(replay, tmp_path):
     run = replay(write_readme_play(tmp_path, "kafka_users"))
     assert (run.code, run.orders(), run.locked) == (0, [], [])
-    assert run.said.count("orders: has no TLS, and so no users; nothing was changed.") == 1
+    assert run.said.count("orders: has no TLS, so it has no users; nothing was changed.") == 1

@@ -247,7 +247,10 @@ def test_validate_names_all_bad_input_at_once(host: Host, tmp_path: Path) -> Non
         (EXISTING + JOB.replace("MORE", f"basic_auth: {SECRET}"), "cannot unmarshal"),
         (f"prometheus_remote_write: [{{url: 'https://kafka:{SECRET}/x@a'}}]", "not a valid URL"),
         # promtool accepts it, but Prometheus would not start.
-        ("prometheus_remote_write: [{url: 'https://a', tls_config: {ca_file: /none/ca.pem}}]", "refers to /none/ca.pem"),
+        (
+            "prometheus_remote_write: [{url: 'https://a', tls_config: {ca_file: /none/ca.pem}}]",
+            "refers to /none/ca.pem",
+        ),
     ],
 )
 def test_what_the_host_rejects_changes_no_file(host: Host, variables: str, said: str) -> None:

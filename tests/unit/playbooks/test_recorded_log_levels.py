@@ -18,7 +18,7 @@ RAFT, MANAGER = "org.apache.kafka.raft", "kafka.server.ReplicaManager"
 BROKERS = ("--limit", "kafka_brokers")
 NOBODY_HAS_IT = "no node of this run has this logger, and a temporary level cannot create it. Similar loggers"
 MISSING = {"kafka.sever": ["kafka.server"], "RequestChannel": ["kafka.network.RequestChannel$"]}
-SKIPPED = "1 node(s) were skipped, listed above. All others have their levels."
+SKIPPED = "1 node(s) were skipped, listed above. All other nodes have the requested levels."
 RAISED = {"changed": True, "changes": [{"logger": RAFT, "live": "INFO", "declared": "DEBUG", "temporary": False}]}
 
 

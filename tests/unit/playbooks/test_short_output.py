@@ -133,8 +133,8 @@ def test_a_long_wait_names_the_node_of_the_whole_roll(play):
 @pytest.mark.parametrize(
     ("playbook", "last"),
     [
-        ("users", "orders: has no TLS, and so no users; nothing was changed."),
-        ("certificates", "No certificate of a running node was due, so none was renewed."),
+        ("users", "orders: has no TLS, so it has no users; nothing was changed."),
+        ("certificates", "No certificate of a running node was due for renewal, so none was renewed."),
     ],
 )
 def test_a_playbook_with_nothing_to_do_says_so_last(replay, playbook, last):

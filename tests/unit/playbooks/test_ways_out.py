@@ -137,4 +137,4 @@ def test_a_task_for_a_cluster_outside_the_limit_is_refused(replay, tmp_path):
     more, changes = add_cluster(tmp_path)
     run = start(replay, "finalize -e kafka_finalize=orders:4.3 --limit staging-*", *more, changes=changes, twins=TWINS)
     assert (run.code, run.calls) == (2, []), run.output
-    assert "--limit leaves out its cluster" in run.said
+    assert "--limit excludes its cluster" in run.said
