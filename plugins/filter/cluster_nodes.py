@@ -11,7 +11,7 @@ version_added: 0.1.0
 extends_documentation_fragment: [kraftops.kafka.audience.public]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
-  - Returns the option C(nodes) of M(kraftops.kafka.kafka_cluster_info) and M(kraftops.kafka.kafka_restart_gate).
+  - Returns the value for the option C(nodes) of M(kraftops.kafka.kafka_cluster_info) and M(kraftops.kafka.kafka_restart_gate).
 positional: cluster
 options:
   _input: {description: The fact C(kafka_model)., type: dict, required: true}
@@ -32,7 +32,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: C(name), C(node_id), C(broker) and C(controller) (its listeners, empty for none) and C(available) of each node.
+  description: Each node's C(name), C(node_id), C(available), and its listeners C(broker) and C(controller). A missing listener is empty.
   type: list
   elements: dict
 """

@@ -66,7 +66,7 @@ from ..module_utils._recovery.partitions import Election, plan_election
 def read_view(model: Model, cluster: str, results: RunResults) -> Known:
     """Return what a broker of the cluster has said about its offline partitions."""
     answers = [results[host].offline for host in model.clusters[cluster].brokers if host in results]
-    answer: dict[str, Any] = next((found for found in answers if "reason" in found), {"reason": "none was asked"})
+    answer: dict[str, Any] = next((found for found in answers if "reason" in found), {"reason": "no broker was asked"})
     return parse_known(answer, model.nodes_of(cluster))
 
 
@@ -84,7 +84,7 @@ def advise_rest(model: Model, cluster: str, results: RunResults, planned: list[N
     removed = {host for host, found in results.items() if found.read_part("report", "report", "manifest", "removed")}
     brokers = [node for node in model.brokers_of(cluster) if node.name not in removed]
     stopped = [node.name for node in brokers if node.node_id not in known.unfenced]
-    start = NextStep(f"Start {', '.join(stopped)}, or take it out of the cluster with remove.yml", START)
+    start = NextStep(f"Start {', '.join(stopped)}, or use remove.yml to take stopped brokers out of the cluster", START)
     blank = [node.name for node in brokers if node.name in results and results[node.name].replicas.get("is_blank")]
     # Without an answer, the cluster's id is unknown, and every directory looks blank.
     blank = [] if known.partitions is None else blank
@@ -93,7 +93,7 @@ def advise_rest(model: Model, cluster: str, results: RunResults, planned: list[N
 
 
 def find_brokers(model: Model, clusters: list[str], names: list[str]) -> tuple[str, list[int], list[str]]:
-    """Return the cluster and the ids of the named brokers, and the problems with the names. A broker in no inventory goes by its id."""
+    """Return the cluster, the ids of the named brokers, and problems with the names. A broker outside the inventory is named by its id."""
     hosts = [model.nodes[name] for name in names if name in model.nodes and model.nodes[name].is_broker]
     ids = [int(name) for name in names if name.isdecimal() and name not in model.nodes]
     unknown = [name for name in names if name not in {node.name for node in hosts} and not name.isdecimal()]
@@ -103,7 +103,7 @@ def find_brokers(model: Model, clusters: list[str], names: list[str]) -> tuple[s
     meant = sorted({node.cluster for node in hosts}) or clusters
     if len(meant) > 1 and not problems:
         problems.append(
-            f"{WITHOUT} = {', '.join(names)}: fits {' and '.join(meant)}. Name brokers of one cluster, or use --limit."
+            f"{WITHOUT} = {', '.join(names)}: matches {' and '.join(meant)}. Name brokers of one cluster, or use --limit."
         )
     return next(iter(meant), ""), [*(node.node_id for node in hosts), *ids], problems
 

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Filter: an address and a port as one text."""
+"""Filter: join an address and a port."""
 
 from __future__ import annotations
 
@@ -15,16 +15,16 @@ description:
 positional: port
 options:
   _input:
-    description: A name or an IP address without brackets; empty for every address of the host.
+    description: A name or an IP address without brackets. An empty string means all addresses of the host.
     type: str
     required: true
   port:
-    description: The port. Without one (V(0) or none) the result is empty.
+    description: The port. If it is V(0) or none, the result is an empty string.
     type: int
     required: true
   local:
     description:
-      - Return the address to reach a program bound to this address from its own host, which is the loopback address if it is bound to
+      - Return the address at which a program can be reached from its own host. This is the loopback address if the program is bound to
         all addresses.
     type: bool
     default: false
@@ -50,7 +50,7 @@ from ..module_utils._base.untag import untag_value
 
 
 def endpoint(address: Any, port: Any, local: bool = False) -> str:
-    """Return address and port as one text."""
+    """Return the address and the port as one string."""
     number = int(untag_value(port) or 0)
     if not number:
         return ""

@@ -19,7 +19,7 @@ version_added: 0.1.0
 extends_documentation_fragment: [kraftops.kafka.audience.public]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
-  - Runs all checks on all hosts and clusters, and reports findings shared by several hosts once.
+  - Runs all checks on all hosts and clusters, and reports a finding only once if several hosts share it.
   - Does not fail on an invalid inventory; the problems are in the result.
 positional: hostvars, defaults
 options:
@@ -37,11 +37,11 @@ options:
   play_variables:
     description:
       - The names that P(kraftops.kafka.play_variables#lookup) returns.
-      - Those of this collection are problems, because only the variables of the hosts are read.
+      - Any variable of this collection among them is reported as a problem, because only host variables are read.
     type: list
     elements: str
     default: []
-  defaults: {description: Deprecated; the filter knows the defaults of all roles. Values that replace them., type: dict}
+  defaults: {description: Deprecated. Values that override the role defaults. The filter reads those defaults itself., type: dict}
 """
 
 EXAMPLES = r"""
@@ -53,10 +53,10 @@ EXAMPLES = r"""
 RETURN = r"""
 _value:
   description:
-    - A dict of C(model), with references in place of secret properties; C(problems), C(warnings) and C(answers) for each cluster, and
-      all of them as C(lines) for people; C(log_levels), the options for a change of log levels.
-    - C(findings), the lines without the answers.
-    - C(defaults) of all roles, for tasks that need a variable of another role.
+    - C(model) is the model, with references in place of secret properties. C(log_levels) has the options for a change of log levels.
+    - C(problems) and C(warnings) are the findings. C(answers) has sentences for each cluster, such as which failures it survives.
+    - C(lines) has the findings and the answers as readable text, and C(findings) has the same lines without the answers.
+    - C(defaults) has the defaults of all roles, for tasks that need a variable of another role.
   type: dict
 """
 

@@ -17,7 +17,7 @@ extends_documentation_fragment: [kraftops.kafka.audience.public]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Java reads exactly the given keys and values from the result, whatever characters they contain.
-  - The lines are sorted by key, and ASCII only.
+  - The lines are sorted by key, and contain only ASCII characters.
 options:
   _input:
     description: Keys and values, all of them strings.

@@ -17,7 +17,7 @@ version_added: 0.1.0
 extends_documentation_fragment: [kraftops.kafka.audience.public]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
-  - Checks replication factor and min ISR against the number of brokers, and the placement of quorum and replicas over racks.
+  - Checks the replication factor and min ISR against the number of brokers, and how controllers and replicas are spread over racks.
   - With C(kafka_placement_policy=warn), findings about racks are only warnings.
 options:
   _input:
@@ -35,7 +35,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: A dict C(answers) with a list of sentences for each cluster, and C(problems) and C(warnings).
+  description: A dict with C(problems), C(warnings) and C(answers). C(answers) has a list of sentences for each cluster.
   type: dict
 """
 

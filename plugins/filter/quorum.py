@@ -16,8 +16,8 @@ version_added: 0.1.0
 extends_documentation_fragment: [kraftops.kafka.audience.public]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
-  - Refuses even numbers, and odd numbers that are not in C(kafka_quorum_sizes).
-  - Only warns if the cluster has combined nodes, and its dedicated controllers alone are a valid number.
+  - Reports a problem if the number of controllers is even, or is not listed in C(kafka_quorum_sizes).
+  - Reports only a warning if the cluster has combined nodes and the number of its dedicated controllers is valid.
 options:
   _input:
     description: The fact C(kafka_model), or the C(model) that the filter P(kraftops.kafka.inventory_check#filter) returns.
@@ -34,7 +34,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: A dict C(clusters) with C(voters), C(majority) and C(tolerated) of each cluster, and C(problems) and C(warnings).
+  description: A dict with C(problems), C(warnings) and C(clusters). Each cluster has C(voters), C(majority) and C(tolerated).
   type: dict
 """
 

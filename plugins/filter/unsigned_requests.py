@@ -46,8 +46,8 @@ def unsigned_requests(hosts: Any, hostvars: Any) -> dict[str, Any]:
         return {"lines": [], "needed": False}
     needed = not all(answer["usable"] for answer in waiting)
     folders = ", ".join(sorted({str(Path(answer["file"]).parent) for answer in waiting}))
-    verb = "waits" if len(waiting) == 1 else "wait"
-    then = "run again" if needed else "run again; until then, the present certificates stay"
+    verb = "is waiting" if len(waiting) == 1 else "are waiting"
+    then = "run again" if needed else "run again; until then, the current certificates remain in use"
     return {
         "lines": [
             f"{count_things(len(waiting), 'certificate request')} {verb} for a signature in {folders}: "

@@ -30,11 +30,11 @@ with contextlib.suppress(ImportError):
     from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
 CERTIFICATE, KEY = "ca.crt", "ca.key"
-# Of an authority that hosts already trust, but that does not sign yet.
+# The key of a new authority that hosts already trust, but that does not sign certificates yet.
 NEXT_KEY = "next.key"
 # The authority lives ten times as long as the certificates that it signs.
 LIFETIMES = 10
-# Clocks of other hosts may be behind, and would not accept a certificate from their future.
+# Clocks of other hosts may be behind, and would not accept a certificate that is not yet valid by their clock.
 CLOCK_TOLERANCE = datetime.timedelta(hours=1)
 NO_USES = {
     "content_commitment": False,
@@ -53,7 +53,7 @@ def read_authority(folder: str) -> str:
         return ""
     text = read_pem(str(path))
     if text.startswith(VAULT):
-        raise ValueError("Ansible Vault has encrypted it, but it is public and clients need it")
+        raise ValueError("it is encrypted with Ansible Vault, but it is a public certificate that clients need")
     return "".join(dict.fromkeys(map(format_pem, parse_chain(text))))
 
 
@@ -69,7 +69,7 @@ def create_authority(folder: str, cluster: str, days: int) -> bool:
     key, certificate = _make_authority(cluster, days)
     parent = Path(folder).parent
     parent.mkdir(parents=True, exist_ok=True)
-    # Both files appear at once, under their name.
+    # Renaming the folder makes both files appear at once, under their final names.
     work = Path(tempfile.mkdtemp(dir=parent, prefix=f".{Path(folder).name}."))
     try:
         _write_new(work / KEY, key, 0o600)
@@ -85,7 +85,7 @@ def create_authority(folder: str, cluster: str, days: int) -> bool:
 
 
 def _make_authority(cluster: str, days: int) -> tuple[bytes, bytes]:
-    """Return the private key and the certificate of a new authority. Its name differs from that of any other one of the cluster."""
+    """Return the private key and the certificate of a new authority. Its name is unique among the cluster's authorities."""
     key = ec.generate_private_key(ec.SECP256R1())
     now = datetime.datetime.now(datetime.timezone.utc)
     name = _format_subject(cluster, f"kafka-ca {now.isoformat(timespec='seconds')}")
@@ -97,14 +97,14 @@ def _make_authority(cluster: str, days: int) -> tuple[bytes, bytes]:
 
 
 def add_authority(folder: str, cluster: str, days: int) -> None:
-    """Let hosts trust a new authority too. The present one still signs."""
+    """Add a new authority for hosts to trust. The current authority still signs certificates."""
     key, certificate = _make_authority(cluster, days)
     replace_file(str(Path(folder, NEXT_KEY)), key, 0o600)
     replace_file(str(Path(folder, CERTIFICATE)), "\n".join([*_read_all(folder), certificate.decode()]))
 
 
 def use_newest_authority(folder: str) -> None:
-    """Let the newest authority sign, which all hosts trust. The key of the previous one is no longer needed."""
+    """Switch signing to the newest authority, which all hosts trust. The previous authority's key is no longer needed."""
     *others, newest = _read_all(folder)
     replace_file(str(Path(folder, CERTIFICATE)), "\n".join([newest, *others, ""]))
     Path(folder, NEXT_KEY).replace(Path(folder, KEY))
@@ -139,7 +139,7 @@ def sign_request(
     found = (serialization.load_pem_private_key(key.encode(), None) for key in keys if is_key_of(key, authority))
     secret: Any = next(found, None)
     if secret is None:
-        raise ValueError("the key of the certificate authority does not belong to its certificate")
+        raise ValueError("the key of the certificate authority does not match its certificate")
     public = x509.load_pem_x509_csr(request.encode()).public_key()
     builder = _begin_certificate(_format_subject(*subject), signer.subject, public, days)
     uses = x509.KeyUsage(digital_signature=True, key_cert_sign=False, crl_sign=False, **NO_USES)

@@ -25,24 +25,24 @@ Faults = Iterator[tuple[str, str]]
 
 
 def check_leaf(leaf: x509.Certificate) -> Faults:
-    """Yield what is wrong with the key and the uses of a host's certificate, and what to do."""
+    """Yield what is wrong with the key and the key usages of a host's certificate, and what to do."""
     key = leaf.public_key()
     if not isinstance(key, rsa.RSAPublicKey) and not (
         isinstance(key, ec.EllipticCurvePublicKey) and key.curve.name in CURVES
     ):
-        yield "has a kind of key that Kafka cannot load", "Use an elliptic curve (P-256) or RSA"
+        yield "has a key type that Kafka cannot load", "Use an elliptic curve (P-256) or RSA key"
     elif _is_short(key):
-        yield f"has an RSA key of only {key.key_size} bits", f"Use {SHORTEST_KEY} or more"
+        yield f"has an RSA key of only {key.key_size} bits", f"Use {SHORTEST_KEY} bits or more"
     if not _is_for_both_ends(leaf):
         yield "is only for servers or only for clients", "Issue it for both (serverAuth and clientAuth)"
     uses = find_extension(leaf, x509.KeyUsage)
     if uses and not uses.digital_signature:
         yield "may not be used to sign a handshake", "Issue it with the key usage digitalSignature"
-    yield from ((why, "Issue it again without that") for why in _check_any(leaf))
+    yield from ((why, "Have the certificate reissued with this corrected") for why in _check_any(leaf))
 
 
 def check_issuers(issuers: Sequence[x509.Certificate], names: Iterable[str]) -> Faults:
-    """Yield why the CAs above a certificate, the nearest first, may not vouch for a host with these names."""
+    """Yield why the issuers of a certificate, given nearest first, are not allowed to sign for a host with these names."""
     for below, issuer in enumerate(issuers):
         for why in (*_check_issuer(issuer, below), *_check_any(issuer), *_check_names(issuer, names)):
             yield f"its CA {format_subject(issuer.subject)} {why}", OTHER_CA
@@ -54,7 +54,7 @@ def _check_issuer(issuer: x509.Certificate, below: int) -> Iterator[str]:
     if not (is_authority(issuer) or (is_root(issuer) and not constraints)) or (uses and not uses.key_cert_sign):
         yield "may not sign certificates"
     elif constraints and constraints.path_length is not None and constraints.path_length < below:
-        yield f"allows {constraints.path_length} CAs below itself, but has {below}"
+        yield f"allows {constraints.path_length} intermediate CAs below it, but the chain has {below}"
     if not _is_for_both_ends(issuer):
         yield "may sign only for servers or only for clients"
     if _is_short(issuer.public_key()):

@@ -18,7 +18,7 @@ from ..module_utils._base.next_step import AGAIN, NO_LIMIT, NO_TAGS, NextStep, j
 COLLECTION = "kraftops.kafka."
 SWITCHES = {"ask_vault_pass": "--ask-vault-pass", "ask_pass": "--ask-pass", "become_ask_pass": "--ask-become-pass"}
 LISTS = {"vault_ids": "--vault-id", "vault_password_files": "--vault-password-file"}
-# With the setting that is the option's default.
+# Each option is paired with the Ansible setting that holds its default.
 VALUES = {
     "remote_user": ("--user", "DEFAULT_REMOTE_USER"),
     "private_key_file": ("--private-key", "DEFAULT_PRIVATE_KEY_FILE"),
@@ -41,15 +41,15 @@ class Invocation:
     limit: str = ""
     check: bool = False
     cluster_limit: str = ""
-    """The limit that keeps another playbook to the clusters of this run; empty if the run has all."""
+    """The limit that restricts another playbook to the clusters of this run; empty if the run includes all clusters."""
     options: Mapping[str, Any] = field(default_factory=dict)
-    """The typed variables that match RUN_OPTION."""
+    """The variables from the command line that match RUN_OPTION."""
     tags: Sequence[str] = ()
     skip_tags: Sequence[str] = ()
 
 
 def format_program(inventories: Iterable[str]) -> str:
-    """Return the command of this run up to the playbook. Variables that were typed are left out, because they may be secrets."""
+    """Return the command of this run up to the playbook. Inline -e variables are left out, because they may be secrets."""
     words = [word for source in inventories for word in ("-i", source)]
     return shlex.join(["ansible-playbook", *words, *_list_options(context.CLIARGS)])
 
@@ -85,7 +85,7 @@ def _list_tags(step: NextStep, run: Invocation) -> Iterator[str]:
 
 
 def _format_variable(name: str, value: Any) -> str:
-    """Write a variable for Ansible, which splits the text after -e at spaces, and reads only JSON as other types than text."""
+    """Format a variable for -e. Ansible splits the argument at spaces, and treats every value as a string unless it is JSON."""
     if not isinstance(value, str) or set(value) & set("\"'\\"):
         return json.dumps({name: value})
     return f'{name}="{value}"' if " " in value else f"{name}={value}"
@@ -98,7 +98,7 @@ def format_steps(steps: Iterable[NextStep], run: Invocation, typed: Sequence[str
         commands.setdefault(format_command(step, run) if step.playbook else "", []).append(step.text)
     lines = [f"Next: {text}." for text in commands.pop("", [])]
     if typed and commands:
-        lines.append(f"This run also had -e for {', '.join(typed)}. Add that to the next command.")
+        lines.append(f"This run also set {', '.join(typed)} with -e. Add the same options to the next command.")
     for command, texts in commands.items():
         lines += [*(f"Next: {text}." for text in texts[:-1]), f"Next: {texts[-1]}:", f"  {command}"]
     return lines

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Why a role cannot run in a play of the user's own."""
+"""Explain why a role cannot run in a user's own play."""
 
 from __future__ import annotations
 
@@ -20,21 +20,21 @@ def find_refusals(variables: Mapping[str, Any], groups: list[str], playbook: str
         callers = variables.get("ansible_parent_role_names") or ()
         if variables.get(unless) or any(name.startswith(COLLECTION) for name in callers):
             return []
-        return [f"The role {role} is a part of a playbook, and does not run alone. Run {COLLECTION}{playbook}."]
+        return [f"The role {role} is part of a playbook and cannot run on its own. Run {COLLECTION}{playbook}."]
     if not set(groups) & set(variables["group_names"]):
         return [
-            f"{host}: the role {role} is for hosts of the group {' or '.join(groups)}. Add the host, or leave it out."
+            f"{host}: the role {role} is for hosts of the group {' or '.join(groups)}. Add the host to the group or drop it from the play."
         ]
     if "__kafka_model" not in variables:
-        return [f"The role {role} needs the checked inventory. {VALIDATE}"]
+        return [f"The role {role} needs a validated inventory. {VALIDATE}"]
     return [
-        f"{host}: {name} is set by the play, but other roles and hosts read it from the inventory. Set it there, or with -e."
+        f"{host}: {name} is set by the play, but other roles and hosts read it from the inventory. Set it in the inventory, or with -e."
         for name in _find_play_settings(variables)
     ]
 
 
 def _find_play_settings(variables: Mapping[str, Any]) -> Iterator[str]:
-    """Yield the variables of the model that have another value in this play: Prometheus would scrape the wrong port."""
+    """Yield the variables of the model that this play overrides. With an overridden port, Prometheus would scrape the wrong one."""
     known = {**variables["__kafka_defaults"], **variables["hostvars"].raw_get(variables["inventory_hostname"])}
     for name in sorted(variables.keys() & MODEL_VARIABLES.keys() - {"ansible_host"}):
         if name not in known or not (variables[name] is known[name] or variables[name] == known[name]):

@@ -17,7 +17,7 @@ with contextlib.suppress(ImportError):
     from cryptography.hazmat.primitives import serialization
     from cryptography.hazmat.primitives.serialization import pkcs7
 
-# Five times a bundle of all public roots.
+# Five times the size of a bundle of all public root certificates.
 LARGEST_FILE = 1 << 20
 VAULT = "$ANSIBLE_VAULT;"
 DER_SEQUENCE, JAVA_KEY_STORE = b"\x30", b"\xfe\xed\xfe\xed"
@@ -57,7 +57,7 @@ def _convert_der(data: bytes) -> str:
     with contextlib.suppress(ValueError, TypeError, UnsupportedAlgorithm):
         options = serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
         return str(serialization.load_der_private_key(data, None).private_bytes(*options).decode())
-    raise ValueError("it is binary, and neither a certificate nor a key without a pass phrase")
+    raise ValueError("it is a binary file that is neither a certificate nor an unencrypted key")
 
 
 def _format_all(certificates: list[x509.Certificate]) -> str:

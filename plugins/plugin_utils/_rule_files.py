@@ -1,9 +1,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Rule files of Prometheus from the sources in templates/rules.
+"""Generate Prometheus rule files from the sources in templates/rules.
 
-A source is a rule file with a few keys more: `thresholds` at its top; in an alert `profile`, `severity`, `since`, `dashboard`,
-`summary` and `description` instead of labels and annotations; `each: cluster | external | node` in a rule that stands for one of each in
-the inventory, so that what should be there is known also when nothing reports. `each: pause` stands for each declared pause of
+A source is a rule file with a few extra keys: `thresholds` at its top; in an alert `profile`, `severity`, `since`, `dashboard`,
+`summary` and `description` instead of labels and annotations; `each: cluster | external | node` in a rule to repeat it for each one in
+the inventory, so that Prometheus knows what to expect even if nothing reports. `each: pause` repeats a rule for each declared pause of
 consumers, and `each: severity` for each severity that policies give an alert. A file without these keys is taken as it is.
 """
 
@@ -39,7 +39,7 @@ class Source:
 
 
 def parse(sources: Mapping[str, str]) -> list[Source]:
-    """Read the sources; a file that is no YAML raises yaml.YAMLError."""
+    """Read the sources; a file that is not valid YAML raises yaml.YAMLError."""
     parsed = []
     for name, content in sorted(sources.items()):
         data = load_yaml(content) or {}
@@ -48,7 +48,7 @@ def parse(sources: Mapping[str, str]) -> list[Source]:
 
 
 def thresholds(sources: list[Source]) -> dict[str, dict[str, Any]]:
-    """Return every threshold of all sources: default, unit, says."""
+    """Return the thresholds of all sources, each with the keys `default`, `unit` and `says`."""
     return {key: entry for source in sources for key, entry in source.thresholds.items()}
 
 
@@ -72,7 +72,7 @@ def rule_files(sources: list[Source], model: Model, settings: Settings, findings
 
 
 def _scaled_group(group: Mapping[str, Any], scale: float) -> dict[str, Any]:
-    """Return a group's own keys; its interval is a duration too."""
+    """Return a group's keys other than `rules`, with its interval scaled like any other duration."""
     own = {key: value for key, value in group.items() if key != "rules"}
     return {**own, "interval": text.scale_duration(own["interval"], scale)} if "interval" in own else own
 
@@ -80,7 +80,7 @@ def _scaled_group(group: Mapping[str, Any], scale: float) -> dict[str, Any]:
 def _made(
     source: Source, rule: dict[str, Any], model: Model, settings: Settings, findings: Findings
 ) -> Iterator[dict[str, Any]]:
-    """Yield what a rule of a source becomes: none when the profile or a setting leaves it out, several for `each`."""
+    """Yield the rules that a source rule expands to: none if the profile or a setting excludes it, several for `each`."""
     if rule.get("profile", CORE) == FULL and settings.profile != FULL:
         return
     if rule.get("needs") and not settings.values.get(rule["needs"]):
@@ -90,11 +90,11 @@ def _made(
             yield _one(rule, labels, {**settings.values, **values}, settings)
     except text.UnknownNameError as name:
         where = ("", f"{source.name}: {rule.get('alert') or rule.get('record')}")
-        findings.problem(where, None, f"[[ {name} ]] is no threshold", "Declare it under `thresholds` of a rule file")
+        findings.problem(where, None, f"[[ {name} ]] is undefined", "Declare it under `thresholds` of a rule file")
 
 
 def _each(rule: Mapping[str, Any], model: Model) -> Iterator[tuple[dict[str, str], dict[str, Any]]]:
-    """Yield labels and values of each rule that a rule stands for; of nothing, once, for an ordinary rule."""
+    """Yield the labels and values of each rule that a source rule expands to. An ordinary rule yields one empty pair."""
     kind = rule.get("each", "")
     if not kind:
         yield {}, {}
@@ -133,7 +133,7 @@ def _node_labels(node: Node | ExternalNode) -> dict[str, str]:
 def _one(
     rule: Mapping[str, Any], labels: Mapping[str, str], values: Mapping[str, Any], settings: Settings
 ) -> dict[str, Any]:
-    """Return one rule as Prometheus takes it."""
+    """Return one rule in Prometheus' format."""
     fields = {key: value for key, value in rule.items() if key not in OURS}
     fields = text.change_texts(fields, lambda value: text.fill_placeholders(value, values, settings.scale))
     fields["expr"] = text.scale_expression(fields["expr"], settings.scale)

@@ -1,8 +1,8 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Certificates from another authority than the cluster's own, in a folder of the control node.
+"""Read and check certificates from an external CA, which are kept in a folder on the control node.
 
-Kafka starts with nearly every wrong certificate, and then no other node accepts it. All that can be wrong is therefore found here, before
+Kafka starts with almost any faulty certificate, and then no other node accepts it. All faults are therefore detected here, before
 a host is changed. Each finding is (file, why, what to do).
 """
 
@@ -46,9 +46,9 @@ Finding = tuple[str, str, str]
 Read = Callable[[str], str]
 """Returns the text of a file, decrypted if Ansible Vault encrypted it, or raises ValueError."""
 
-# A certificate that ends sooner would have to be replaced again at once.
+# A certificate that expires sooner would have to be replaced again at once.
 SHORTEST_TIME = datetime.timedelta(days=7)
-# What to do with a file that has the right name but for its end.
+# What to do with a file that has the right name but the wrong extension.
 PKCS12 = "Convert it: `(umask 077; openssl pkcs12 -nodes -in {name}{end} -out {name}.pem)`"
 OTHER_FORMATS = {
     ".p12": PKCS12,
@@ -88,7 +88,7 @@ def read_public(arguments: Mapping[str, Any], read: Read) -> dict[str, str]:
 
 
 def read_chain(owner: Mapping[str, Any], read: Read) -> str:
-    """Return the certificate and its issuers, in the order that Java demands and without others; empty if there is none yet."""
+    """Return the certificate and its issuers, in the order that Java requires, without unrelated ones; empty if there is none yet."""
     path = find_files(owner)[0]
     if not path.exists():
         return ""
@@ -100,7 +100,7 @@ def read_chain(owner: Mapping[str, Any], read: Read) -> str:
 
 
 def _sort_chain(given: list[x509.Certificate], trusted: list[x509.Certificate]) -> list[x509.Certificate]:
-    """Return the way from the host's certificate, which has signed none of the others, to its root."""
+    """Return the chain from the host's certificate, which has signed none of the others, to its root."""
     issuers = {item.issuer for item in given if not is_root(item)}
     leaf = min(given, key=lambda item: (is_authority(item), item.subject in issuers))
     return find_path(leaf, given, trusted)
@@ -113,7 +113,7 @@ def read_key(owner: Mapping[str, Any], read: Read) -> str:
 
 
 def store_request(owner: Mapping[str, Any], request: str) -> None:
-    """Write a request, unless an equal one is there, which a person may have sent off already. A certificate for another one is renamed."""
+    """Write a request, and rename the certificate of an older one. Keep an identical request, which may already have been submitted."""
     certificate, path = find_files(owner)
     if path.exists() and _describe_request(path.read_text(encoding="utf-8")) == _describe_request(request):
         return
@@ -124,7 +124,7 @@ def store_request(owner: Mapping[str, Any], request: str) -> None:
 
 
 def _describe_request(text: str) -> tuple[str, str, Any]:
-    """Return key, subject and extensions; the signature is another one each time."""
+    """Return key, subject and extensions; the signature differs each time."""
     request = x509.load_pem_x509_csr(text.encode())
     return format_public(request.public_key()), format_subject(request.subject), list(request.extensions)
 
@@ -132,7 +132,7 @@ def _describe_request(text: str) -> tuple[str, str, Any]:
 def inspect_certificate(owner: Mapping[str, Any], read: Read, now: datetime.datetime) -> dict[str, Any]:
     """Return the `findings` about the files of an owner, and what its next certificate has.
 
-    That is its `subject`, its public `key`, which no other may have, and the id of the `root` that it belongs to; each is empty if there is
+    That is its `subject`, its public `key`, which must be unique, and the id of the `root` that it chains to; each is empty if there is
     none yet. `authorities` are the certificates in ca.crt.
     """
     found: dict[str, Any] = {"findings": [], "key": "", "subject": "", "root": "", "authorities": []}
@@ -159,12 +159,12 @@ def inspect_certificate(owner: Mapping[str, Any], read: Read, now: datetime.date
         UnsupportedAlgorithm,
         x509.DuplicateExtension,
     ) as problem:  # parts are parsed only when they are read
-        found["findings"] = [(owner["folder"], f"has a certificate that is not valid: {problem}", "Issue it again")]
+        found["findings"] = [(owner["folder"], f"has a certificate that is not valid: {problem}", "Have it reissued")]
     return found
 
 
 def _inspect_authority(folder: Path, names: Iterable[str], read: Read, now: datetime.datetime) -> dict[str, Any]:
-    """Return the same for a certificate that the cluster's own authority will issue. One that `waits` is trusted, and does not sign yet."""
+    """Inspect the cluster's own CA, as inspect_certificate does. An authority with `waits` is trusted, but does not sign yet."""
     path = folder / CERTIFICATE
     chain = _load_trusted(folder) if path.exists() else []
     signers = find_path(chain[0], (), chain) if chain else []
@@ -186,27 +186,27 @@ def _inspect_authority(folder: Path, names: Iterable[str], read: Read, now: date
 
 
 def _check_signing_key(folder: Path, signer: x509.Certificate, is_next: bool, read: Read) -> Iterator[tuple[str, str]]:
-    """Yield that the key of the own authority is not that of the first certificate. A run that signs nothing needs no key."""
+    """Report if the key of the cluster's own CA does not match the first certificate. A run that signs nothing needs no key."""
     try:
         read(str(folder / KEY))
     except (OSError, ValueError):
         return
     if not is_next and format_public(_load_key(folder / KEY, read).public_key()) != format_public(signer.public_key()):
         yield (
-            f"begins with {format_subject(signer.subject)}, whose key is not {KEY}",
-            f"Put the certificate of {KEY} first",
+            f"begins with {format_subject(signer.subject)}, which does not match {KEY}",
+            f"Put the certificate that matches {KEY} first",
         )
 
 
 def _check_ignored(path: Path, leaf: x509.Certificate, read: Read) -> Iterator[Finding]:
-    """Yield that a newer certificate lies beside the .pem file, which would be used instead."""
+    """Report a newer .crt file that is ignored because the .pem file takes precedence."""
     other = path.with_suffix(".crt")
     if other != path and other.exists() and find_dates(_sort_chain(_load_chain(other, read), [])[0]) > find_dates(leaf):
-        yield str(other), f"is newer than {path.name}, which is the one that is used", "Remove one of them"
+        yield str(other), f"is newer than {path.name}, but is ignored in favour of that file", "Remove one of them"
 
 
 def check_access(path: Path) -> Iterator[Finding]:
-    """Yield that other users of the control node can read a private key."""
+    """Report a private key that other users of the control node can read."""
     if path.exists() and path.stat().st_mode & 0o077 and not path.read_text(errors="replace").startswith(VAULT):
         yield str(path), "other users of this machine can read this private key", f"Run `chmod 600 {path}`"
 
@@ -216,7 +216,7 @@ def _read(path: Path, read: Read) -> str:
         return read(str(path))
     except ValueError as problem:
         fix = (
-            "Give the password of Ansible Vault if it is encrypted, or use the PEM format; for PKCS#12: "
+            "Provide the vault password if the file is encrypted with Ansible Vault, or use the PEM format; for PKCS#12: "
             f"`openssl pkcs12 -nodes -in {path.name}`"
         )
         raise UnusableError(path, f"cannot be read: {problem}", fix) from problem
@@ -226,7 +226,7 @@ def _load_trusted(folder: Path) -> list[x509.Certificate]:
     path = folder / CERTIFICATE
     if path.exists() and _read(path, read_pem).startswith(VAULT):
         raise UnusableError(
-            path, "is encrypted, but it is public and clients need it", "Run `ansible-vault decrypt` on it"
+            path, "is encrypted, but it is a public certificate that clients need", "Run `ansible-vault decrypt` on it"
         )
     return list(dict.fromkeys(_load_chain(path, read_pem)))
 
@@ -250,7 +250,9 @@ def _load_chain(path: Path, read: Read) -> list[x509.Certificate]:
 
 def _load_key(path: Path, read: Read) -> Any:
     if not path.exists():
-        raise UnusableError(path, "is missing", "Put the private key there, or both into one .pem file")
+        raise UnusableError(
+            path, "is missing", "Put the private key there, or use one .pem file for key and certificate"
+        )
     decrypt = f"Decrypt it with `openssl pkey -in {path.name} -out new.key`, and encrypt the result with Ansible Vault"
     text = _read(path, read).encode()
     try:
@@ -262,14 +264,14 @@ def _load_key(path: Path, read: Read) -> Any:
 
 
 def _check_key(owner: Mapping[str, Any], path: Path, public: str, read: Read) -> Iterator[Finding]:
-    """Yield whether the certificate belongs to the private key, or in mode csr to the request."""
+    """Report a certificate that does not match the private key or, in mode csr, the request."""
     if owner["mode"] == "csr":
         if path.exists() and public != format_public(x509.load_pem_x509_csr(_read(path, read).encode()).public_key()):
-            yield str(find_files(owner)[0]), f"is not for the request in {path.name}", "Sign that request again"
+            yield str(find_files(owner)[0]), f"does not match the request in {path.name}", "Sign that request again"
         return
     yield from check_access(path)
     if format_public(_load_key(path, read).public_key()) != public:
-        yield str(path), "has the private key of another certificate", "Use the key with which this one was requested"
+        yield (str(path), "has the private key of another certificate", "Use the key that matches this certificate")
 
 
 def _check_certificate(
@@ -278,16 +280,16 @@ def _check_certificate(
     """Yield why other nodes would not accept a certificate, and what to do."""
     leaf, again = chain[0], "Delete it, run again, and sign the new request" if owner["mode"] == "csr" else "Replace it"
     if is_authority(leaf):
-        yield "has only certificates of authorities", "Add that of the host"
+        yield "contains only CA certificates", "Add the host's certificate"
         return
     yield from check_leaf(leaf)
     yield from _check_dates(leaf, now, again)
     yield from _check_root(chain[-1], trusted)
     yield from _check_signers(chain[1:], now)
     yield from check_issuers(chain[1:], _find_names(leaf))
-    # Not a root: runs with the present certificates are needed to replace it.
+    # A root that expires soon is not reported, because replacing it requires runs with the current certificates.
     for issuer in (item for item in chain[1:] if not is_root(item) and now < find_dates(item)[1]):
-        faults = _check_dates(issuer, now, "Ask for a certificate from its successor")
+        faults = _check_dates(issuer, now, "Request a certificate from the CA that replaces it")
         yield from ((f"its CA {format_subject(issuer.subject)} {why}", fix) for why, fix in faults)
     missing = find_uncovered(_find_names(leaf), owner["names"])
     if missing:
@@ -331,12 +333,12 @@ def _check_root(last: x509.Certificate, trusted: list[x509.Certificate]) -> Iter
         fix = f"Append the certificate of {name} to this file, or to {CERTIFICATE} if it is a root"
         yield f"was signed by {name}, whose certificate is neither in this file nor in {CERTIFICATE}", fix
     elif last not in trusted:
-        why = f"belongs to the root {format_subject(last.subject)}, which nodes do not trust"
-        yield why, f"Add its certificate to {CERTIFICATE}"
+        why = f"chains to the root {format_subject(last.subject)}, which nodes do not trust"
+        yield why, f"Add that root certificate to {CERTIFICATE}"
 
 
 def _find_names(certificate: x509.Certificate) -> list[str]:
-    """Return the names and addresses that a certificate covers. Peers look for an IP address only among those."""
+    """Return the names and addresses that a certificate covers. Peers match an IP address only against the IP entries."""
     names = find_extension(certificate, x509.SubjectAlternativeName)
     if names is None:
         return []

@@ -32,7 +32,7 @@ class ArtifactError(Exception):
     """A problem with an artifact that the user has to fix: the cause and, if known, the solution."""
 
     def __init__(self, why: str, fix: str = "") -> None:
-        """Keep both parts; as text they are one."""
+        """Store the cause and the solution, and join them into the message."""
         super().__init__(f"{why}. {fix}." if fix else why)
         self.why = why
         self.fix = fix
@@ -76,7 +76,7 @@ def find_entry(components: dict[str, Any], component: str, version: str) -> dict
 
 
 def fill_placeholders(entry: dict[str, Any], version: str, arch: str) -> dict[str, Any]:
-    """Fill the placeholders of an entry for one architecture; `digest` is that architecture's, or empty."""
+    """Fill the placeholders of an entry for one architecture; `digest` is empty if none is known for that architecture."""
     digests = entry.get("digests") or {}
     values = {"version": version, "arch": arch, "machine": ARCHITECTURES[arch]}
     filled: dict[str, Any] = _format({key: value for key, value in entry.items() if key != "digests"}, values)
@@ -90,7 +90,7 @@ def fill_placeholders(entry: dict[str, Any], version: str, arch: str) -> dict[st
 
 
 def find_faster(entry: dict[str, Any]) -> str:
-    """Return where to ask for the official file first, from an entry without placeholders; empty if there is no such server."""
+    """Return the URL of the file on a faster server, or an empty string if there is none. The entry's placeholders must be filled."""
     address = entry["address"] + entry["file"]
     found = (
         other + address[len(start) :] for start, other in entry.get("faster", {}).items() if address.startswith(start)
@@ -103,7 +103,7 @@ def no_digest(component: str, version: str, arch: str, entry: dict[str, Any]) ->
     known = ", ".join(sorted(entry.get("digests") or {})) or "none"
     arches = arch if _is_per_architecture(entry) else "any"
     which = "" if arches == "any" else f" for {arch} (known: {known})"
-    why = f"{component} {version}: no known digest{which}, and nothing is installed without a check"
+    why = f"{component} {version}: no known digest{which}, so the file cannot be verified and is not installed"
     published = str(_format(entry.get("published") or "", {"version": version}))
     if not published:
         return ArtifactError(why, suggest_entry(component, version, arches))
@@ -122,7 +122,7 @@ def _check(component: str, version: str, entry: dict[str, Any]) -> None:
         if key not in FIELDS:
             raise _incorrect(f"{where}: unknown field {key} in the catalogue. Known: {', '.join(FIELDS)}")
         if not isinstance(value, FIELDS[key]):
-            raise _incorrect(f"{where}: {key} in the catalogue must not be {value!r}")
+            raise _incorrect(f"{where}: {key} in the catalogue has the wrong type: {value!r}")
     for key in ("file", "kind", "key_files"):
         if not entry.get(key):
             raise _incorrect(f"{where}: the catalogue has no field {key}")

@@ -23,7 +23,7 @@ class Confirmation(NamedTuple):
     unset: Any = ""
     """The value that confirms nothing."""
     is_task: bool = False
-    """Whether it is the purpose of the run, which therefore must not skip it."""
+    """Whether the confirmed step is the purpose of the run, so that the run must not skip it."""
 
 
 CONFIRMATIONS = {
@@ -38,8 +38,8 @@ CONFIRMATIONS = {
     "kafka_confirm_data_loss": Confirmation(
         LIST, "orders:log.retention.ms", "lose messages through a property change, in a topic, or on a host's disk", []
     ),
-    "kafka_confirm_old_clients": Confirmation(NAME, "orders", "upgrade although old clients are cut off"),
-    "kafka_confirm_security": Confirmation(NAME, "orders", "open a secured cluster, or cut off clients without TLS"),
+    "kafka_confirm_old_clients": Confirmation(NAME, "orders", "upgrade even though old clients can no longer connect"),
+    "kafka_confirm_security": Confirmation(NAME, "orders", "turn security off, or cut off clients without TLS"),
     "kafka_finalize": Confirmation(TEXT, "orders:4.4", "finalize the features of a release", is_task=True),
     "kafka_foreign_overrides": Confirmation(
         CHOICE, "remove", "delete dynamic properties that were set outside the inventory", "report"
@@ -64,7 +64,7 @@ def split_items(value: Any) -> list[str]:
 
 
 def list_given(name: str, value: Any) -> list[str]:
-    """Return what a value confirms; nothing for the default."""
+    """Return the items that a value confirms. The default value confirms none."""
     known, items = CONFIRMATIONS[name], split_items(value)
     if known.form in (NAME, TEXT, CHOICE) or len(items) != 1:
         return [item for item in items if item != known.unset]
@@ -84,7 +84,7 @@ def select_confirmed(name: str, value: Any, cluster: str = "") -> Any:
 
 
 def find_left_out(name: str, value: Any, clusters: Collection[str], chosen: Collection[str]) -> list[str]:
-    """Return the items of a task that a run with the nodes of the `chosen` clusters would not do."""
+    """Return the confirmed items that a run would skip because it includes only the `chosen` clusters."""
     items = list_given(name, value) if CONFIRMATIONS[name].is_task else []
     left_out = set(clusters) - set(chosen)
     return [item for item in items if not chosen or item.partition(":")[0] in left_out]
@@ -103,6 +103,6 @@ def check_confirmed(
             example = "<cluster>" if form == SWITCH else f"<cluster>:{item}"
             other = "" if form == CHOICE else f", or use -e {name}={example}"
             yield (
-                f"{name} = {item}: names no cluster, and this run has {len(chosen)} clusters: {', '.join(chosen)}. "
+                f"{name} = {item}: does not name a cluster, but this run includes {len(chosen)} clusters: {', '.join(chosen)}. "
                 f"Choose one with --limit{other}."
             )

@@ -13,7 +13,7 @@ from .versions import SUPPORTED, is_known
 
 LEVELS = ("FATAL", "ERROR", "WARN", "INFO", "DEBUG", "TRACE")
 LOGGER = re.compile(r"[A-Za-z_][A-Za-z0-9_$-]*(\.[A-Za-z0-9_$-]+)*")
-# How log4j.properties and log4j2.properties begin the line of a logger (reload4j: log4j.rootLogger, log4j.rootCategory).
+# How a logger's line begins in log4j.properties and log4j2.properties (reload4j: log4j.rootLogger, log4j.rootCategory).
 _ROOT_IN_FILES = re.compile(r"(log4j2?\.)?root(logger|category)(\.level)?")
 _PREFIXES_IN_FILES = ("log4j.logger.", "log4j.category.", "log4j2.logger.", "logger.", "log4j.additivity.", "log4j.")
 CLUSTER_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,62}")
@@ -23,7 +23,7 @@ PROPERTY_KEY = re.compile(r"[A-Za-z0-9._-]+")
 PROPERTY_PATTERN = re.compile(r"[A-Za-z0-9_-][A-Za-z0-9._*-]*")
 SYSTEM_DIRECTORIES = re.compile(r"/(bin|boot|etc|home|lib|opt|root|sbin|srv|usr|var)?")
 EMPTIED_DIRECTORIES = re.compile(r"/(dev|proc|run|sys|tmp|var/run)(/|$)")
-# Units with ProtectHome= and PrivateTmp= see these as empty, and /var/tmp is cleaned by age; systemd.exec(5).
+# Units with ProtectHome= and PrivateTmp= see these as empty (systemd.exec(5)), and old files in /var/tmp are deleted.
 HIDDEN_DIRECTORIES = re.compile(r"/(home|root|var/tmp)(/|$)")
 LARGEST_INT = 2**31 - 1
 SMALLEST_HEAP = 128 << 20
@@ -34,7 +34,7 @@ class BadValueError(ValueError):
     """Why a value is invalid, and what to use instead; `secret`: the value must not be shown."""
 
     def __init__(self, why: str, fix: str, secret: bool = False) -> None:
-        """Keep both halves of the message."""
+        """Store the reason and the advice separately."""
         super().__init__(f"{why}. {fix}")
         self.secret = secret
         self.why = why
@@ -125,7 +125,7 @@ def parse_url(value: Any) -> str:
 
 
 def parse_urls(value: Any) -> list[str]:
-    """Return web addresses, each once."""
+    """Return web addresses without duplicates."""
     if isinstance(value, str):
         raise text_instead("list", '["http://monitor-1:9093"]')
     if not isinstance(value, list) or not all(isinstance(url, str) for url in value):
@@ -169,7 +169,7 @@ def cluster_name(value: Any) -> str:
 
 def _refuse_decimal(value: Any, what: str) -> None:
     if isinstance(value, float):
-        why = "a decimal number, which YAML may have changed: it reads 1.0 and 1.00 alike"
+        why = "a decimal number, which YAML may have changed: 1.0 and 1.00 become the same value"
         raise BadValueError(why, f"Quote the {what}")
 
 
@@ -195,7 +195,7 @@ def parse_names(value: Any) -> list[str]:
 
 
 def bind_address(value: Any) -> str:
-    """Return what a program binds its port to: an IP address or name of its host, empty for all addresses."""
+    """Return a program's bind address: an IP address or name of its host, or an empty string for all addresses."""
     return _parsed(addresses.parse_bound, parse_text(value))
 
 
@@ -286,7 +286,7 @@ def parse_security(value: Any) -> str:
     security = str(value).strip().lower()
     if security not in ("plaintext", "tls", "tls+scram"):
         fix = "Use tls+scram (clients have passwords), tls (clients have certificates) or plaintext"
-        raise BadValueError("unknown", fix)
+        raise BadValueError("not a security mode", fix)
     return security
 
 
@@ -306,8 +306,8 @@ def parse_principal(value: Any) -> str:
     try:
         return subjects.spell_name(name)
     except ValueError as bad:
-        why = "not the subject of a certificate as Kafka spells it"
-        raise BadValueError(why, f"Use what this prints: {subjects.COMMAND}") from bad
+        why = "not a certificate subject in the format that Kafka uses"
+        raise BadValueError(why, f"Use the output of this command: {subjects.COMMAND}") from bad
 
 
 def quorum_sizes(value: Any) -> list[int]:
@@ -442,7 +442,7 @@ def parse_mapping(value: Any, secret: bool = False) -> dict[str, Any]:
 
 
 def parse_listeners(value: Any) -> dict[str, dict[str, Any]]:
-    """Return the port, address and protocol of each further listener, by its name in Kafka; the address is empty for the node's own."""
+    """Return the port, address and protocol of each additional listener, by its name in Kafka. An empty address means the node's own."""
     return {_listener_name(name): _listener(name, item) for name, item in parse_mapping(value).items()}
 
 
@@ -452,8 +452,8 @@ def parse_listener_names(value: Any) -> dict[str, str]:
     names = {"CLIENT": "CLIENT", "CONTROLLER": "CONTROLLER", **found}
     # There must be exactly two roles, with different names.
     if (len(names), len({*names.values()})) != (2, 2) or not all(map(_KAFKA_LISTENER.fullmatch, found.values())):
-        fix = "Use what adopt.yml has written, such as {client: PLAINTEXT, controller: CONTROLLER}"
-        raise BadValueError("not the names of the two listeners without TLS", fix)
+        fix = "Use the value that adopt.yml wrote, such as {client: PLAINTEXT, controller: CONTROLLER}"
+        raise BadValueError("must name the two listeners without TLS", fix)
     taken = {*found.values()} & {"CLIENT_TLS", "CONTROLLER_TLS", "INTERNAL"}
     if taken:
         why = f"{', '.join(taken)} is the name of one of this collection's TLS listeners"
@@ -462,10 +462,10 @@ def parse_listener_names(value: Any) -> dict[str, str]:
 
 
 def parse_voters(value: Any) -> str:
-    """Return the voters of a static quorum, verbatim; empty for a dynamic one."""
+    """Return the voters of a static quorum verbatim, or an empty string for a dynamic quorum."""
     found = parse_text(value)
     if found and not all(_VOTER.fullmatch(voter.strip()) for voter in found.split(",")):
-        raise BadValueError("not a list of voters", "Use controller.quorum.voters of the nodes, as adopt.yml writes it")
+        raise BadValueError("not a list of voters", "Use the nodes' controller.quorum.voters, as adopt.yml writes it")
     return found
 
 

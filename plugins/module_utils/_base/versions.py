@@ -33,7 +33,7 @@ class Line:
 _OF_4_0 = {"transaction.version": 2, "group.version": 1}
 _OF_4_1 = {**_OF_4_0, "eligible.leader.replicas.version": 1}
 _OF_4_2 = {**_OF_4_1, "share.version": 1, "streams.version": 1}
-# Patches: those in packaging/catalogue.yml, including the newest of each line; a test checks this.
+# The patch versions are those in packaging/catalogue.yml, including the newest of each line; a test checks this.
 LINES = {
     (3, 9): Line("3.9-IV0", 21, (17, 23), (2,)),
     (4, 0): Line("4.0-IV3", 25, (17, 23), (1, 2), _OF_4_0),
@@ -45,7 +45,7 @@ LINES = {
 SUPPORTED = tuple(f"{major}.{minor}.{patch}" for (major, minor), line in LINES.items() for patch in line.patches)
 _VERSION = re.compile(r"(\d+)\.(\d+)\.\d+")
 
-# Versions that work but should be avoided: why, and what to use instead. They come from the user's own catalogue.
+# Versions that work but should be avoided: why, and what to use instead. Only a user's own catalogue can offer them.
 AVOID = {
     "4.0.0": ("the state change log is never removed after it rotates (KAFKA-19576)", "Use 4.0.2 or a later version"),
     "4.2.0": ("rolling upgrades with transactional producers can fail (KAFKA-20322)", "Use 4.2.2 or a later version"),
@@ -53,7 +53,7 @@ AVOID = {
 
 
 def is_known(version: str) -> bool:
-    """Return whether a version belongs to a supported minor version, offered or not."""
+    """Return whether a version belongs to a supported minor version, even if the catalogue does not list it."""
     found = _VERSION.fullmatch(version)
     return found is not None and (int(found[1]), int(found[2])) in LINES
 
@@ -67,7 +67,7 @@ def minor_of(version: str) -> tuple[int, int]:
 
 
 def to_stay_on(found: str) -> str:
-    """Return the version to declare for nodes that run `found`: the same, else the newest of its line; empty for an unknown line."""
+    """Return the version to declare for nodes on `found`: `found` if supported, else the newest of its line; empty for an unknown line."""
     offered = [version for version in SUPPORTED if minor_of(version) == minor_of(found)]
     return found if found in offered else max(offered, key=_numbers) if is_known(found) else ""
 
@@ -78,15 +78,15 @@ def find_barrier(running: str, wanted: str, level: int) -> str:
     `level` is the finalized metadata.version of their cluster, 0 if unknown.
     """
     if not is_known(running):
-        return f"not a supported version to start from. Upgrade manually to one of {', '.join(SUPPORTED)} first"
+        return f"upgrades from the running version are not supported. Upgrade manually to one of {', '.join(SUPPORTED)} first"
     if wanted in AVOID:
         why, fix = AVOID[wanted]
         return f"{why}. {fix}"
     line = LINES[minor_of(wanted)]
     if level > line.metadata_level:
-        return f"{METADATA} {level} is finalized, and this version reads at most {line.metadata_level}: there is no way back"
+        return f"{METADATA} {level} is finalized, and this version reads at most {line.metadata_level}: a rollback is not possible"
     if 0 < level < OLDEST_FOR_4 and minor_of(wanted) >= (4, 0):
-        return f"{METADATA} {level} is too old, this version needs {OLDEST_FOR_4} or later. Upgrade to 3.9.2 and finalize it first"
+        return f"{METADATA} {level} is too old: this version needs {OLDEST_FOR_4} or later. Upgrade to 3.9.2 and finalize it first"
     return ""
 
 
@@ -96,7 +96,7 @@ def is_newer_patch(running: str, wanted: str) -> bool:
 
 
 def describe_hop(running: str, wanted: str) -> str:
-    """Return what the step from one version to another is."""
+    """Describe a change from one version to another, such as `newer patch release`."""
     age = "newer" if _numbers(wanted) > _numbers(running) else "older"
     return f"{age} {'patch release' if minor_of(running) == minor_of(wanted) else 'release line'}"
 

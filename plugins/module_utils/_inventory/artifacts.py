@@ -28,7 +28,7 @@ IMPLEMENTATION = "kafka_exporter_implementation"
 KLAG_VERSION = "kafka_exporter_klag_version"
 KAFKA_PYTHON = LIBRARY.rpartition("-")[2]
 GRAFANA_PASSWORD = "grafana_admin_password"  # noqa: S105 - its name
-# In place of an architecture: problems that apply only to a host that was never set up.
+# Used instead of an architecture as the key for problems that apply only to a host that was never set up.
 BLANK = "blank"
 Components = dict[str, Any]
 Missing = dict[str, dict[str, list[dict[str, str]]]]
@@ -66,14 +66,14 @@ class Reader(HostReader):
         return Wanted(variable, self.get(variable), component, self.get(variable))
 
     def warn_about_grafana(self, program: Wanted, refusals: Refusals) -> None:
-        """Warn about what would keep Grafana from being set up. It is no problem, because Kafka and the other playbooks work without it."""
+        """Warn if Grafana cannot be set up. This is only a warning, because Kafka and the other playbooks work without Grafana."""
         error = refusals.find(program, self.get(SOURCE), self.get(VARIABLE))
         if error and not isinstance(error, DeclaredMissingError):
             why = f"Grafana cannot be installed: {error.why.rstrip('.')}"
-            fix = error.fix.replace('"', "'") or "Add it there, or set grafana_install: false"
+            fix = error.fix.replace('"', "'") or "Add Grafana to that source, or set grafana_install: false"
             self._findings.warning((self.host, program.variable), program.value, why, fix)
         elif not error and self.written(GRAFANA_PASSWORD) in (None, ""):
-            why, fix = "missing, so Grafana cannot be set up", "Set it, from a vault, or set grafana_install: false"
+            why, fix = "missing, so Grafana cannot be set up", "Set it from a vault, or set grafana_install: false"
             self._findings.warning((self.host, GRAFANA_PASSWORD), None, why, fix)
 
     def check(self, wanted: list[Wanted], refusals: Refusals) -> None:
@@ -88,7 +88,7 @@ class Reader(HostReader):
             elif error:
                 name_and_version = f"{program.component} {program.version}" if program.value == program.version else ""
                 why = error.why.removeprefix(name_and_version).lstrip(": ").rstrip(".")
-                fix = error.fix or f"Add it there, or point {SOURCE} to a source that has it"
+                fix = error.fix or f"Add the program to that source, or point {SOURCE} to a source that has it"
                 # Ansible escapes every double quote when it prints a line.
                 self.report(program.variable, program.value, values.BadValueError(why, fix.replace('"', "'")))
 
@@ -107,7 +107,7 @@ class Refusals:
     def __init__(
         self, components: Callable[[dict[str, Any]], Components], architectures: Sequence[str] = tuple(ARCHITECTURES)
     ) -> None:
-        """Remember how to load the catalogue, merged with the user's own, and the architectures it must cover."""
+        """Store the function that loads the catalogue with the user's additions, and the architectures that it must cover."""
         self._architectures = architectures
         self._components = components
         self._known: dict[str, Components] = {}

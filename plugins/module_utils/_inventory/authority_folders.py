@@ -18,7 +18,7 @@ CERTIFICATE = "ca.crt"
 
 
 def check_folders(model: Model, readers: Mapping[str, HostReader], findings: Findings) -> None:
-    """Report where a CA would have to be created and must not be, and files of another CA that are missing."""
+    """Report folders that are unsuitable for a new CA, and missing files from an external CA."""
     for cluster in filter(target_step, model.clusters.values()):
         where = (cluster.name, "kafka_tls_dir")
         if cluster.tls_mode == "own":
@@ -29,19 +29,19 @@ def check_folders(model: Model, readers: Mapping[str, HostReader], findings: Fin
             )
     for owner in (owner for owner in find_owners(model) if owner.mode == "files"):
         if not any(os.path.exists(os.path.join(owner.folder, f"{owner.file}.{end}")) for end in ("crt", "pem")):
-            fix = "Put <host>.crt and <host>.key there, and the same for kafka_exporter"
+            fix = "Put <host>.crt and <host>.key there, as well as kafka_exporter.crt and kafka_exporter.key"
             findings.warning((owner.file, "kafka_tls_dir"), owner.folder, "has no certificate", fix)
     if model.monitoring_tls:
         _check_new(("", "monitoring_tls_dir"), model.monitoring_tls.folder, next(iter(readers.values())), findings)
 
 
 def _check_new(where: tuple[str, str], folder: str, reader: HostReader, findings: Findings) -> None:
-    """A CI job may only check the inventory, so it gets a warning; a run is refused later."""
+    """Check the folder of a new CA. A CI job might only validate the inventory, so it gets a warning; a real run is refused later."""
     if os.path.exists(os.path.join(folder, CERTIFICATE)):
         return
     variables = {name: reader.given(name) for name in ("inventory_dir", *AWX_VARIABLES) if reader.has(name)}
     if "inventory_dir" in variables and not os.path.isabs(folder):
-        why = "missing, and the hosts come from no inventory file beside which the CA could be kept"
+        why = "missing, and the hosts do not come from an inventory file, so there is no default folder for the CA"
         findings.problem(where, None, why, f"Set {where[1]} to a folder on the control node")
     elif obstacle := find_obstacle(folder, variables):
         (findings.problem if obstacle.is_awx else findings.warning)(where, folder, obstacle.why, obstacle.fix)

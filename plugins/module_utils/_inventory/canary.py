@@ -19,19 +19,19 @@ def check_canary(model: Model, readers: Mapping[str, HostReader], findings: Find
     clusters = [cluster for cluster in model.clusters.values() if cluster.canary]
     for cluster in clusters:
         if not model.monitoring:
-            why = "the canary runs on the first host of the group monitoring, which is empty"
+            why = "the canary runs on the first host of the group monitoring, but that group is empty"
             findings.problem((cluster.name, VARIABLE), True, why, "Add a host to that group, or remove the variable")
         for host in cluster.brokers:
             users, topics = readers[host].given("kafka_users"), readers[host].given("kafka_topics")
             if isinstance(users, Mapping) and USER in users:
-                why = f"{USER} is the canary's user, whose password the collection creates"
-                findings.problem((host, "kafka_users"), None, why, "Remove it here")
+                why = f"{USER} is the canary's user, and the collection generates its password"
+                findings.problem((host, "kafka_users"), None, why, "Remove that user from kafka_users")
             if isinstance(topics, list) and any(
                 isinstance(item, Mapping) and item.get("name") == TOPIC for item in topics
             ):
-                why = f"{TOPIC} is the canary's topic, whose partitions follow the brokers"
-                findings.problem((host, "kafka_topics"), None, why, "Remove it here")
+                why = f"{TOPIC} is the canary's topic, and the collection adjusts its partitions to match the brokers"
+                findings.problem((host, "kafka_topics"), None, why, "Remove that topic from kafka_topics")
     for host in (host for host in readers if host not in model.nodes and not clusters):
         if readers[host].has(VARIABLE) and readers[host].get(VARIABLE):
             why = "has an effect only on the hosts of a cluster in the group kafka"
-            findings.warning((host, VARIABLE), True, why, "Set it there")
+            findings.warning((host, VARIABLE), True, why, "Set it for those hosts")

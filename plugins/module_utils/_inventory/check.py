@@ -101,14 +101,14 @@ def inventory_check(
 
 def _refuse_size(hosts: int) -> dict[str, Any]:
     findings = Findings()
-    why = f"kafka and monitoring have {hosts} hosts, but at most {_limits.HOSTS} are supported"
+    why = f"the groups kafka and monitoring have {hosts} hosts, but at most {_limits.HOSTS} are supported"
     findings.problem(("", "groups"), None, why, "Give each cluster its own inventory")
     found = findings.plain()
     return {**found, "model": {}, "log_levels": {}, "answers": {}, "lines": _lines(found["problems"], [], {})}
 
 
 def _check_properties(model: Model) -> Findings:
-    """Check how the properties of each node fit together and to those of the other nodes."""
+    """Check that the properties of each node are consistent with each other and with those of the other nodes."""
     findings = Findings()
     for cluster in model.clusters.values():
         share_properties(model, cluster, findings)
@@ -144,7 +144,7 @@ def _warn_numeric_secrets(reader: HostReader, findings: Findings) -> None:
 
 
 def _lines(problems: list[dict[str, str]], warnings: list[dict[str, str]], notes: dict[str, list[str]]) -> list[str]:
-    """Return problems first; add what a cluster survives only when there are none."""
+    """Return the problems and the warnings. Describe which failures each cluster survives only if there are no problems."""
     lines = []
     if problems:
         lines += [_count(len(problems), "problem"), *(format_finding(problem) for problem in problems)]

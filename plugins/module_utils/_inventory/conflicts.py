@@ -13,7 +13,7 @@ from .._model.model import UNKNOWN_ID, Model, Node
 from .._model.service import Service
 
 Claim = tuple[str, int]
-# Managed by the role kafka. Kafka takes every folder in a data directory for a partition, and would not start.
+# The role kafka manages these. Kafka treats every folder in a data directory as a partition, and would not start.
 PROGRAMS = "/opt/kafka"
 OWN_DIRECTORIES = (
     "/etc/kafka",
@@ -61,11 +61,11 @@ def _loopback(nodes: list[Node], findings: Findings) -> None:
 
 
 def _listeners(brokers: list[Node], findings: Findings) -> None:
-    """Report a broker without a listener that others have: clients there would not see its partitions."""
+    """Report a broker that lacks a listener that other brokers have: clients on that listener would not see its partitions."""
     every = dict.fromkeys(name for broker in brokers for name in broker.listeners)
     for broker in brokers:
         for name in every.keys() - broker.listeners.keys():
-            why = f"{name.lower()} is missing, but other brokers have it: clients that use it would not see this one"
+            why = f"{name.lower()} is missing, but other brokers have it: clients on that listener would not see this broker"
             findings.problem(
                 (broker.name, "kafka_listeners"), None, why, "Give every broker of the cluster the same listeners"
             )
@@ -76,21 +76,21 @@ def _advertised(model: Model, findings: Findings) -> None:
     owner: dict[tuple[str, int], str] = {}
     for node in model.nodes.values():
         if node.listeners and not target_step(model.clusters[node.cluster]):
-            why = "not opened with kafka_security: plaintext, because these listeners always have TLS"
-            findings.warning((node.name, "kafka_listeners"), None, why, "Secure the cluster, or remove it")
+            why = "has no effect with kafka_security: plaintext, because these listeners always use TLS"
+            findings.warning((node.name, "kafka_listeners"), None, why, "Secure the cluster, or remove the variable")
         for name in node.listeners:
             endpoint = find_advertised(node, name)
             first = owner.setdefault((normalize_host(endpoint.host), endpoint.port), f"{name.lower()} of {node.name}")
-            # Ports of the host itself are compared with all its others.
+            # A port that is bound on the host itself is checked elsewhere, against the host's other ports.
             is_bound = (endpoint.host, endpoint.port) == (node.address, node.listeners[name]["port"])
             if first != f"{name.lower()} of {node.name}" and not is_bound:
-                why = f"already advertised by {first}, but clients must reach each broker by itself"
+                why = f"already advertised by {first}, but clients must be able to reach each broker individually"
                 fix = "Give each broker its own address or, behind one load balancer, its own advertised_port"
                 findings.problem((node.name, f"kafka_listeners[{name.lower()}]"), str(endpoint), why, fix)
 
 
 def _claims(services: list[Service]) -> list[Claim]:
-    """Return the variables and ports that are open on a host. Of existing services, only the scraped ports are known."""
+    """Return the variables and ports that are open on a host. For existing services, only the scraped ports are known."""
     return [claim for service in services if service.installed or service.scraped for claim in service.ports.items()]
 
 

@@ -17,7 +17,7 @@ from .value_parsers import Parse
 VARIABLE = "kafka_consumer_policies"
 EXAMPLE = '[{"group": "nightly-.*", "max_pause": "26h"}]'
 EFFECTS = ("max_pause", "severity", "ignore")
-# Such as orders-*, which matches "orders" and "orders--", but not "orders-eu".
+# A shell pattern such as orders-*. As a regular expression, it matches "orders" and "orders--", but not "orders-eu".
 _GLOB = re.compile(r"[\w.-]*[\w-]\*")
 
 
@@ -37,9 +37,9 @@ def _parse_pause(value: Any) -> int:
     try:
         seconds = read_seconds(values.parse_text(value))
     except ValueError:
-        raise values.BadValueError("not a duration", "Use one with a unit, such as 90m, 26h or 8d") from None
+        raise values.BadValueError("not a duration", "Use a number with a unit, such as 90m, 26h or 8d") from None
     if seconds < USUAL_PAUSE:
-        raise values.BadValueError("shorter than the 15 minutes that every group may pause", "Remove it, or raise it")
+        raise values.BadValueError("below 15 minutes, the pause that every group is allowed", "Remove it, or raise it")
     return seconds
 
 
@@ -76,9 +76,9 @@ def _parse_policy(value: Any) -> dict[str, Any]:
     if "group" not in found and "topic" not in found:
         raise values.BadValueError("names neither a group nor a topic", 'Add one; group: ".*" means all groups')
     if not any(key in found for key in EFFECTS):
-        raise values.BadValueError("declares nothing", f"Add one of {', '.join(EFFECTS)}")
+        raise values.BadValueError("the policy has no effect", f"Add one of {', '.join(EFFECTS)}")
     if found.get("ignore") and ("max_pause" in found or "severity" in found):
-        raise values.BadValueError("an ignored group has no pause and no severity", "Remove them, or remove ignore")
+        raise values.BadValueError("max_pause and severity do not apply with ignore", "Remove them, or remove ignore")
     return found
 
 

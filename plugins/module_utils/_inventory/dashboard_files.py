@@ -23,18 +23,18 @@ def match_folder(folder: str) -> str:
 
 
 def read_matches(patterns: Iterable[str]) -> tuple[dict[str, str], list[Finding]]:
-    """Return the text of each file that matches, by its path, and the patterns and files that give none."""
+    """Return the text of each file that matches, by its path, and findings for the patterns and files that cannot be used."""
     paths: dict[str, str] = {}
     findings = []
     for pattern in patterns:
         expanded = os.path.expanduser(pattern)
-        # A relative one would depend on where the playbook is, and the collection's playbooks are not beside the inventory.
+        # A relative path would depend on the playbook's location, and the collection's playbooks are not next to the inventory.
         if not os.path.isabs(expanded):
-            findings.append(Finding(pattern, "a relative path", f"Use an absolute one, such as {EXAMPLE}"))
+            findings.append(Finding(pattern, "a relative path", f"Use an absolute path, such as {EXAMPLE}"))
             continue
         matches = sorted(path for path in glob.glob(expanded, recursive=True) if not os.path.isdir(path))
         if not matches:
-            fix = "Add /*.json to the folder" if os.path.isdir(expanded) else "Correct the pattern, or remove it"
+            fix = "Append /*.json to the path" if os.path.isdir(expanded) else "Correct the pattern, or remove it"
             findings.append(Finding(pattern, "matches no file on the control node", fix))
         for path in matches:
             paths.setdefault(os.path.realpath(path), path)
@@ -43,7 +43,7 @@ def read_matches(patterns: Iterable[str]) -> tuple[dict[str, str], list[Finding]
         try:
             texts[path] = Path(path).read_bytes().decode("utf-8-sig")
         except OSError as error:
-            findings.append(Finding(path, f"cannot be read: {error.strerror}", "Correct that, or narrow the pattern"))
+            findings.append(Finding(path, f"cannot be read: {error.strerror}", "Fix the file, or narrow the pattern"))
         except UnicodeDecodeError:
             findings.append(
                 Finding(path, "not a dashboard, because it is not UTF-8", "Save it as UTF-8, or narrow the pattern")

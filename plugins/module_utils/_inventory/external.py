@@ -19,7 +19,7 @@ PREFIX, PORT, PASSWORD = "kafka_external_", "kafka_exporter_port", "kafka_extern
 CONNECTION = ("protocol", "mechanism", "user", "ca_file", "certificate_file")
 Readers = Mapping[str, HostReader]
 Agree = Callable[[str, list[ExternalNode]], Any]
-"""The value of a variable that some nodes must share."""
+"""A function that returns the value of a variable that must be the same on the given nodes."""
 
 
 def read_node(reader: HostReader) -> ExternalNode:
@@ -42,7 +42,7 @@ def read_node(reader: HostReader) -> ExternalNode:
 def read_clusters(
     nodes: Mapping[str, ExternalNode], readers: Readers, monitors: list[str], agree: Agree
 ) -> dict[str, ExternalCluster]:
-    """Return the clusters by name. One whose hosts set no port for its lag exporter uses that of the monitoring host."""
+    """Return the clusters by name. If a cluster's hosts set no port for its lag exporter, the monitoring host's value is used."""
     clusters = {}
     for name in sorted({node.cluster for node in nodes.values()}):
         inside = [node for node in nodes.values() if node.cluster == name]
@@ -63,16 +63,16 @@ def read_clusters(
 
 
 def check_clusters(model: Model, readers: Readers, findings: Findings) -> None:
-    """Report what would make alerts wrong, or keep the lag exporter out."""
+    """Report settings that would make alerts wrong, or keep the lag exporter from connecting."""
     for name, cluster in model.external_clusters.items():
         hosts = list_hosts(cluster.nodes)
         if name and name in model.clusters:
             why = "also the name of a cluster in the group kafka"
-            fix = f"Rename one, or keep all hosts of the cluster either in kafka or in {EXTERNAL}"
+            fix = f"Rename one of the clusters, or keep all hosts of the cluster either in kafka or in {EXTERNAL}"
             findings.problem((hosts, "kafka_cluster_name"), name, why, fix)
         elif name and all(model.external_nodes[host].roles for host in cluster.nodes):
             for role in (role for role in ("broker", "controller") if not getattr(cluster, f"{role}s")):
-                fix = "List every node of the cluster; one with ZooKeeper is not supported"
+                fix = "List every node of the cluster; clusters that use ZooKeeper are not supported"
                 findings.problem((hosts, f"{PREFIX}roles"), None, f"cluster {name} has no {role}", fix)
         if cluster.brokers:
             _check_connection(cluster, readers[cluster.brokers[0]], findings)
@@ -88,7 +88,7 @@ def _check_connection(cluster: ExternalCluster, reader: HostReader, findings: Fi
         is_given = value is not None and value != ""
         if has_login and variable in login and not is_given and variable not in reader.refused:
             why = f"missing, but the lag exporter must log in with {cluster.protocol}"
-            findings.problem((reader.host, variable), None, why, "Set it for the cluster, the password from a vault")
+            findings.problem((reader.host, variable), None, why, "Set it for the cluster; keep the password in a vault")
         elif is_given and not (has_login if variable in login else has_tls):
-            fix = f"Set {PREFIX}protocol to that of the listener, or remove the variable"
+            fix = f"Set {PREFIX}protocol to the listener's protocol, or remove the variable"
             findings.problem((reader.host, variable), None, f"not used with {cluster.protocol}", fix)

@@ -14,7 +14,7 @@ EXAMPLE = "Use a network such as 10.20.0.0/16, or an IP address"
 
 
 def parse_network(value: Any) -> str:
-    """Return a network in its usual spelling. Refuse one with host bits set, which may be a typo that opens the port too widely."""
+    """Return a network in its canonical form. Refuse one with host bits set, which may be a typo that opens the port too widely."""
     try:
         network = ip_network(value.strip() if isinstance(value, str) and "%" not in value else "", strict=False)
     except ValueError as problem:
@@ -22,9 +22,9 @@ def parse_network(value: Any) -> str:
     try:
         ip_network(value.strip())
     except ValueError as problem:
-        raise BadValueError("an address inside a network", f"Use {network}, or the address alone") from problem
+        raise BadValueError("a network with host bits set", f"Use {network}, or the address alone") from problem
     if network.is_loopback:
-        raise BadValueError("the host itself, which no firewall keeps out", "Leave it out")
+        raise BadValueError("a loopback address, which the firewall does not block", "Remove it")
     return str(network)
 
 

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Check the dashboards and data sources that the inventory adds to Grafana, and say what its settings switch off."""
+"""Check the dashboards and data sources that the inventory adds to Grafana, and warn about checks that its settings disable."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ USER, PASSWORD = "grafana_prometheus_user", "grafana_prometheus_password"
 def check_grafana(
     model: Model, readers: Mapping[str, HostReader], refused: Collection[tuple[str, str]], findings: Findings
 ) -> None:
-    """Report additions that Grafana cannot use, or that collide with ours."""
+    """Report additions that Grafana cannot use, or that conflict with the collection's own."""
     for host, node in model.monitoring_nodes.items():
         check = _HostCheck(readers[host], refused, findings)
         check.check_sources()
@@ -50,8 +50,8 @@ class _HostCheck:
         for label, (why, fix) in data_sources.find_faults(entries):
             self._findings.problem((self._host, f"{SOURCES}[{label}]"), None, why, fix)
         for entry in filter(data_sources.has_expansion, entries):
-            why = "Grafana gets every $ as it is written, so it expands no variable or file, and $$ stays $$"
-            fix = "Write the value itself, from a vault or a lookup, and a single $ for a dollar sign"
+            why = "every $ reaches Grafana as a literal character, so variables and files are not expanded, and $$ stays $$"
+            fix = "Set the actual value, from a vault or a lookup, and write a single $ for a dollar sign"
             self._findings.warning((self._host, f"{SOURCES}[{entry.get('name')}]"), None, why, fix)
 
     def check_dashboards(self, has_alertmanager: bool) -> None:
@@ -62,7 +62,7 @@ class _HostCheck:
         self._report(CONTENT, unread)
         self._check_folder(added, replacing)
         if content:
-            why = "these dashboards replace all of the collection's, except for the runbooks"
+            why = "these dashboards replace all of the collection's dashboards, except for the runbooks"
             fix = f"To add them instead, set {FILES}: ['{os.path.join(content, '*.json')}']"
             self._findings.warning((self._host, CONTENT), content, why, fix)
         if not added and not replacing:
@@ -76,23 +76,23 @@ class _HostCheck:
             self._findings.warning((self._host, f"{CONTENT}[{path}]"), None, why, fix)
 
     def _report(self, name: str, problems: list[Finding]) -> None:
-        # Not as the value, which would lose the end of a long path.
+        # The path goes into the variable's name, because a long value would be truncated.
         for path, why, fix in problems:
             self._findings.problem((self._host, f"{name}[{path}]"), None, why, fix)
 
     def _check_folder(self, added: Collection[str], replacing: Collection[str]) -> None:
-        """Report a grafana_dashboards_dir that is meant as in grafana.grafana, where it is the source on the control node."""
+        """Report a grafana_dashboards_dir that names a source folder on the control node, as it does in grafana.grafana."""
         folder = self._reader.given(FOLDER)
         if not folder or not isinstance(folder, str):
             return
         paths = set(glob.glob(match_folder(folder)))
         names = {os.path.basename(path) for path in paths}
-        # The control node may be the monitoring host, and then has what an earlier run has written there.
+        # The control node may be the monitoring host, in which case the folder contains the files from an earlier run.
         written = {"kafka-overview.json", runbook_dashboard.FILE, *map(os.path.basename, replacing)}
         is_source = {os.path.realpath(path) for path in paths} & {os.path.realpath(path) for path in added}
         if is_source or (names and not names & written) or not os.path.isabs(folder):
-            why = "this looks like a folder with your dashboards, but it is the one on the host in which the role deletes other *.json"
-            fix = f"Remove {FOLDER}, and name your dashboards in {FILES}"
+            why = "looks like your dashboards' source, but sets the destination on the host, where the role deletes other *.json files"
+            fix = f"Remove {FOLDER}, and list your dashboards in {FILES}"
             is_reported = (self._host, FOLDER) in self._refused
             (self._findings.warning if is_reported else self._findings.problem)((self._host, FOLDER), folder, why, fix)
 
@@ -106,13 +106,11 @@ class _HostCheck:
 
     def check_settings(self) -> None:
         if obstacle := find_login_obstacle(self._get("grafana_settings", {})):
-            why = (
-                f"with {obstacle}, no run checks the administrator's password, or whether Grafana can query Prometheus"
-            )
+            why = f"with {obstacle}, runs cannot check the administrator's password, or whether Grafana can query Prometheus"
             fix = f"After a change, test the data source {data_sources.PROMETHEUS.name} in Grafana"
             self._findings.warning((self._host, "grafana_settings"), None, why, fix)
 
 
 def _drop_encrypted(texts: Mapping[str, str]) -> dict[str, str]:
-    """Leave out files in a vault. Only the role can open them, and it checks them before it writes."""
+    """Leave out files that Ansible Vault encrypted. Only the role can decrypt them, and it checks them before it writes them."""
     return {path: text for path, text in texts.items() if not text.startswith(VAULT)}

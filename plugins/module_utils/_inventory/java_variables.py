@@ -28,10 +28,10 @@ _OWNED_OPTIONS = tuple(
             "the collection sets the directory of Kafka's own logs",
             "Set kafka_app_log_dir instead",
         ),
-        (r"-cp$|-classpath$|--class-path", "has no effect: the collection sets the class path after it", "Remove it"),
+        (r"-cp$|-classpath$|--class-path", "has no effect: the collection overrides the class path", "Remove it"),
     )
 )
-# KAFKA_OPTS holds all of them in one string.
+# Detects a value that was copied from KAFKA_OPTS, which holds all options in one string.
 _NEXT_OPTION = re.compile(r"\s-(D|X|-|javaagent:)")
 _COLLECTOR = re.compile(r"-XX:\+Use\w+GC")
 # Options whose value is the next word (java --help).
@@ -56,7 +56,7 @@ def _not_an_option(option: str, before: str) -> values.BadValueError | None:
         return values.BadValueError("several options in one element", "Use a separate element for each")
     if option.startswith("-") or _TAKES_A_VALUE.fullmatch(before):
         return None
-    return values.BadValueError("not an option: Java would take it for the program to run", "Start it with a hyphen")
+    return values.BadValueError("not an option: Java would treat it as the class to run", "Start it with a hyphen")
 
 
 def parse_options_without_collector(value: Any) -> list[str]:
@@ -70,17 +70,17 @@ def parse_options_without_collector(value: Any) -> list[str]:
 
 
 def parse_agent(value: Any) -> str:
-    """Return a JMX agent option for the JVM; empty for the collection's own."""
+    """Return a JMX agent option for the JVM; an empty string selects the collection's own agent."""
     found = values.parse_text(value)
     if found and not found.startswith("-javaagent:"):
         raise values.BadValueError(
-            "not an option: Java would take it for the program to run", "Use -javaagent:/path/agent.jar=options"
+            "not an option: Java would treat it as the class to run", "Use -javaagent:/path/agent.jar=options"
         )
     return found
 
 
 def parse_home(value: Any) -> str:
-    """Return the directory of a Java installation; empty for the system's."""
+    """Return the directory of a Java installation; an empty string selects the system's Java."""
     found = str(value).strip().rstrip("/")
     if found in ("", "/usr"):
         return found

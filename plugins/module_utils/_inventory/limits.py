@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""How large an inventory may be. Beyond that, a run would take too long to be of use, so it is refused before it is read."""
+"""The size limits of an inventory. A larger inventory is rejected before it is read, because a run would take too long."""
 
 from __future__ import annotations
 
@@ -16,4 +16,4 @@ def check_size(name: str, value: Any) -> None:
     """Raise BadValueError if a variable has too many entries."""
     if name in ENTRIES and isinstance(value, (list, dict)) and len(value) > ENTRIES[name]:
         why = f"has {len(value)} entries, but at most {ENTRIES[name]} are supported"
-        raise BadValueError(why, "Manage the others in another way: what is not declared is left unchanged")
+        raise BadValueError(why, "Manage the rest outside the inventory: undeclared entries are left unchanged")

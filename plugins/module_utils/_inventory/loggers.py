@@ -72,7 +72,7 @@ def _with_parents(name: str) -> list[str]:
 
 
 def logger_exists(logger: str, line: tuple[int, int]) -> bool:
-    """Return whether Kafka has a logger of this name or below it; those of inner classes belong to their outer class."""
+    """Return whether Kafka has a logger with this name or prefix. The logger of an inner class counts as its outer class."""
     return logger == ROOT or logger.partition("$")[0] in names_of(line)
 
 
@@ -114,9 +114,9 @@ def warn_unknown(
             wanted = [name for name in VARIABLES if logger in readers[node.name].get(name)] or [OVERRIDE]
             right = suggest_loggers(logger, line)
             fix = (
-                f"Did you mean {' or '.join(right)}? Keep it only for a plug-in"
+                f"Did you mean {' or '.join(right)}? Keep this entry only if a plug-in has that logger"
                 if right
-                else "Keep it only for a plug-in"
+                else "Keep this entry only if a plug-in has that logger"
             )
             why = f"Kafka {version} has no logger with this name or prefix, so the level has no effect"
             findings.warning((node.name, f"{wanted[-1]}[{logger}]"), None, why, fix)

@@ -45,14 +45,14 @@ def check_jmx_proxy(reader: HostReader, findings: Findings) -> None:
         why = f"the proxy needs the certificate that {SWITCH} creates"
         findings.problem((reader.host, JMX_PROXY), True, why, f"Set {SWITCH}: true for all hosts")
     elif not is_loopback(address := reader.get(AGENT_ADDRESS)):
-        why = "Kafka's metrics are still served without TLS too"
+        why = "Kafka's metrics can still be read without TLS at this address"
         findings.warning(
-            (reader.host, AGENT_ADDRESS), address, why, "Set it to 127.0.0.1; that takes a rolling restart"
+            (reader.host, AGENT_ADDRESS), address, why, "Set it to 127.0.0.1; this requires a rolling restart"
         )
 
 
 def _check_arguments(reader: HostReader, findings: Findings) -> None:
-    """Report a web configuration of the user's own: a program accepts only one."""
+    """Report a --web.config.file that the user passes, because a program accepts that option only once."""
     for name in ARGUMENTS:
         given = reader.given(name)
         for argument in given if isinstance(given, list) else ():
@@ -62,5 +62,5 @@ def _check_arguments(reader: HostReader, findings: Findings) -> None:
 
 
 def _find_folder(reader: HostReader) -> str:
-    """Return the folder of the certificate authority, beside those of the clusters; no cluster's name begins with an underscore."""
+    """Return the folder of the CA, next to the clusters' CA folders. No cluster's name begins with an underscore."""
     return f"{reader.given('inventory_dir') or '.'}/.kafka_tls/_monitoring"

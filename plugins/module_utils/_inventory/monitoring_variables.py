@@ -68,10 +68,10 @@ def parse_timings(value: Any) -> dict[str, Any]:
     for severity, inside in found.items():
         if severity not in (*SEVERITIES, WATCHDOG) or not isinstance(inside, dict):
             known = ", ".join((*SEVERITIES, WATCHDOG))
-            raise values.BadValueError(f"{severity} must be a severity ({known}) with a mapping of times", fix)
+            raise values.BadValueError(f"{severity} must be a severity ({known}) with a mapping of timings", fix)
         for name, time in inside.items():
             if name not in ("group_wait", "group_interval", "repeat_interval"):
-                raise values.BadValueError(f"{severity}: Alertmanager has no time named {name}", fix)
+                raise values.BadValueError(f"{severity}: Alertmanager has no timing setting named {name}", fix)
             if (
                 not time
                 or not _PROMETHEUS_DURATION.fullmatch(str(time))
@@ -95,12 +95,12 @@ def parse_pattern(value: Any) -> str:
     found = values.parse_text(value)
     fault = find_fault(found)
     if fault:
-        raise values.BadValueError(fault, "Use one such as ^orders, or .* for everything")
+        raise values.BadValueError(fault, "Use a regular expression such as ^orders, or .* for everything")
     return found
 
 
 def folder_with(names: str) -> Parse:
-    """Return a parser of a folder on the control node that must contain such files; empty for the collection's own.
+    """Return a parser of a folder on the control node that must contain files matching `names`; empty selects the collection's own.
 
     A role finds nothing in a folder that does not exist, and would remove what it installed before.
     """
@@ -111,7 +111,7 @@ def folder_with(names: str) -> Parse:
             raise values.BadValueError("a relative path", "Use an absolute path on the control node")
         if found and not glob.glob(os.path.join(glob.escape(found), names)):
             raise values.BadValueError(
-                f"this folder on the control node has no {names}", "Use a folder that contains them"
+                f"this folder on the control node has no {names}", "Use a folder that contains such files"
             )
         return found
 

@@ -31,7 +31,7 @@ def check_placement(model: Model, refused: Container[tuple[str, str]] = ()) -> F
         without = [node.name for node in nodes if not node.rack]
         if len(without) == len(nodes):
             why = "no host has a rack, so the placement cannot be checked"
-            findings.warning((cluster.name, "kafka_rack"), None, why, "Set kafka_rack on every host, or accept it")
+            findings.warning((cluster.name, "kafka_rack"), None, why, "Set it on every host, or ignore this warning")
         elif without:
             why = f"missing on {list_hosts(without)}, but set on other hosts of the cluster"
             report((cluster.name, "kafka_rack"), None, why, "Set it on every host of the cluster, or on none")
@@ -57,7 +57,7 @@ def worst_share(racks: dict[str, int], factor: int) -> int:
 
 
 def _similar_racks(cluster: Cluster, nodes: list[Node], report: Report) -> None:
-    """Report racks that are probably the same: Kafka treats a and A, or 1 and 01, as two and spreads replicas over both."""
+    """Report racks that are probably the same: Kafka treats a and A, or 1 and 01, as two racks and spreads replicas over both."""
     spelt: dict[str, dict[str, str]] = {}
     for node in nodes:
         if node.rack:
@@ -90,7 +90,7 @@ def _replication(cluster: Cluster, findings: Findings) -> None:
         lower = "kafka_replication_factor and kafka_min_insync_replicas"
         findings.problem(where, factor, why, f"Add brokers, or lower {lower} for this cluster")
     if factor == min_isr == 1 and brokers == 1:
-        why = "only 1 replica: losing the broker loses the data"
+        why = "only 1 replica: if the broker is lost, so is the data"
         findings.warning(where, factor, why, "Use 3 brokers for anything but testing")
     elif min_isr >= factor:
         why = f"not less than kafka_replication_factor ({factor}), so one restart stops acks=all writes"
@@ -111,8 +111,8 @@ def _controller_racks(cluster: Cluster, controllers: list[Node], report: Report)
     for rack, held in racks_of(controllers).items():
         if voters >= 3 and held > allowed:
             inside = list_hosts(node.name for node in controllers if node.rack == rack)
-            why = f"holds {held} of {voters} controllers ({inside}); losing it loses the majority"
-            fix = f"Put at most {allowed} in one rack"
+            why = f"holds {held} of {voters} controllers ({inside}); if this rack fails, the quorum loses its majority"
+            fix = f"Put at most {allowed} of the controllers in one rack"
             report((cluster.name, "kafka_rack"), rack, why, fix)
 
 
@@ -125,11 +125,11 @@ def _broker_racks(cluster: Cluster, brokers: list[Node], findings: Findings) -> 
     left = factor - worst_share(racks, factor)
     if len(brokers) >= factor > min_isr > left:
         spread = "1 rack" if len(racks) == 1 else f"{len(racks)} racks"
-        why = f"brokers in {spread}: losing one can leave {left} of {factor} replicas, but acks=all needs {min_isr}"
+        why = f"brokers in {spread}: losing a rack can leave {left} of {factor} replicas, but acks=all needs {min_isr}"
         report((cluster.name, "kafka_rack"), None, why, "Spread the brokers over more racks")
     largest, smallest = max(racks.values()), min(racks.values())
     counts = ", ".join(f"{rack}: {held}" for rack, held in racks.items())
-    why = f"uneven number of brokers per rack ({counts}); those in smaller racks hold more replicas each"
+    why = f"uneven number of brokers per rack ({counts}); brokers in the smaller racks hold more replicas each"
     fix = "Use the same number of brokers in each rack"
     if largest > REFUSE_LOPSIDED * smallest:
         report((cluster.name, "kafka_rack"), None, why, fix)

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Check that mapping rules leave nodes, tools and declared clients the names that their rights are given to."""
+"""Check that mapping rules do not change the names under which nodes, tools and declared clients have their permissions."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from .._config.listeners import CLIENT_TLS, CONTROLLER_TLS, INTERNAL, find_proto
 from .._config.security import find_super_users
 from .._model.model import Cluster, Node
 
-FOR_CLIENTS = f"Set it only for a listener of clients, such as listener.name.{CLIENT_TLS.lower()}.{RULES}"
+FOR_CLIENTS = f"Set the rules only for a client listener, as in listener.name.{CLIENT_TLS.lower()}.{RULES}"
 
 
 def check_own_names(cluster: Cluster, node: Node, findings: Findings) -> None:
-    """Report rules that a node cannot load, or that would take the rights of nodes, tools or the lag exporter."""
+    """Report rules that a node cannot load, or that would take permissions away from nodes, tools or the lag exporter."""
     own = {_find_key(node, listener) for listener in ((INTERNAL,) if node.is_broker else ()) + (CONTROLLER_TLS,)}
     for key, rules in node.properties.items():
         if key.endswith(RULES):
@@ -25,7 +25,7 @@ def check_own_names(cluster: Cluster, node: Node, findings: Findings) -> None:
                 map_subject(rules, "")
                 why, fix = next(_find_losses(cluster, node, rules), "") if key in own else "", FOR_CLIENTS
             except ValueError as problem:
-                # Java may understand more, and what clients are called harms no node.
+                # Java may accept rules that cannot be checked here, and the names of clients do not affect the nodes.
                 is_harmless = key not in own and "cannot be checked" in str(problem)
                 why, fix = "" if is_harmless else str(problem), f"Use RULE:pattern/name/ or DEFAULT. {FOR_CLIENTS}"
             if why:
@@ -45,7 +45,7 @@ def _find_losses(cluster: Cluster, node: Node, rules: str) -> Iterator[str]:
 
 
 def find_renamed(cluster: Cluster, broker: Node, subjects: Sequence[str]) -> dict[str, str]:
-    """Return the subjects that keep their name on no listener for clients, with the one that they get."""
+    """Return the subjects that every client listener maps to another name, each with that name."""
     protocols = find_protocols(cluster, broker)
     keys = [_find_key(broker, name) for name in (CLIENT_TLS, *broker.listeners) if protocols[name] == "SSL"]
     if not keys or not all(key in broker.properties for key in keys):

@@ -36,7 +36,7 @@ def check_prometheus(
             findings.problem((host, fault.variable), fault.value, fault.why, fault.fix)
         if reader.given(CONTENT) and CONTENT not in reader.refused:
             why = "replaces all of the collection's alerts and recording rules, which its dashboards need"
-            fix = f"To add rules beside them, use {RULE_FILES} or {RULES} instead"
+            fix = f"To keep them and add your own rules, use {RULE_FILES} or {RULES} instead"
             findings.warning((host, CONTENT), reader.given(CONTENT), why, fix)
         if node.prometheus_install:
             _check_arguments(reader, "prometheus", findings)
@@ -76,6 +76,6 @@ def _check_arguments(reader: HostReader, program: str, findings: Findings) -> No
     if reader.given(variable) and find_option(arguments, EXTERNAL_URL) is not None:
         findings.problem((reader.host, name), EXTERNAL_URL, f"already set by {variable}", "Remove one of them")
     if (prefix := find_option(arguments, ROUTE_PREFIX) or "").strip("/"):
-        why = "moves all addresses below that path, but scrapes, alerts, data sources and ready checks use /"
+        why = "moves all endpoints under that path, but scrapes, alerts, data sources and readiness checks use /"
         fix = f"Remove it, put the path into {variable}, and let the proxy strip the path"
         findings.problem((reader.host, name), f"{ROUTE_PREFIX}={prefix}", why, fix)

@@ -28,7 +28,7 @@ def check_quorum(model: Model) -> tuple[dict[str, dict[str, int]], Findings]:
 
 
 def _check_static(model: Model, cluster: Cluster, findings: Findings) -> None:
-    """Report controllers that are not those of a static quorum: the nodes would not find them there."""
+    """Report controllers that do not match the voters of a static quorum, because the nodes would not find them."""
     if not cluster.quorum_voters:
         return
     pairs = (voter.partition("@") for voter in cluster.quorum_voters.split(","))
@@ -49,8 +49,8 @@ def _check(cluster: Cluster, voters: int, findings: Findings) -> None:
         why = f"{voters} controllers, but a static quorum cannot replace its combined nodes with dedicated controllers"
         findings.problem(where, None, why, "From Kafka 4.1 on, make the quorum dynamic first (docs/kafka_upgrade.md)")
     elif is_between_steps(cluster):
-        why = f"{voters} controllers are allowed only on the way from combined nodes to dedicated controllers"
-        fix = f"After site.yml has added them, take {list_hosts(find_combined(cluster))} out of kafka_controllers, and run it again"
+        why = f"{voters} controllers are allowed only while migrating from combined nodes to dedicated controllers"
+        fix = f"Run site.yml to add the new ones, remove {list_hosts(find_combined(cluster))} from kafka_controllers, and run it again"
         findings.warning(where, None, why, f"{fix} (docs/kafka_upgrade.md)")
     elif voters % 2 == 0:
         why = f"{voters} controllers tolerate no more losses than {voters - 1}"
@@ -60,5 +60,5 @@ def _check(cluster: Cluster, voters: int, findings: Findings) -> None:
         why = f"{count}, but kafka_quorum_sizes allows {wanted}"
         findings.problem(where, None, why, f"Use {wanted} controllers, or add {voters} to kafka_quorum_sizes")
     elif voters == 1:
-        why = "only 1 controller: losing it loses the cluster's metadata"
+        why = "only 1 controller: if it is lost, so is the cluster's metadata"
         findings.warning(where, None, why, "Use 3 controllers for anything but testing")

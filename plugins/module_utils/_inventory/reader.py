@@ -41,7 +41,7 @@ UNSET: Mapping[str, Any] = {
     "kafka_node_id": -1,
     "kafka_rack": None,
 }
-# Roles take the parsed values of these from the model, without surrounding whitespace. All others reach a program verbatim.
+# Roles read these variables from the model, where they have no surrounding whitespace. All other variables reach a program verbatim.
 IN_MODEL = {name for name in MODEL_VARIABLES if name.startswith(("ansible_", "kafka_"))} - {"kafka_exporter_port"}
 # Texts in which a trailing line break is harmless.
 LINES = ("log_shipper_ca",)
@@ -60,7 +60,7 @@ class HostReader:
         findings: Findings,
         shared: Optional[SharedValues] = None,
     ) -> None:
-        """Remember where to look and where to report."""
+        """Store the host's variables, the defaults and the collector for findings."""
         self.shared = shared or SharedValues()
         self.host = host
         self.refused: set[str] = set()
@@ -138,7 +138,7 @@ class HostReader:
     def disagree(self, name: str, controllers: str, brokers: str) -> None:
         """Add a problem for a combined node whose two roles have different values."""
         displayed = HIDDEN if self._findings.is_hidden(self.host, name) else brokers
-        why = f"combined node, but the value for brokers is {displayed}"
+        why = f"this is a combined node, but the value for brokers is {displayed}"
         self.report(
             name, controllers, values.BadValueError(why, "Use the same value for both roles, or set it for the host")
         )
@@ -231,7 +231,7 @@ class HostReader:
     def _warn_cut_secrets(self, name: str, value: Any) -> None:
         raw = getattr(self._own, "_vars", {})
         for place in self.shared.remember(("comments", name), value, lambda _value: find_cut_secrets(name, raw)):
-            why = "Ansible takes the part between {# and #} for a comment, and removes it from the secret"
+            why = "Ansible treats the part between {# and #} as a comment, and removes it from the secret"
             self._findings.warning((self.host, place), None, why, USE_UNSAFE)
 
 
@@ -247,7 +247,7 @@ def _find_fault(name: str, parse: Callable[[Any], Any], value: Any) -> Optional[
 
 
 def _check_commas(name: str, value: Any, place: str = "") -> None:
-    """Reject a secret that YAML has cut at a comma: in {password: a,b}, b is a key without a value, which messages would show."""
+    """Reject a secret that YAML has split at a comma: in {password: a,b}, b is a key without a value, which messages would show."""
     if isinstance(value, list):
         for item in value:
             _check_commas(name, item, place)
@@ -255,13 +255,15 @@ def _check_commas(name: str, value: Any, place: str = "") -> None:
         for (before, secret), (key, item) in zip(value.items(), list(value.items())[1:]):
             may_be_empty = key in USER_KEYS or (name not in PROPERTY_VARIABLES and SETTING.fullmatch(str(key)))
             if item is None and secret is not None and SECRET_NAME.search(str(before)) and not may_be_empty:
-                why = f"{place}{before} is followed by a key without a value, so YAML may have cut it at a comma"
-                raise values.BadValueError(why, "Quote it")
+                why = (
+                    f"{place}{before} is followed by a key without a value, so YAML may have split the text at a comma"
+                )
+                raise values.BadValueError(why, "Quote the value")
         for key, item in value.items():
             before, colon, _rest = str(key).partition(":")
             if item is None and colon and SECRET_NAME.search(before):
                 raise values.BadValueError(
-                    f"{place}{before} has no blank after its colon", "Add one, and quote the value"
+                    f"{place}{before} has no space after its colon", "Add a space, and quote the value"
                 )
             _check_commas(name, item, f"{place}{key}: ")
 

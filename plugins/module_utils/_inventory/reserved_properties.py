@@ -34,9 +34,7 @@ from .._config.property_types import (
 from .._config.update_mode import LISTENER_LIVE
 from .property_hints import other_owner, other_spelling
 
-_LISTENERS = (
-    "Set kafka_address and the ports (kafka_tls_port, kafka_controller_tls_port) instead, and kafka_listeners for more"
-)
+_LISTENERS = "Set kafka_address and the ports (kafka_tls_port, kafka_controller_tls_port) instead; add listeners with kafka_listeners"
 _SECURITY = "Set kafka_security instead"
 _REPLICATION = "Set kafka_replication_factor instead"
 _MIN_ISR = "Set kafka_min_insync_replicas instead"
@@ -89,11 +87,11 @@ REMOVED_IN_4_0 = {
     "controlled.shutdown.retry.backoff.ms": "Remove it",
     "delegation.token.master.key": "Use delegation.token.secret.key",
     "offsets.commit.required.acks": "Remove it",
-    "auto.include.jmx.reporter": "Remove it, and add the JmxReporter to metric.reporters if you set that",
+    "auto.include.jmx.reporter": "Remove it, and add the JmxReporter to metric.reporters if you set that property",
     "leader.imbalance.per.broker.percentage": "Remove it",
     "eligible.leader.replicas.enable": "Remove it: it is a cluster feature now",
 }
-# Kafka does not start with less, although its ConfigDef allows it (KafkaConfig.validateValues).
+# Kafka does not start with a lower value, although its ConfigDef allows it (KafkaConfig.validateValues).
 SMALLEST = {
     "log.cleaner.threads": 1,
     "log.flush.interval.ms": 0,
@@ -135,7 +133,7 @@ TIERED_STORAGE = {
 # ConfigTransformer: ${provider:[path:]key}. Only a node can resolve it.
 REFERENCE = re.compile(r"\$\{[^}]*?:[^}]*?\}")
 SIMILAR = 0.8
-# Without and with TLS, brokers' listeners first.
+# The listeners without TLS and those with TLS; the brokers' listeners come first.
 LISTENERS, TLS_LISTENERS = (CLIENT, CONTROLLER), (CLIENT_TLS, INTERNAL, CONTROLLER_TLS)
 PER_LISTENER = LISTENER_LIVE | {*HARMLESS, "principal.builder.class"}
 _CONNECTIONS = re.compile(r"\s*([^,]+:\s*[0-9]+\s*(,\s*[^,]+:\s*[0-9]+\s*)*)?")
@@ -211,13 +209,14 @@ def _of_a_listener(key: str, listeners: tuple[str, ...]) -> None:
     if listener not in known:
         meant = listener.lower()
         if meant in known:
-            raise BadValueError("a listener in upper case, which Kafka ignores", f"Use listener.name.{meant}.{name}")
-        why = f"no node has a listener {listener.upper()}, so it would have no effect"
+            raise BadValueError(
+                "the listener's name is in upper case, so Kafka ignores the property",
+                f"Use listener.name.{meant}.{name}",
+            )
+        why = f"no node has a listener {listener.upper()}, so the property would have no effect"
         raise BadValueError(why, f"Use {' or '.join(f'listener.name.{other}.{name}' for other in known)}")
     if name in definitions_of(NODE) and name not in PER_LISTENER:
-        raise BadValueError(
-            "not read for a single listener: it would have no effect", f"Use {name} without the listener"
-        )
+        raise BadValueError("cannot be set per listener: it would have no effect", f"Use {name} without the listener")
 
 
 def _known_otherwise(key: str, version: str, beyond: Beyond) -> None:
@@ -247,7 +246,7 @@ def _near(name: str, version: str) -> list[str]:
 
 
 def _of_topics(name: str) -> list[str]:
-    """Return the node's name for a topic property: log.roll.ms for segment.ms, and also for log.segment.ms."""
+    """Return the broker property that corresponds to a topic property: log.roll.ms for segment.ms, and also for log.segment.ms."""
     found = newest_definition(name, TOPIC) or newest_definition(
         name[len("log.") :] if name.startswith("log.") else name, TOPIC
     )
@@ -281,7 +280,7 @@ def _beyond_the_table(definition: Definition, text: str, minor: tuple[int, int],
     if definition.name in VERSIONS_OF_3_9 and not VERSIONS_OF_3_9[definition.name].fullmatch(text):
         raise BadValueError("unknown version: Kafka would not start", "Remove it: in KRaft mode it has no effect")
     if definition.name == PROTOCOLS and "classic" not in split_list(text):
-        raise BadValueError("without classic: Kafka would not start", "Add classic to the list")
+        raise BadValueError("classic is missing: Kafka would not start", "Add classic to the list")
     if definition.name in ASSIGNORS:
         _assignors(definition, text)
     if definition.name == "max.connections.per.ip.overrides" and not _CONNECTIONS.fullmatch(text):

@@ -11,7 +11,7 @@ from .._base.values import BadValueError, parse_mapping, parse_text
 from .._host.hardening import TOOLS
 from .._host.operating_systems import PROGRAMS, SYSTEMS, find_named
 
-# Also what an rpm provides, such as a path, and a version. It must not look like an option.
+# A package name, or something that an RPM provides, such as a path; it may have a version. It must not look like an option.
 PACKAGE = re.compile(r"[A-Za-z0-9/][A-Za-z0-9/+._:~()=*-]*")
 PATH = re.compile(r"(/[A-Za-z0-9_+-][A-Za-z0-9._+-]*)+")
 
@@ -47,7 +47,9 @@ def parse_programs(value: Any) -> dict[str, str]:
     if bad := [name for name, path in paths.items() if not (isinstance(path, str) and PATH.fullmatch(path))]:
         raise BadValueError(f"{', '.join(bad)}: not an absolute path", "Use letters, digits and / . _ + -")
     if found.get("sudo_tools") == TOOLS:
-        raise BadValueError(f"sudo_tools: the tools are in {TOOLS} already", 'Use "" if the path of sudo has that')
+        raise BadValueError(
+            f"sudo_tools: the tools are in {TOOLS} already", """Use "" if sudo's PATH includes that directory"""
+        )
     return found
 
 

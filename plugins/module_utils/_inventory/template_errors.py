@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Explain why Ansible cannot read a variable, without quoting a secret.
 
-A generated password may contain {{, {% or {#. Ansible then takes it for a template, and its error quotes a part of the password.
+A generated password may contain {{, {% or {#. Ansible then treats it as a template, and its error quotes a part of the password.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from .._config.secret_values import is_secret
 from .secret_references import VARIABLES as PROPERTY_VARIABLES
 from .shared_values import ONLY_A_NAME
 
-# Variables that may have a secret in any place, although their names do not say so.
+# Variables that may contain a secret anywhere, although their names do not say so.
 SECRET_HOLDERS = (
     "alertmanager_receivers",
     "alertmanager_smtp",
@@ -31,7 +31,7 @@ SECRET_HOLDERS = (
 )
 # Braces in this variable may be templates of Prometheus.
 ALERT_RULES = "prometheus_alert_rules"
-DEFINE = "Provide what it needs, or set the value directly"
+DEFINE = "Define the variables that it uses, or set the value directly"
 CORRECT = "Fix the template, or set the value directly"
 FOR_PROMETHEUS = ". If the braces are meant for Prometheus, write !unsafe before the text: summary: !unsafe '{{ ... }}'"
 USE_UNSAFE = "If the braces belong to the secret, write !unsafe before it, as in password: !unsafe '...'"

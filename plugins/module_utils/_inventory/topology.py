@@ -116,7 +116,7 @@ def _read_policies(
 
 
 def _read_declared(readers: Readers, variables: Mapping[str, str]) -> dict[str, dict[str, Any]]:
-    """Return by host and key the values of those variables that are set; other hosts are left out."""
+    """Return the values of the variables that are set, by host and key. Hosts that set none are left out."""
     found = {
         host: {key: reader.get(name) for key, name in variables.items() if reader.has(name)}
         for host, reader in readers.items()
@@ -125,7 +125,7 @@ def _read_declared(readers: Readers, variables: Mapping[str, str]) -> dict[str, 
 
 
 def _connect(model: Model) -> Model:
-    """Return the model with the addresses of clusters that are as the inventory asks for."""
+    """Return the model with the addresses that the clusters have once their security matches the inventory."""
     targets = {name: target_step(cluster) for name, cluster in model.clusters.items()}
     steps = {name: targets[node.cluster] for name, node in model.nodes.items()}
     model = set_client_protocols(model, {name: find_client_protocol(item) for name, item in model.clusters.items()})
@@ -156,8 +156,8 @@ def _check_groups(members: dict[str, list[str]], findings: Findings) -> None:
         fix = "Add hosts to kafka_controllers and kafka_brokers, both children of kafka"
         findings.problem(("", "groups"), None, "no hosts in group kafka", fix)
     for host in (host for host in members[EXTERNAL] if host in here | below):
-        why = f"in {EXTERNAL}, whose Kafka is only monitored, and in kafka, whose Kafka the collection installs and restarts"
-        findings.problem((host, "groups"), None, why, f"Keep it in one of them; {EXTERNAL} is not a child of kafka")
+        why = f"in both {EXTERNAL}, where Kafka is only monitored, and kafka, where the collection installs and restarts Kafka"
+        findings.problem((host, "groups"), None, why, f"Keep it in only one group; {EXTERNAL} is not a child of kafka")
     for host in members["kafka"]:
         if host not in below and host not in members[EXTERNAL]:
             why = "in group kafka, but neither in kafka_controllers nor in kafka_brokers"
@@ -199,7 +199,7 @@ def _numeric_racks(readers: Readers, nodes: dict[str, Node], findings: Findings)
             hosts.setdefault(node.rack, []).append(name)
     for rack, where in hosts.items():
         why = "YAML parses it as a number: 1 and 01 become the same, and 010 becomes 8"
-        fix = "Quote racks, or start them with a letter"
+        fix = "Quote rack names, or start them with a letter"
         findings.warning((list_hosts(where), "kafka_rack"), rack, why, fix)
 
 
@@ -263,7 +263,7 @@ def _properties(reader: HostReader, roles: list[str]) -> dict[str, str]:
     for_role = {role: reader.properties(f"kafka_{role}_properties", version) for role in roles}
     _check_both(reader, for_role, "properties")
     nearer = {key: value for values in for_role.values() for key, value in values.items()}
-    # log.retention.hours of a role replaces log.retention.ms of all nodes, which Kafka would prefer.
+    # If a role sets log.retention.hours, drop the log.retention.ms that is set for all nodes, because Kafka would prefer it.
     replaced = {head_of(key) for key in nearer}
     return {key: value for key, value in merged.items() if head_of(key) not in replaced} | nearer
 
@@ -326,7 +326,7 @@ def _clusters(
 def _exporter_ports(
     clusters: dict[str, list[Node]], readers: Readers, monitors: list[str], findings: Findings
 ) -> tuple[dict[str, int], list[str]]:
-    """Return the port of each cluster's exporter, as its hosts set it or else from the monitoring host's on; and the numbered clusters."""
+    """Return each cluster's exporter port, and the clusters whose port was assigned by counting up from the monitoring host's value."""
     asked = readers[monitors[0]] if monitors else next(iter(readers.values()), None)
     base = asked.get(EXPORTER_PORT) if asked else 0
     declared = {
@@ -343,8 +343,8 @@ def _exporter_ports(
     if len(silent) < 2 or not monitors:
         return {**number_clusters(silent, base, ()), **declared}, []
     ports = number_clusters(silent, base, set(declared.values()))
-    why = f"not set for clusters {list_hosts(silent)}: each keeps the port that it has on {monitors[0]}"
-    fix = f"A new one gets the first free port from {base}. To choose the port, set it for the hosts of the cluster"
+    why = f"not set for clusters {list_hosts(silent)}: each cluster keeps its current port on {monitors[0]}"
+    fix = f"A new cluster gets the first free port from {base}. To choose a port, set this variable for the hosts of the cluster"
     findings.warning(("", EXPORTER_PORT), None, why, fix)
     return {**ports, **declared}, silent
 

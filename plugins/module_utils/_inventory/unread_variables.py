@@ -209,7 +209,7 @@ def refuse_cluster_choice(clusters: Mapping[str, str], readers: Mapping[str, Hos
     names = set(clusters.values())
     for host, cluster in clusters.items() if len(names) > 1 else ():
         if readers[host].has(CHOICE) and (chosen := str(readers[host].given(CHOICE))) != cluster:
-            why = "does not choose a cluster: the run would work on all of them"
+            why = "does not select a cluster: the run would apply to all clusters"
             findings.problem(("", CHOICE), chosen, why, "Use --limit with the group of the cluster")
             return
 

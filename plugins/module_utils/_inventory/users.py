@@ -24,7 +24,7 @@ Finding = tuple[str, str, str]
 
 
 class Declaration:
-    """Users, ACLs and quotas, checked once for all nodes that have the same."""
+    """Users, ACLs and quotas, checked once for all nodes that declare the same ones."""
 
     def __init__(self, cluster: Cluster, given: Mapping[str, Any]) -> None:
         """Find the problems and the warnings."""
@@ -53,7 +53,7 @@ def check_users(
             host, reader = node.name, readers[node.name]
             given = {name: value for name in VARIABLES if (host, name) not in refused and (value := reader.given(name))}
             if not target_step(cluster):
-                why = "has no effect with kafka_security: plaintext, where everybody may do everything"
+                why = "has no effect with kafka_security: plaintext, where every client has full access"
                 for name in list(given)[:1]:
                     findings.problem((host, name), None, why, "Set kafka_security: tls+scram, or remove it")
                 continue
@@ -88,31 +88,31 @@ def _check_agreement(brokers: Mapping[Declaration, list[str]], findings: Finding
         if any(value != values[0] for value in values):
             why = f"differs between brokers: {' / '.join(map(list_hosts, brokers.values()))}"
             findings.warning(
-                ("", name), None, f"{why}; the first one that runs decides", "Set it once for the whole cluster"
+                ("", name), None, f"{why}; the first broker in the run decides", "Set it once for the whole cluster"
             )
 
 
 def _find_ineffective(cluster: Cluster, access: Access) -> Iterator[Finding]:
-    """Yield denials and lockouts of those whom the inventory gives rights elsewhere."""
+    """Yield deny rules and absent users that conflict with permissions that the inventory grants elsewhere."""
     super_users = {f"User:{name}" for name in find_super_users(cluster)}
     for acl in sorted(acl for acl in access.acls if acl.permission == DENY and acl.principal in super_users):
-        yield ACLS, f"'{acl}' would deny nothing, because that is a super user", "Remove the ACL, or the super user"
+        yield ACLS, f"'{acl}' would have no effect, because it names a super user", "Remove the ACL or the super user"
     monitor = f"User:{cluster.monitor_principal}"
     for acl in sorted(acl for acl in access.acls if (acl.principal, acl.permission) == (monitor, DENY)):
         if (acl.operation, acl.host) == ("describe", "*") and acl.name in ("*", CLUSTER_NAME):
-            yield ACLS, f"'{acl}', but the lag exporter needs that", "Remove the ACL"
-    # By default it has the cluster's name, which is empty if that was refused.
+            yield ACLS, f"'{acl}', but the lag exporter needs that permission", "Remove the ACL"
+    # The default principal contains the cluster's name, which is empty if the name was rejected.
     needed = [{"principal": monitor, "operation": "describe", "cluster": True}] if cluster.name else []
     for problem in find_problems({}, needed):
         yield "kafka_monitor_principal", *_split_problem(problem.partition(": ")[2])[1:]
     for name in (user.name for user in access.users if user.state == ABSENT):
         if name == cluster.monitor_principal or (is_subject(name) and f"User:{name}" in super_users):
             why = f"{name}: has state: absent, but keeps its rights as a super user or as the lag exporter"
-            yield USERS, why, "Remove it here, or from kafka_super_users or kafka_monitor_principal"
+            yield USERS, why, "Remove the user from kafka_users, or from kafka_super_users or kafka_monitor_principal"
 
 
 def _find_undeclared(cluster: Cluster, access: Access) -> Iterator[Finding]:
-    """Yield which names may be typing errors, and who is not locked out completely."""
+    """Yield names that may be typos, and absent users who are not locked out completely."""
     known = {DEFAULT, "", ANONYMOUS, cluster.monitor_principal, *find_super_users(cluster)}
     known |= {user.name for user in access.users}
     named = {
@@ -122,13 +122,13 @@ def _find_undeclared(cluster: Cluster, access: Access) -> Iterator[Finding]:
     for variable, names in named.items():
         if names - known:
             why = f"names {shorten_names(sorted(names - known))}, which {USERS} does not declare"
-            yield variable, why, "Check the spelling: Kafka compares it exactly, and accepts any name"
+            yield variable, why, "Check the spelling: Kafka accepts any name, but only an exact match applies"
     denied = {acl.principal for acl in access.acls if acl.permission == DENY}
     absent = [user.name for user in access.users if user.state == ABSENT and user.has_certificate]
     left = [name for name in absent if f"User:{name}" not in denied]
     if left and any(acl.principal == "User:*" and acl.permission == ALLOW for acl in access.acls):
-        why = f"{shorten_names(left)}: has state: absent, but its certificate may still do what * may"
-        yield USERS, why, f"Add a denial to {ACLS}"
+        why = f"{shorten_names(left)}: has state: absent, but its certificate still has the permissions of *"
+        yield USERS, why, f"Add a deny rule to {ACLS}"
 
 
 def _check_listeners(cluster: Cluster, broker: Node, declaration: Declaration, findings: Findings) -> None:
@@ -137,7 +137,7 @@ def _check_listeners(cluster: Cluster, broker: Node, declaration: Declaration, f
         name = declaration.examples.get(by_subject)
         if name and not find_client_ports(cluster, broker, protocol):
             fix = f"Add one: kafka_listeners: {{partners: {{port: 9097, protocol: {protocol}}}}}"
-            findings.problem((broker.name, USERS), None, f"{name}: no listener accepts {what} of clients", fix)
+            findings.problem((broker.name, USERS), None, f"{name}: no listener accepts client {what}", fix)
     for subject, name in list(find_renamed(cluster, broker, declaration.subjects).items())[:1]:
         why = f"ssl.principal.mapping.rules turn {subject} into {name}, so its permissions and denials would not apply"
         findings.problem((broker.name, USERS), None, why, f"Use that name in {ACLS}, or change the rules")

@@ -49,7 +49,7 @@ def text_matching(pattern: re.Pattern[str], what: str, example: str) -> Parse:
     def parse(value: Any) -> str:
         found = values.parse_text(value)
         if not found or not pattern.fullmatch(found):
-            raise values.BadValueError(f"not a {what}", f"Use one such as {example}")
+            raise values.BadValueError(f"not a {what}", f"Use a value such as {example}")
         return found
 
     return parse
@@ -86,7 +86,7 @@ def parse_names(value: Any) -> list[str]:
 
 
 def parse_switch(value: Any) -> Any:
-    """Return a truth value, or the names of what it is meant for."""
+    """Return a boolean, or the names of the things that the switch applies to."""
     return value if isinstance(value, bool) else parse_names(value)
 
 
@@ -95,7 +95,7 @@ def parse_throttle(value: Any) -> int:
     rate = values.parse_text(value).removesuffix("/s")
     count = int(rate) if re.fullmatch(r"[0-9]+", rate) else values.size_in_bytes(rate, "50MB")
     if not count:
-        raise values.BadValueError("no data could move", "Use a size per second, such as 50MB")
+        raise values.BadValueError("must be above 0, or no data could move", "Use a size per second, such as 50MB")
     return count
 
 
@@ -115,6 +115,6 @@ def parse_memory(value: Any) -> str:
     found: str = text_matching(_SYSTEMD_SIZE, "systemd size", "256M")(value)
     if found.isdecimal() and int(found) < LEAST_MEMORY:
         raise values.BadValueError(
-            "a number of bytes, too small for anything to start", f"Use {found}M if you mean MiB"
+            "read as bytes, which is too little for a program to start", f"Use {found}M if you mean MiB"
         )
     return found

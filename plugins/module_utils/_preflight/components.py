@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Check a host for single components, where the preflight of a whole cluster does not run."""
+"""Check a host for individual components, in plays that do not run the preflight of a whole cluster."""
 
 from __future__ import annotations
 

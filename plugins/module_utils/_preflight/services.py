@@ -38,21 +38,21 @@ def check_ports(name: str, services: Iterable[Service], report: Report) -> list[
         if listener["port"] not in owners or is_held_by(listener, owners[listener["port"]]):
             continue
         if takeover.is_held_by(listener, report["others"]):
-            continue  # the node itself, or one that is reported elsewhere; do not advise to stop it
+            continue  # this node, or another Kafka process that is reported elsewhere; do not advise stopping it
         process = f"{listener['command'] or 'a process'} (pid {listener['pid'] or 'unknown'}, user {listener['user']})"
         why = f"is in use by {process}" + (f" of {listener['unit']}" if listener["unit"] else "")
         fix = "Stop that process, or choose another port"
         if is_cockpit(listener):
             variable = next(key for key, port in owners[COCKPIT].ports.items() if port == COCKPIT)
-            why, fix = "is Cockpit's port, and in use", f"Set {variable} to another port, or switch off cockpit.socket"
+            why, fix = "is in use by Cockpit", f"Set {variable} to another port, or disable cockpit.socket"
         elif listener["pid"] == 1:
-            fix = "Find its socket unit with systemctl list-sockets and stop that, or choose another port"
+            fix = "Find the socket unit with systemctl list-sockets and stop it, or choose another port"
         problems.append(Problem(name, "port", str(listener["port"]), why, fix))
     return problems + check_units(name, owners.values(), report)
 
 
 def is_cockpit(listener: dict[str, Any]) -> bool:
-    """Return whether Cockpit seems to listen; systemd holds its port, also while it does not run."""
+    """Return whether Cockpit seems to listen; systemd holds its port even while Cockpit is not running."""
     return bool(listener["port"] == COCKPIT and (listener["pid"] == 1 or listener["command"].startswith("cockpit")))
 
 
@@ -66,7 +66,7 @@ def check_units(name: str, services: Iterable[Service], report: Report) -> list[
     for unit, component in components.items():
         if (program := programs.get(unit)) and f"/{component}/{component}-" not in program:
             why = f"{unit} already runs {program}, which this collection has not installed"
-            fix = "Set it to false to use that one, or stop that unit to have it replaced"
+            fix = "Set it to false to use the existing program, or stop that unit so that the collection replaces it"
             problems.append(Problem(name, f"{component}_install", "true", why, fix))
     return problems
 

@@ -30,7 +30,7 @@ OPTIONAL = {
 }
 NOEXEC = {
     OPT: "the exporters and the collection's commands cannot start",
-    CACHE: "Kafka cannot load its libraries for snappy and zstd, and fails requests with such messages",
+    CACHE: "Kafka cannot load its libraries for snappy and zstd, so requests with messages in these formats fail",
     TOOLS: "Kafka's command line tools cannot start",
 }
 
@@ -49,11 +49,11 @@ def check_system(name: str, report: Report) -> list[Problem]:
     """Check that the operating system and architecture are supported."""
     if not read_system(report):
         why = f"not supported; use {supported_systems()}"
-        fix = f"If it is a relative of one of them, name that one, such as host_system_like: rhel 9 ({PAGE})"
+        fix = f"If it is compatible with one of them, name that system, as in host_system_like: rhel 9 ({PAGE})"
         return [Problem(name, "operating system", report["os"]["name"] or "unknown", why, fix)]
     if report["machine"] not in ARCHITECTURES:
-        why = f"no programs exist for this architecture; supported are {' and '.join(ARCHITECTURES)}"
-        return [Problem(name, "architecture", report["machine"], why, "Use a host with one of these")]
+        why = f"no programs are available for this architecture; the supported ones are {' and '.join(ARCHITECTURES)}"
+        return [Problem(name, "architecture", report["machine"], why, "Use a host with a supported architecture")]
     return []
 
 
@@ -77,11 +77,11 @@ def check_packages(name: str, report: Report) -> Iterator[Problem]:
     """Yield the packages that the run needs, and that the package manager cannot install."""
     answer = report.get("packages") or {}
     for package in answer.get("unknown", ()):
-        why = f"no repository of this host has it, says {answer['manager']}"
-        fix = f"Enable the repository that has it, or set host_package_names[{answer['wanted'][package]}] to its name here"
+        why = f"{answer['manager']} cannot find it in any repository of this host"
+        fix = f"Enable the repository that has it, or set host_package_names[{answer['wanted'][package]}] to its name on this system"
         yield Problem(name, "package", package, why, fix)
     if answer.get("error"):
-        why = f"{answer['manager']} cannot install this: {answer['error'].rstrip('.')}"
+        why = f"{answer['manager']} cannot install these packages: {answer['error'].rstrip('.')}"
         fix = "Repair the repositories or packages of this host, and run again"
         yield Problem(name, "packages", ", ".join(answer["wanted"]), why, fix)
 
@@ -95,7 +95,7 @@ def check_noexec(name: str, report: Report, services: Iterable[Service]) -> tupl
     for path, point in report.get("hardening", {}).get("noexec", {}).items():
         if path == OPT or runs_kafka:
             why = f"{point} is mounted noexec, so {NOEXEC[path]}"
-            finding = Problem(name, "directory", path, why, f"Remove noexec, or mount {path} on its own without it")
+            finding = Problem(name, "directory", path, why, f"Remove noexec, or mount {path} separately without noexec")
             (problems if path == OPT and starts else warnings).append(finding)
     return problems, warnings
 
@@ -112,14 +112,14 @@ def warn_untested(name: str, report: Report) -> Iterator[Problem]:
     answer = report.get("packages") or {}
     if answer.get("unasked"):
         why = f"not checked, because {answer['unasked']}"
-        yield Problem(name, "packages", ", ".join(answer["wanted"]), why, "See whether another package manager hangs")
+        yield Problem(name, "packages", ", ".join(answer["wanted"]), why, "Check for a stuck package manager process")
 
 
 def warn_hardening(name: str, report: Report) -> Iterator[Problem]:
-    """Yield the hardening that may stop services. These are only warnings, because the host may allow them in other ways."""
+    """Yield hardening settings that may block services. These are only warnings, because the host may allow the services in other ways."""
     found = report.get("hardening", {})
     if found.get("fapolicyd"):
-        why = f"runs, and none of its rules names {OPT}, so it will keep Kafka and the exporters from starting"
+        why = f"is running, and none of its rules names {OPT}, so it will keep Kafka and the exporters from starting"
         yield Problem(name, "fapolicyd", "", why, f"Add the rules in {PAGE} first")
     if found.get("fips"):
         why = "is on, and the collection is not tested with it; Java may refuse Kafka's key files, and SCRAM passwords under 32 characters"

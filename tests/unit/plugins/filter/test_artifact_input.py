@@ -71,7 +71,8 @@ def test_mirror_without_digest(inventory: Any, versions: dict[str, Any], source:
     """A mirror is not the publisher: its file is installed with the user's own digest only."""
     said = problems(inventory.set("all", kafka_artifacts=source, kafka_version="4.4.0"), versions)
     assert said == [
-        f"{SIX}: kafka_version = 4.4.0: no known digest, and nothing is installed without a check ({source}/kafka_2.13-4.4.0.tgz). "
+        f"{SIX}: kafka_version = 4.4.0: no known digest, so the file cannot be verified and is not installed "
+        f"({source}/kafka_2.13-4.4.0.tgz). "
         f"{ADD}{{kafka: {{versions: {{'4.4.0': {{digests: {{any: 'sha512:…'}}}}}}}}}}, with the digest published at "
         "https://archive.apache.org/dist/kafka/4.4.0/kafka_2.13-4.4.0.tgz.sha512."
     ]
@@ -130,7 +131,7 @@ def test_folder(inventory: Any, versions: dict[str, Any], tmp_path: Path) -> Non
     assert [one.split(": ")[1].split(" = ")[0] for one in said] == list(wanted)
     for one, file in zip(said, wanted.values()):
         assert f"expected {tmp_path}/{file}" in one
-        assert one.endswith("Add it there, or point kafka_artifacts to a source that has it.")
+        assert one.endswith("Add the program to that source, or point kafka_artifacts to a source that has it.")
     for file in wanted.values():
         (tmp_path / file).touch()
     digestless = [one for one in problems(inventory, versions) if "kafka_version" in one]
@@ -158,5 +159,5 @@ def test_what_a_folder_cannot_have(inventory: Any, versions: dict[str, Any], tmp
     said = problems(inventory, versions, kafka_artifacts=str(tmp_path))
     assert [one for one in said if "no registry" in one] == [
         f"monitor-1: kafka_exporter_version = 1.9.0: is not in {tmp_path}: it is in no registry. "
-        "Add it there, or point kafka_artifacts to a source that has it."
+        "Add the program to that source, or point kafka_artifacts to a source that has it."
     ]

@@ -58,7 +58,10 @@ def test_it_follows_the_listeners_that_the_nodes_have() -> None:
 @pytest.mark.parametrize(
     ("arguments", "text"),
     [
-        ({"of_a": ON, "monitors": ()}, "the canary runs on the first host of the group monitoring, which is empty"),
+        (
+            {"of_a": ON, "monitors": ()},
+            "the canary runs on the first host of the group monitoring, but that group is empty",
+        ),
         ({"of_a": {}, "a1": ON}, "differs between nodes of cluster a"),
         ({"of_a": {"kafka_canary_enabled": "perhaps"}}, "kafka_canary_enabled"),
         ({"of_a": {**ON, "kafka_users": {"kraftops-canary": {"state": "absent"}}}}, "is the canary's user"),

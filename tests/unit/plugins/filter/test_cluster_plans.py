@@ -603,7 +603,8 @@ def test_a_finalized_release_has_no_way_back(site: Site) -> None:
     plan = site.plan(upgrade=True)
     assert plan["refused"]
     assert (
-        "metadata.version 30 is finalized, and this version reads at most 29: there is no way back." in plan["lines"][0]
+        "metadata.version 30 is finalized, and this version reads at most 29: a rollback is not possible."
+        in plan["lines"][0]
     )
 
 

@@ -38,7 +38,7 @@ REFUSED: list[tuple[dict[str, Any], str]] = [
     ({"kafka_acls": [acl(principal="User: shop")]}, "principal 'User: shop' matches no user"),
     ({"kafka_acls": [acl(principal="CN=app, O=Example")]}, "principal CN=app, O=Example is not the subject"),
     ({"kafka_acls": [acl(principal="CN=app-*")]}, "needs a principal other than CN=app-*"),
-    ({"kafka_acls": [acl(principal="CN=kafka-node,O=orders")]}, "would deny nothing, because that is a super user"),
+    ({"kafka_acls": [acl(principal="CN=kafka-node,O=orders")]}, "would have no effect, because it names a super user"),
     ({"kafka_acls": [acl(topic="pay,hr")]}, "no topic can have the name 'pay,hr'"),
     ({"kafka_acls": [acl(topic=".*")]}, ".* means names that start with a dot"),
     ({"kafka_acls": [acl(host="::")]}, "host :: must be one IP address or *"),
@@ -63,7 +63,7 @@ REFUSED: list[tuple[dict[str, Any], str]] = [
         {"kafka_acls": [acl(principal="CN=kraftops-monitor,O=orders", operation="describe", topic="*")]},
         "but the lag exporter needs that",
     ),
-    ({"kafka_super_users": ["CN=b1, O=Example"]}, "= CN=b1, O=Example: not the subject of a certificate"),
+    ({"kafka_super_users": ["CN=b1, O=Example"]}, "= CN=b1, O=Example: not a certificate subject"),
     ({"kafka_properties": {RULES: COMMON_NAME}}, "would give the name kafka-node to CN=kafka-node,O=orders"),
     ({"kafka_properties": {RULES: "RULE:^CN=app$/app/"}}, "would refuse the login of CN=kafka-node,O=orders"),
     ({"kafka_broker_properties": {f"listener.name.internal.{RULES}": COMMON_NAME}}, "would give the name kafka-node"),
@@ -132,7 +132,7 @@ def test_one_load_balancer_with_a_port_for_each_broker(secured: Any) -> None:
 
 def test_a_plaintext_cluster_opens_no_further_listener(inventory: Any) -> None:
     [line] = inventory.set("all", kafka_listeners=PARTNERS).warnings()
-    assert "kafka_listeners: not opened with kafka_security: plaintext" in line
+    assert "kafka_listeners: has no effect with kafka_security: plaintext" in line
 
 
 @pytest.mark.parametrize(

@@ -58,7 +58,7 @@ def test_beside_a_cluster_of_ours():
 @pytest.mark.parametrize(
     ("given", "line"),
     [
-        ({"ours": ["bus-1"]}, "bus-1: groups: in kafka_external, whose Kafka is only monitored, and in kafka"),
+        ({"ours": ["bus-1"]}, "bus-1: groups: in both kafka_external, where Kafka is only monitored, and kafka"),
         ({"ours": ["kafka-1"], "ours_named": "bus"}, "kafka_cluster_name = bus: also the name of a cluster in the"),
         ({"ours": ["kafka-1"]}, "kafka_exporter_port = 9308: already used"),
         ({"second": {"kafka_node_id": 1}}, "bus-2: kafka_node_id = 1: already the id of bus-1"),

@@ -42,18 +42,18 @@ WRONG_PROPERTIES: list[tuple[str, Any, str]] = [
     (
         "listener.name.CLIENT.max.connections",
         9,
-        " = 9: a listener in upper case, which Kafka ignores. Use listener.name.client.max.connections.",
+        " = 9: the listener's name is in upper case, so Kafka ignores the property. Use listener.name.client.max.connections.",
     ),
     (
         "listener.name.external.max.connections",
         9,
-        " = 9: no node has a listener EXTERNAL, so it would have no effect. "
+        " = 9: no node has a listener EXTERNAL, so the property would have no effect. "
         "Use listener.name.client.max.connections or listener.name.controller.max.connections.",
     ),
     (
         "listener.name.client.log.retention.ms",
         9,
-        " = 9: not read for a single listener: it would have no effect. Use log.retention.ms without the listener.",
+        " = 9: cannot be set per listener: it would have no effect. Use log.retention.ms without the listener.",
     ),
     # Values.
     ("log.retention.ms", None, " = null: no value. Set a value, use '' for an empty string, or remove the key."),
@@ -219,7 +219,7 @@ JAVA_HOME = "Use the directory of a Java installation, such as /usr/lib/jvm/java
         ),
         (
             {"kafka_java_options": ["Dfoo=bar"]},
-            "kafka_java_options = Dfoo=bar: not an option: Java would take it for the program to run. Start it with a hyphen.",
+            "kafka_java_options = Dfoo=bar: not an option: Java would treat it as the class to run. Start it with a hyphen.",
         ),
         ({"kafka_java_options": ["--add-opens", "java.base/java.lang=ALL-UNNAMED", "-Da=b c"]}, ""),
         *(
@@ -231,13 +231,13 @@ JAVA_HOME = "Use the directory of a Java installation, such as /usr/lib/jvm/java
                     "-Dlog4j.configuration=file:/x",
                     "the collection writes the log configuration. Set kafka_log_levels instead.",
                 ),
-                ("-cp", "has no effect: the collection sets the class path after it. Remove it."),
+                ("-cp", "has no effect: the collection overrides the class path. Remove it."),
             )
         ),
         ({"kafka_gc_options": ["-XX:+UseZGC"], "kafka_java_options": ["-Da=b c - d"]}, ""),
         (
             {"kafka_jmx_agent": "/opt/agent.jar"},
-            "kafka_jmx_agent = /opt/agent.jar: not an option: Java would take it for the program to run. "
+            "kafka_jmx_agent = /opt/agent.jar: not an option: Java would treat it as the class to run. "
             "Use -javaagent:/path/agent.jar=options.",
         ),
         ({"kafka_jmx_agent": "-javaagent:/opt/agent.jar=9404"}, ""),
@@ -328,7 +328,7 @@ JAVA_HOME = "Use the directory of a Java installation, such as /usr/lib/jvm/java
         ),
         (
             {"log_shipper_memory_max": 256},
-            "log_shipper_memory_max = 256: a number of bytes, too small for anything to start. Use 256M if you mean MiB.",
+            "log_shipper_memory_max = 256: read as bytes, which is too little for a program to start. Use 256M if you mean MiB.",
         ),
         ({"kafka_topics": [{"partitions": 3}]}, "kafka_topics = {'partitions': 3}: missing name. Set name."),
         (
@@ -425,7 +425,7 @@ def test_folders_with_content(inventory: Any, tmp_path: Path) -> None:
     """Without its rules Prometheus would tell nobody of anything, and no role would say so."""
     said = f"monitor-1: prometheus_content_dir = {tmp_path}: this folder on the control node has no *.yml."
     found = inventory.set("monitor-1", prometheus_content_dir=str(tmp_path)).problems()
-    assert found == [f"{said} Use a folder that contains them."]
+    assert found == [f"{said} Use a folder that contains such files."]
     (tmp_path / "own.yml").write_text("groups: []\n")
     assert inventory.problems() == []
     inventory.set("monitor-1", prometheus_content_dir="rules")
@@ -440,7 +440,7 @@ def test_receivers_are_not_judged_where_nothing_uses_them(inventory: Any) -> Non
     )
 
 
-PATTERN = "Use one such as ^orders, or .* for everything."
+PATTERN = "Use a regular expression such as ^orders, or .* for everything."
 
 
 @pytest.mark.parametrize(

@@ -85,12 +85,12 @@ def test_a_node_that_leaves(declared: Any) -> None:
 
 
 REFUSED = [
-    (["10.20.1.1/16"], "an address inside a network. Use 10.20.0.0/16, or the address alone."),
+    (["10.20.1.1/16"], "a network with host bits set. Use 10.20.0.0/16, or the address alone."),
     (["app-1"], "not a network"),
     ([5], "not a network"),
     (['10.0.0.1" accept'], "not a network"),
     (["fe80::1%eth0"], "not a network"),
-    (["127.0.0.1"], "the host itself"),
+    (["127.0.0.1"], "a loopback address"),
     ("10.20.0.0/16", "a string, not a list"),
 ]
 

@@ -39,8 +39,8 @@ def test_refused(inventory: Any, value: Any, expected: str) -> None:
 def test_every_broker_needs_it_on_a_free_port(inventory: Any) -> None:
     inventory.set("all", kafka_security="tls+scram").set("broker-1", kafka_listeners={"external": {"port": 9404}})
     assert inventory.problems() == [
-        "broker-2, broker-3: kafka_listeners: external is missing, but other brokers have it: clients that use it would not see "
-        "this one. Give every broker of the cluster the same listeners.",
+        "broker-2, broker-3: kafka_listeners: external is missing, but other brokers have it: clients on that listener would not see "
+        "this broker. Give every broker of the cluster the same listeners.",
         "broker-1: kafka_listeners[external] = 9404: already used by jmx_exporter_port on this host. "
         "Give each service on a host its own port.",
     ]
@@ -48,8 +48,8 @@ def test_every_broker_needs_it_on_a_free_port(inventory: Any) -> None:
 
 VOTERS = "1@controller-1:9093,2@controller-2:9093,3@controller-3:9093"
 ADOPTED = [
-    ({"kafka_listener_names": {"client": "CONTROLLER"}}, "not the names of the two listeners without TLS"),
-    ({"kafka_listener_names": {"external": "A"}}, "not the names of the two listeners without TLS"),
+    ({"kafka_listener_names": {"client": "CONTROLLER"}}, "must name the two listeners without TLS"),
+    ({"kafka_listener_names": {"external": "A"}}, "must name the two listeners without TLS"),
     (
         {"kafka_listener_names": {"client": "INTERNAL"}},
         "INTERNAL is the name of one of this collection's TLS listeners",

@@ -62,6 +62,7 @@ def test_a_level_that_can_have_no_effect_is_warned_of(inventory: Any) -> None:
     levels = {"kafka.controler": "TRACE", "com.example.Plugin": "DEBUG", "org.eclipse.jetty": "INFO"}
     why = "Kafka 4.3.1 has no logger with this name or prefix, so the level has no effect"
     assert inventory.set("all", kafka_log_levels=levels).warnings() == [
-        f"{SIX}: kafka_log_levels[com.example.Plugin]: {why}. Keep it only for a plug-in.",
-        f"{SIX}: kafka_log_levels[kafka.controler]: {why}. Did you mean org.apache.kafka.controller? Keep it only for a plug-in.",
+        f"{SIX}: kafka_log_levels[com.example.Plugin]: {why}. Keep this entry only if a plug-in has that logger.",
+        f"{SIX}: kafka_log_levels[kafka.controler]: {why}. Did you mean org.apache.kafka.controller? "
+        "Keep this entry only if a plug-in has that logger.",
     ]

@@ -61,8 +61,8 @@ def test_the_proxy_needs_the_certificate(inventory: Any) -> None:
 
 def test_a_way_around_the_proxy_is_named(secured: Any) -> None:
     assert secured.set("broker-1", monitoring_tls_jmx=True, jmx_exporter_bind_address="::").warnings() == [
-        "broker-1: jmx_exporter_bind_address = ::: Kafka's metrics are still served without TLS too. "
-        "Set it to 127.0.0.1; that takes a rolling restart."
+        "broker-1: jmx_exporter_bind_address = ::: Kafka's metrics can still be read without TLS at this address. "
+        "Set it to 127.0.0.1; this requires a rolling restart."
     ]
     assert secured.set("broker-1", jmx_exporter_bind_address="::1").warnings() == []
 

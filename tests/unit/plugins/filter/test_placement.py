@@ -10,11 +10,11 @@ from ansible_collections.kraftops.kafka.plugins.filter.placement import FilterMo
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.placement import worst_share
 
-HOLDS = "{} controllers ({}); losing it loses the majority. Put at most"
+HOLDS = "{} controllers ({}); if this rack fails, the quorum loses its majority. Put at most"
 MISSING = "but set on other hosts of the cluster. Set it on every host of the cluster, or on none"
 MORE_BROKERS = "Add brokers, or lower kafka_replication_factor and kafka_min_insync_replicas for this cluster."
 STOPS = "so one restart stops acks=all writes."
-UNEVEN = "those in smaller racks hold more replicas each. Use the same number of brokers in each rack."
+UNEVEN = "brokers in the smaller racks hold more replicas each. Use the same number of brokers in each rack."
 MORE_RACKS = "Spread the brokers over more racks."
 
 
@@ -31,12 +31,12 @@ RACKS = [
     (
         "aab",
         "abc",
-        f"kafka_rack = a: holds {HOLDS.format('2 of 3', 'controller-1, controller-2')} 1 in one rack",
+        f"kafka_rack = a: holds {HOLDS.format('2 of 3', 'controller-1, controller-2')} 1 of the controllers in one rack",
     ),
     (
         "aaabc",
         "abc",
-        f"kafka_rack = a: holds {HOLDS.format('3 of 5', 'controller-1, controller-2, controller-3')} 2 in one rack",
+        f"kafka_rack = a: holds {HOLDS.format('3 of 5', 'controller-1, controller-2, controller-3')} 2 of the controllers in one rack",
     ),
     (
         "abc",
@@ -51,12 +51,12 @@ RACKS = [
     (
         "abc",
         "abab",
-        f"kafka_rack: brokers in 2 racks: losing one can leave 1 of 3 replicas, but acks=all needs 2. {MORE_RACKS[:-1]}",
+        f"kafka_rack: brokers in 2 racks: losing a rack can leave 1 of 3 replicas, but acks=all needs 2. {MORE_RACKS[:-1]}",
     ),
     (
         "abc",
         "aaa",
-        f"kafka_rack: brokers in 1 rack: losing one can leave 0 of 3 replicas, but acks=all needs 2. {MORE_RACKS[:-1]}",
+        f"kafka_rack: brokers in 1 rack: losing a rack can leave 0 of 3 replicas, but acks=all needs 2. {MORE_RACKS[:-1]}",
     ),
     ("abc", "aaabc", f"kafka_rack: uneven number of brokers per rack (a: 3, b: 1, c: 1); {UNEVEN[:-1]}"),
 ]
@@ -83,7 +83,7 @@ WARNED = [
     (
         "...",
         "...",
-        "no host has a rack, so the placement cannot be checked. Set kafka_rack on every host, or accept it.",
+        "no host has a rack, so the placement cannot be checked. Set it on every host, or ignore this warning.",
     ),
 ]
 
@@ -133,7 +133,7 @@ def test_one_broker_may_have_one_replica(make: Any) -> None:
     assert (inventory.problems(), inventory.warnings()) == (
         [],
         [
-            "orders: kafka_replication_factor = 1: only 1 replica: losing the broker loses the data. "
+            "orders: kafka_replication_factor = 1: only 1 replica: if the broker is lost, so is the data. "
             "Use 3 brokers for anything but testing."
         ],
     )
@@ -250,11 +250,11 @@ def test_racks_that_yaml_reads_as_numbers(inventory: Any) -> None:
     assert inventory.problems() == []
     assert inventory.warnings()[0] == (
         "controller-1, broker-1: kafka_rack = 1: YAML parses it as a number: 1 and 01 become the same, and 010 becomes 8. "
-        "Quote racks, or start them with a letter."
+        "Quote rack names, or start them with a letter."
     )
     inventory.set("broker-1", kafka_rack=1.0)
     assert inventory.problems()[0] == (
-        "broker-1: kafka_rack = 1.0: a decimal number, which YAML may have changed: it reads 1.0 and 1.00 alike. "
+        "broker-1: kafka_rack = 1.0: a decimal number, which YAML may have changed: 1.0 and 1.00 become the same value. "
         "Quote the rack."
     )
 

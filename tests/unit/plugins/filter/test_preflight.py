@@ -45,7 +45,7 @@ def test_shape_of_the_result(fleet: Any) -> None:
             "variable": "operating system",
             "value": "Debian GNU/Linux 13 (trixie)",
             "why": f"not supported; use {supported_systems()}",
-            "fix": "If it is a relative of one of them, name that one, such as host_system_like: rhel 9 (docs/systems.md)",
+            "fix": "If it is compatible with one of them, name that system, as in host_system_like: rhel 9 (docs/systems.md)",
         }
     ]
     assert sorted(result["nodes"]) == sorted(fleet.model["nodes"])
@@ -225,7 +225,7 @@ def test_a_host_whose_architecture_has_no_digest(fleet: Any, defaults: Any) -> N
     fleet.reports["broker-2"]["machine"] = "aarch64"
     (line,) = fleet.problems()
     assert line.startswith(
-        "broker-2: node_exporter_version = 9.9.9: no known digest for arm64 (known: amd64), and nothing is "
+        "broker-2: node_exporter_version = 9.9.9: no known digest for arm64 (known: amd64), so the file cannot "
     )
     assert "set kafka_artifacts_catalogue" in line
 

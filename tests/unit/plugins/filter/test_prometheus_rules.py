@@ -280,9 +280,7 @@ def test_all_mistakes_at_once() -> None:
 
 def test_a_name_that_no_file_declares() -> None:
     found = made("groups: [{name: g, rules: [{alert: A, expr: 'up > [[ nothing ]]'}]}]")
-    assert found["lines"] == [
-        "own.yml: A: [[ nothing ]] is no threshold. Declare it under `thresholds` of a rule file."
-    ]
+    assert found["lines"] == ["own.yml: A: [[ nothing ]] is undefined. Declare it under `thresholds` of a rule file."]
 
 
 @pytest.mark.parametrize(

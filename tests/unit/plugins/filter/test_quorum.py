@@ -51,7 +51,7 @@ def test_sizes(make: Any, voters: int, majority: int, tolerated: int) -> None:
 def test_one_controller_is_warned_about(make: Any) -> None:
     found = quorum(make(controllers=1).set("all", kafka_quorum_sizes=[1]).model())
     assert [format_finding(one) for one in found["warnings"]] == [
-        "orders: kafka_controllers: only 1 controller: losing it loses the cluster's metadata. "
+        "orders: kafka_controllers: only 1 controller: if it is lost, so is the cluster's metadata. "
         "Use 3 controllers for anything but testing."
     ]
 

@@ -86,7 +86,7 @@ def test_the_inventory_of_step_1_is_valid_and_names_step_2(make, combined):
     inventory.groups["kafka_controllers"] += BROKERS[:combined]
     assert inventory.problems() == []
     (warning,) = inventory.warnings()
-    assert f"take {', '.join(BROKERS[:combined])} out of kafka_controllers" in warning
+    assert f"remove {', '.join(BROKERS[:combined])} from kafka_controllers" in warning
 
 
 @pytest.mark.parametrize(("racks", "why"), [("a", "Use an odd number"), ("aab", "holds 2 of 3 controllers")])

@@ -101,7 +101,7 @@ def test_properties_of_one_listener_name_one_that_exists(inventory: Any) -> None
     inventory.set("all", kafka_security="tls+scram", kafka_properties={"listener.name.client_tls.max.connections": 9})
     assert inventory.problems() == []
     inventory.set("all", kafka_properties={"listener.name.client.max.connections": 9})
-    assert "no node has a listener CLIENT, so it would have no effect" in inventory.problems()[0]
+    assert "no node has a listener CLIENT, so the property would have no effect" in inventory.problems()[0]
 
 
 def test_large_profile(inventory: Any) -> None:
@@ -254,7 +254,7 @@ REFUSED: list[tuple[str, str, Any, str, str]] = [
         "auto.include.jmx.reporter",
         True,
         "true",
-        f"{REMOVED}. Remove it, and add the JmxReporter to metric.reporters if you set that",
+        f"{REMOVED}. Remove it, and add the JmxReporter to metric.reporters if you set that property",
     ),
     ("4.3.1", "leader.imbalance.per.broker.percentage", 1, "1", f"{REMOVED}. Remove it"),
     (

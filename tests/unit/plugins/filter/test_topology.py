@@ -72,7 +72,7 @@ def test_unreadable(inventory: Any) -> None:
         kafka_controller_port="not a port",
         kafka_log_file_size="{{ left_as_it_is }}",
     )
-    fix = "Provide what it needs, or set the value directly."
+    fix = "Define the variables that it uses, or set the value directly."
     assert inventory.problems() == [
         f"broker-1: kafka_heap: refers to wanted, which is undefined. {fix}",
         "broker-1: kafka_port: encrypted, but no matching vault password was given. "
@@ -234,8 +234,8 @@ def test_combined_node_told_two_things(make: Any) -> None:
     inventory.set("controller-1", kafka_log_levels_controllers={"x": "INFO"}, kafka_log_levels_brokers={"x": "debug"})
     fix = "Use the same value for both roles, or set it for the host."
     assert inventory.problems() == [
-        f"controller-1: kafka_controller_properties[a] = 1: combined node, but the value for brokers is 2. {fix}",
-        f"controller-1: kafka_log_levels_controllers[x] = INFO: combined node, but the value for brokers is DEBUG. {fix}",
+        f"controller-1: kafka_controller_properties[a] = 1: this is a combined node, but the value for brokers is 2. {fix}",
+        f"controller-1: kafka_log_levels_controllers[x] = INFO: this is a combined node, but the value for brokers is DEBUG. {fix}",
     ]
 
 
@@ -247,8 +247,8 @@ def test_two_clusters(make: Any) -> None:
         inventory.add(f"audit-b{number}", "kafka_brokers", **{**shared, "kafka_node_id": 10 + number})
     assert inventory.problems() == []
     assert (
-        "kafka_exporter_port: not set for clusters audit, orders: each keeps the port that it has on monitor-1. "
-        "A new one gets the first free port from 9308. To choose the port, set it for the hosts of the cluster."
+        "kafka_exporter_port: not set for clusters audit, orders: each cluster keeps its current port on monitor-1. "
+        "A new cluster gets the first free port from 9308. To choose a port, set this variable for the hosts of the cluster."
     ) in inventory.warnings()
     for host in [name for name in inventory.hostvars if name.startswith("audit")]:
         inventory.set(host, kafka_exporter_port=9400)

@@ -80,7 +80,7 @@ REFUSED: list[tuple[str, dict[str, Any], list[str]]] = [
         "all",
         {"kafka_cluster_name": 1.1},
         [
-            "kafka_cluster_name = 1.1: a decimal number, which YAML may have changed: it reads 1.0 and 1.00 alike. "
+            "kafka_cluster_name = 1.1: a decimal number, which YAML may have changed: 1.0 and 1.00 become the same value. "
             "Quote the name."
         ],
     ),
@@ -91,7 +91,8 @@ REFUSED: list[tuple[str, dict[str, Any], list[str]]] = [
         "all",
         {"kafka_security": "ssl"},
         [
-            "kafka_security = ssl: unknown. Use tls+scram (clients have passwords), tls (clients have certificates) or plaintext."
+            "kafka_security = ssl: not a security mode. Use tls+scram (clients have passwords), "
+            "tls (clients have certificates) or plaintext."
         ],
     ),
     (

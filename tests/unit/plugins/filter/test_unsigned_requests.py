@@ -23,7 +23,7 @@ def test_hosts_without_a_certificate() -> None:
     found = unsigned_requests(HOSTS, {host: answer(host, "missing", usable=False) for host in HOSTS})
     assert found["needed"]
     assert found["lines"][:2] == [
-        "3 certificate requests wait for a signature in /pki: sign them, put each certificate beside its request as <name>.crt, "
+        "3 certificate requests are waiting for a signature in /pki: sign them, put each certificate beside its request as <name>.crt, "
         "and run again.",
         "  node-1.csr: certificate missing",
     ]
@@ -32,8 +32,8 @@ def test_hosts_without_a_certificate() -> None:
 def test_a_renewal_does_not_stop_other_changes() -> None:
     found = unsigned_requests(HOSTS, {"node-1": answer("node-1", "expires in 90 days"), "node-2": answer("node-2")})
     assert not found["needed"]
-    assert found["lines"][0].startswith("1 certificate request waits for a signature in /pki: ")
-    assert found["lines"][0].endswith("and run again; until then, the present certificates stay.")
+    assert found["lines"][0].startswith("1 certificate request is waiting for a signature in /pki: ")
+    assert found["lines"][0].endswith("and run again; until then, the current certificates remain in use.")
 
 
 def test_only_hosts_that_create_their_keys_request_certificates() -> None:

@@ -29,7 +29,7 @@ def test_users_of_a_secured_cluster(inventory: Any) -> None:
 def test_users_without_security(inventory: Any) -> None:
     inventory.set("all", kafka_users={"shop": {"password": "9x8c7v6b5n4m3k2j"}})
     assert inventory.problems() == [
-        f"{SIX}: kafka_users: has no effect with kafka_security: plaintext, where everybody may do everything. "
+        f"{SIX}: kafka_users: has no effect with kafka_security: plaintext, where every client has full access. "
         "Set kafka_security: tls+scram, or remove it."
     ]
 
@@ -37,7 +37,7 @@ def test_users_without_security(inventory: Any) -> None:
 def test_a_certificate_needs_a_listener_that_accepts_it(inventory: Any) -> None:
     inventory.set("all", kafka_security="tls+scram", kafka_users={"CN=shop": {"produce": ["orders"]}})
     assert inventory.problems() == [
-        "broker-1, broker-2, broker-3: kafka_users: CN=shop: no listener accepts certificates of clients. "
+        "broker-1, broker-2, broker-3: kafka_users: CN=shop: no listener accepts client certificates. "
         "Add one: kafka_listeners: {partners: {port: 9097, protocol: SSL}}."
     ]
     assert inventory.set("brokers", kafka_listeners={"partners": {"port": 9097, "protocol": "SSL"}}).problems() == []
@@ -46,7 +46,7 @@ def test_a_certificate_needs_a_listener_that_accepts_it(inventory: Any) -> None:
 def test_with_tls_alone_a_password_needs_a_listener_that_accepts_it(inventory: Any) -> None:
     users = {"CN=shop": {"produce": ["orders"]}, "gone": {"state": "absent"}, "bulk": {"password": "9x8c7v6b5n4m3k2j"}}
     assert inventory.set("all", kafka_security="tls", kafka_users=users).problems() == [
-        "broker-1, broker-2, broker-3: kafka_users: bulk: no listener accepts passwords of clients. "
+        "broker-1, broker-2, broker-3: kafka_users: bulk: no listener accepts client passwords. "
         "Add one: kafka_listeners: {partners: {port: 9097, protocol: SASL_SSL}}."
     ]
     assert inventory.set("brokers", kafka_listeners={"partners": {"port": 9097}}).problems() == []

@@ -60,7 +60,7 @@ def test_an_authority_below_a_company_s_root(tmp_path: Path) -> None:
 def test_a_key_of_another_authority_signs_nothing(tmp_path: Path) -> None:
     first, second = Authority(tmp_path / "a"), Authority(tmp_path / "b")
     (first.folder / "ca.key").write_text((second.folder / "ca.key").read_text())
-    with pytest.raises(ValueError, match="does not belong to its certificate"):
+    with pytest.raises(ValueError, match="does not match its certificate"):
         first.issue(tmp_path / "node.pem")
 
 

@@ -85,15 +85,15 @@ def test_a_good_one_is_handed_over_without_anything_between_the_blocks(tmp_path:
         ),
         (
             {"authority": True},
-            "has only certificates of authorities. Add that of the host.",
+            "contains only CA certificates. Add the host's certificate.",
         ),
         (
             {"issuer": ("CN=other", new_key())},
             "was signed by CN=other, whose certificate is neither in this file nor in ca.crt. "
             "Append the certificate of CN=other to this file, or to ca.crt if it is a root.",
         ),
-        ({"key": ed25519.Ed25519PrivateKey.generate()}, "has a kind of key that Kafka cannot load."),
-        ({"key": rsa.generate_private_key(65537, 1024)}, "has an RSA key of only 1024 bits. Use 2048 or more."),  # noqa: S505 (refused)
+        ({"key": ed25519.Ed25519PrivateKey.generate()}, "has a key type that Kafka cannot load."),
+        ({"key": rsa.generate_private_key(65537, 1024)}, "has an RSA key of only 1024 bits. Use 2048 bits or more."),  # noqa: S505 (refused)
     ],
 )
 def test_what_other_nodes_would_refuse(tmp_path: Path, change: dict[str, Any], finding: str) -> None:
@@ -120,10 +120,11 @@ def test_a_chain_that_does_not_end_at_what_nodes_trust(tmp_path: Path) -> None:
     with (tmp_path / "broker-1.crt").open("a") as stream:
         stream.write(COMPANY.root)
     assert (
-        "belongs to the root CN=root, which nodes do not trust. Add its certificate to ca.crt." in inspect(tmp_path)[0]
+        "chains to the root CN=root, which nodes do not trust. Add that root certificate to ca.crt."
+        in inspect(tmp_path)[0]
     )
     (tmp_path / "ca.crt").write_text(Company().root)  # the same name, another key
-    assert "belongs to the root CN=root, which nodes do not trust" in inspect(tmp_path)[0]
+    assert "chains to the root CN=root, which nodes do not trust" in inspect(tmp_path)[0]
 
 
 def use_key_of_another(folder: Path) -> None:
@@ -158,7 +159,7 @@ def lock(path: Path) -> None:
         ),
         (
             use_key_of_another,
-            "broker-1.key has the private key of another certificate. Use the key with which this one was requested.",
+            "broker-1.key has the private key of another certificate. Use the key that matches this certificate.",
         ),
         (
             lambda folder: lock(folder / "broker-1.key"),
@@ -226,7 +227,7 @@ def test_a_signed_request(tmp_path: Path) -> None:
     assert inspect(tmp_path, mode="csr") == []
     (tmp_path / "broker-1.csr").write_text(request(new_key(), tmp_path))
     assert inspect(tmp_path, mode="csr") == [
-        "broker-1.crt is not for the request in broker-1.csr. Sign that request again."
+        "broker-1.crt does not match the request in broker-1.csr. Sign that request again."
     ]
     (tmp_path / "broker-1.crt").unlink()
     assert inspect(tmp_path, mode="csr") == []

@@ -71,7 +71,7 @@ def test_no_digest() -> None:
     """The message names what is known and the variable to set."""
     entry = catalogue.find_entry(components(), "tool", "1.2.0")
     assert str(catalogue.no_digest("tool", "1.2.0", "arm64", entry)) == (
-        "tool 1.2.0: no known digest for arm64 (known: amd64), and nothing is installed without a check. "
+        "tool 1.2.0: no known digest for arm64 (known: amd64), so the file cannot be verified and is not installed. "
         'To add it, set kafka_artifacts_catalogue: {tool: {versions: {"1.2.0": {digests: {arm64: "sha256:…"}}}}}.'
     )
 
@@ -94,7 +94,7 @@ def test_no_digest() -> None:
             "1.2.0",
             "tool 1.2.0: unknown field colour in the catalogue. Known: address, file,",
         ),
-        ({"strip": "one"}, "tool", "1.2.0", "tool 1.2.0: strip in the catalogue must not be 'one'."),
+        ({"strip": "one"}, "tool", "1.2.0", "tool 1.2.0: strip in the catalogue has the wrong type: 'one'."),
         ({"file": ""}, "tool", "1.2.0", "tool 1.2.0: the catalogue has no field file."),
         ({"kind": "rpm"}, "tool", "1.2.0", "tool 1.2.0: kind is rpm; known: tar, wheel, file."),
         (

@@ -78,7 +78,7 @@ def test_sources(component: str, source: str, key: str, value: str) -> None:
 def test_architecture_without_digest() -> None:
     """Another architecture is refused by itself; it does not disturb the known one."""
     assert step("tool", "official", "arm64")["error"] == (
-        "tool 1: no known digest for arm64 (known: amd64), and nothing is installed without a check "
+        "tool 1: no known digest for arm64 (known: amd64), so the file cannot be verified and is not installed "
         "(https://example.org/1/tool-1.arm64.tgz). "
         'To add it, set kafka_artifacts_catalogue: {tool: {versions: {"1": {digests: {arm64: "sha256:…"}}}}}.'
     )

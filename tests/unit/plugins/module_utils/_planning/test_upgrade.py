@@ -16,7 +16,7 @@ from tests.unit.plugins.running_kafka import node
 
 SITE, UPGRADE, ROLL = Cluster(), Cluster(upgrade=True), Cluster(installs=False)
 ELSEWHERE = "only upgrade.yml rolls out this change. To keep the running version, set kafka_version: {}"
-FINALIZED = "metadata.version 33 is finalized, and this version reads at most 30: there is no way back"
+FINALIZED = "metadata.version 33 is finalized, and this version reads at most 30: a rollback is not possible"
 # title, running, declared, the run, whether it is refused, the reason
 HOPS: list[tuple[str, str, str, Cluster, bool, str]] = [
     ("a patch by site.yml", "4.3.1", "4.3.2", SITE, False, "newer patch release"),
@@ -55,7 +55,7 @@ HOPS: list[tuple[str, str, str, Cluster, bool, str]] = [
         "4.4.0",
         UPGRADE,
         True,
-        f"not a supported version to start from. Upgrade manually to one of {', '.join(SUPPORTED)} first",
+        f"upgrades from the running version are not supported. Upgrade manually to one of {', '.join(SUPPORTED)} first",
     ),
     ("after finalizing", "4.4.0", "4.3.2", Cluster(upgrade=True, metadata_level=33), True, FINALIZED),
     ("before finalizing", "4.4.0", "4.3.2", Cluster(upgrade=True, metadata_level=30), False, "older release line"),
@@ -65,7 +65,7 @@ HOPS: list[tuple[str, str, str, Cluster, bool, str]] = [
         "4.0.2",
         Cluster(upgrade=True, metadata_level=6),
         True,
-        "metadata.version 6 is too old, this version needs 7 or later. Upgrade to 3.9.2 and finalize it first",
+        "metadata.version 6 is too old: this version needs 7 or later. Upgrade to 3.9.2 and finalize it first",
     ),
 ]
 

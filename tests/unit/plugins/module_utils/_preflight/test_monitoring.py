@@ -49,13 +49,13 @@ def test_ports(running: Any, held: dict[str, Any], by: str) -> None:
 )
 def test_cockpit_is_named(running: Any, held: dict[str, Any]) -> None:
     running.add_monitor()["listeners"] = [listener(9090, **held)]
-    advice = "Set prometheus_port to another port, or switch off cockpit.socket"
-    assert running.problems() == [f"{NAME}: port = 9090: is Cockpit's port, and in use. {advice}."]
+    advice = "Set prometheus_port to another port, or disable cockpit.socket"
+    assert running.problems() == [f"{NAME}: port = 9090: is in use by Cockpit. {advice}."]
 
 
 def test_nobody_is_told_to_stop_systemd(running: Any) -> None:
     running.add_monitor()["listeners"] = [listener(3000, command="systemd", pid=1)]
-    assert "Find its socket unit with systemctl list-sockets" in running.problems()[0]
+    assert "Find the socket unit with systemctl list-sockets" in running.problems()[0]
 
 
 def test_system_and_memory(running: Any) -> None:

@@ -42,7 +42,7 @@ def test_operating_system(fleet: Any, system: str, version: str, name: str, good
     line = (
         f"{NAME}: operating system = {name or 'unknown'}: not supported; use Debian 12 and 13, Ubuntu 22.04, 24.04 and 26.04, "
         "RHEL 9 and 10, Rocky Linux 9 and 10, AlmaLinux 9 and 10, Amazon Linux 2023. "
-        "If it is a relative of one of them, name that one, such as host_system_like: rhel 9 (docs/systems.md)."
+        "If it is compatible with one of them, name that system, as in host_system_like: rhel 9 (docs/systems.md)."
     )
     assert findings(fleet) == ([] if good else [line])
 
@@ -50,8 +50,8 @@ def test_operating_system(fleet: Any, system: str, version: str, name: str, good
 def test_an_architecture_without_programs(fleet: Any) -> None:
     fleet.reports[NAME]["machine"] = "ppc64le"
     assert findings(fleet) == [
-        f"{NAME}: architecture = ppc64le: no programs exist for this architecture; supported are x86_64 and aarch64. "
-        "Use a host with one of these."
+        f"{NAME}: architecture = ppc64le: no programs are available for this architecture; the supported ones are x86_64 and aarch64. "
+        "Use a host with a supported architecture."
     ]
 
 

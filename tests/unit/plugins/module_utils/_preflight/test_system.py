@@ -62,14 +62,17 @@ def test_a_relative_is_accepted_with_a_warning(fleet: Any) -> None:
 
 def test_a_package_that_no_repository_has_names_its_override(fleet: Any) -> None:
     assert judge(fleet, packages={**ANSWER, "unknown": ["stunnel"]})[0] == [
-        f"{NAME}: package = stunnel: no repository of this host has it, says dnf. "
-        "Enable the repository that has it, or set host_package_names[stunnel4] to its name here."
+        f"{NAME}: package = stunnel: dnf cannot find it in any repository of this host. "
+        "Enable the repository that has it, or set host_package_names[stunnel4] to its name on this system."
     ]
 
 
 def test_an_error_of_the_package_manager_stops_the_run_and_its_silence_does_not(fleet: Any) -> None:
     [problem], _warnings = judge(fleet, packages={**ANSWER, "error": "Failed to download metadata."})
-    assert "packages = procps-ng, stunnel: dnf cannot install this: Failed to download metadata. Repair" in problem
+    assert (
+        "packages = procps-ng, stunnel: dnf cannot install these packages: Failed to download metadata. Repair"
+        in problem
+    )
     problems, [warning] = judge(fleet, packages={**ANSWER, "unasked": "dnf hangs"})
     assert (problems, "not checked, because dnf hangs" in warning) == ([], True)
     assert judge(fleet, packages=ANSWER) == ([], [])
@@ -83,7 +86,7 @@ def test_noexec_stops_only_a_run_that_would_start_a_service_there(fleet: Any) ->
     assert "/var is mounted noexec, so Kafka cannot load its libraries" in warning
 
 
-@pytest.mark.parametrize(("found", "words"), [("fapolicyd", "fapolicyd: runs"), ("fips", "FIPS mode: is on")])
+@pytest.mark.parametrize(("found", "words"), [("fapolicyd", "fapolicyd: is running"), ("fips", "FIPS mode: is on")])
 def test_other_hardening_is_a_warning(fleet: Any, found: str, words: str) -> None:
     problems, [warning] = judge(fleet, hardening={found: True})
     assert (problems, warning.startswith(f"{NAME}: {words}")) == ([], True)
