@@ -70,7 +70,7 @@ def test_clients_of_the_cluster_with_tls_alone_log_in_with_certificates(tmp_path
 def test_only_the_limit_chooses_a_cluster() -> None:
     refused = playbook("playbooks/rolling_restart.yml", "-e", "kafka_cluster=orders")
     assert refused.code != 0
-    assert "kafka_cluster = orders: does not choose a cluster" in words(refused.output), refused.output
+    assert "kafka_cluster = orders: does not select a cluster" in words(refused.output), refused.output
     run = playbook("playbooks/replace.yml", "-e", "kafka_replace=orders-1", "--limit", "orders", "--check")
     assert (run.code, list(run.recap)) == (0, ["orders-1"]), run.output
 

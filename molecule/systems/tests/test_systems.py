@@ -49,8 +49,8 @@ def test_the_preflight_says_all_that_is_in_the_way(hosts: Hosts) -> None:
     finally:
         hosts.run("node-3", "umount /opt")
     for line in (
-        "node-1: package = no-such-thing: no repository of this host has it, says dnf",
-        "node-2, node-3: package = no-such-thing: no repository of this host has it, says apt",
+        "node-1: package = no-such-thing: dnf cannot find it in any repository of this host",
+        "node-2, node-3: package = no-such-thing: apt cannot find it in any repository of this host",
         "node-1: mtail_enabled = true: Rocky Linux 9 has no package of mtail",
         "node-3: directory = /opt: /opt is mounted noexec",
         "it has never run on these systems",

@@ -56,7 +56,7 @@ def test_with_two_clusters_one_must_be_named_or_chosen(run):
     unclear = ("-e", "kafka_finalize=4.4", "-e", "kafka_topics_allow_delete=true")
     code, said = run(TWO, ["kafka_finalize"], *unclear)
     assert code == 2
-    assert "kafka_finalize = 4.4: names no cluster, and this run has 2" in said
+    assert "kafka_finalize = 4.4: does not name a cluster, but this run includes 2" in said
     assert "or use -e kafka_topics_allow_delete=<cluster>:true." in said
     assert run(TWO, ["kafka_finalize"], *unclear, "--limit", "orders")[0] == 0
 
@@ -90,7 +90,7 @@ def test_what_counts_for_each_cluster(name, value, orders, staging):
     [
         ("kafka_break_lock", "ture", "no cluster is named ture"),
         ("kafka_finalize", "order:4.4", "no cluster is named order"),
-        ("kafka_balance_execute", True, "names no cluster"),
+        ("kafka_balance_execute", True, "does not name a cluster"),
         ("kafka_foreign_overrides", "remove", "Choose one with --limit."),
         ("kafka_confirm_data_loss", "broker-1,orders:a", ""),
         ("kafka_restart_all", True, ""),

@@ -113,7 +113,7 @@ def test_all_bad_input_is_named_at_once_and_can_be_corrected(validate: Validate,
         "e.json]: not a dashboard, because it is not JSON",
         "f.json]: not a dashboard, because it is not UTF-8",
         "*.jsno]: matches no file on the control node",
-        "own]: matches no file on the control node. Add /*.json to the folder",
+        "own]: matches no file on the control node. Append /*.json to the path",
         "[own/*.json]: a relative path",
         "monitor-1: grafana_datasources[Kafka Prometheus]: the collection's data source has name: Kafka Prometheus too",
         "grafana_prometheus_user: missing, but grafana_prometheus_password is set",
@@ -134,7 +134,7 @@ def test_a_refused_data_source_shows_no_password(validate: Validate, tmp_path: P
 def test_a_dollar_that_was_meant_for_grafana_gets_a_warning(validate: Validate, tmp_path: Path) -> None:
     outcome = validate(EXAMPLE, *give(tmp_path, grafana_datasources=[{**LOKI, "password": "$__file{/run/key}"}]))
     assert outcome.code == 0
-    assert "grafana_datasources[Loki]: Grafana gets every $ as it is written" in " ".join(outcome.lines)
+    assert "grafana_datasources[Loki]: every $ reaches Grafana as a literal character" in " ".join(outcome.lines)
 
 
 @pytest.mark.parametrize(("name", "is_source"), [("lag.json", True), ("kafka-overview.json", False)])
@@ -143,7 +143,7 @@ def test_the_folder_of_the_other_collection(validate: Validate, tmp_path: Path, 
     write_board(tmp_path / "own" / name)
     lines = validate(EXAMPLE, *give(tmp_path, grafana_dashboards_dir=str(tmp_path / "own"))).lines
     assert (
-        "Remove grafana_dashboards_dir, and name your dashboards in grafana_dashboard_files" in " ".join(lines)
+        "Remove grafana_dashboards_dir, and list your dashboards in grafana_dashboard_files" in " ".join(lines)
     ) == is_source
 
 
@@ -152,7 +152,7 @@ def test_a_replacing_folder_keeps_the_runbooks_and_gets_a_warning(validate: Vali
     given = give(tmp_path, grafana_content_dir=str(tmp_path / "own"), **RUNNING)
     said = " ".join(validate(EXAMPLE, *given).lines)
     assert (
-        "replace all of the collection's, except for the runbooks. To add them instead, set grafana_dashboard_files"
+        "replace all of the collection's dashboards, except for the runbooks. To add them instead, set grafana_dashboard_files"
         in said
     )
     files = read_files(validate, tmp_path, ["grafana"], *given)
@@ -194,7 +194,7 @@ def test_single_sign_on_under_a_path(validate: Validate, tmp_path: Path) -> None
     given = give(tmp_path, grafana_root_url="https://ops.example.com/grafana/", grafana_settings=settings, **RUNNING)
     said = " ".join(validate(EXAMPLE, *given).lines)
     assert (
-        "with auth.basic.enabled: false, no run checks the administrator's password, or whether Grafana can query"
+        "with auth.basic.enabled: false, runs cannot check the administrator's password, or whether Grafana can query"
         in said
     )
     steps = {kind: step[kind] for step in read_steps(validate, tmp_path, ["grafana"], *given) for kind in step}

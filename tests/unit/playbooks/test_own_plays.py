@@ -45,7 +45,7 @@ def test_internal_roles_name_a_playbook(validate, tmp_path):
     roles = [role for role in SURFACE["internal"]["role"] if role != "kafka_common"]  # it has no tasks
     for role, message in try_roles(validate, tmp_path, roles, "broker-1").items():
         start, _run, playbook = message.partition(" Run kraftops.kafka.")
-        assert start == f"The role {role} is a part of a playbook, and does not run alone."
+        assert start == f"The role {role} is part of a playbook and cannot run on its own."
         assert (ROOT / "playbooks" / f"{playbook}yml").is_file()
 
 
@@ -79,7 +79,7 @@ def test_a_play_cannot_move_a_port_behind_the_back_of_prometheus(validate, tmp_p
     [message] = try_roles(validate, tmp_path, ["kafka_topics"], "broker-1", [VALIDATE], **variables).values()
     assert message == (
         "broker-1: node_exporter_port is set by the play, but other roles and hosts read it from the inventory. "
-        "Set it there, or with -e."
+        "Set it in the inventory, or with -e."
     )
 
 

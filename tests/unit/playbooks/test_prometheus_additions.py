@@ -230,9 +230,9 @@ def test_validate_names_all_bad_input_at_once(host: Host, tmp_path: Path) -> Non
         "prometheus_remote_write: entry 2 is the same as entry 1.",
         "entry 3 has no `url`",
         "prometheus_arguments = --web.external-url: already set by prometheus_external_url.",
-        "alertmanager_arguments = --web.route-prefix=/alerts: moves all addresses below that path",
+        "alertmanager_arguments = --web.route-prefix=/alerts: moves all endpoints under that path",
         "Did you mean prometheus_external_url?",
-        "To add rules beside them, use prometheus_alert_rules_files or prometheus_alert_rules instead.",
+        "To keep them and add your own rules, use prometheus_alert_rules_files or prometheus_alert_rules instead.",
     ]
     assert [text for text in expected if text not in said] == [], said
     assert (outcome.code != 0, outcome.connected, SECRET[:6] in outcome.output) == (True, False, False)

@@ -52,7 +52,7 @@ def test_files_and_logins_are_kept_and_typed_values_are_not_shown(refuse, tmp_pa
     kept = ["--vault-password-file", str(tmp_path / "password"), "--user", "ops", "-e", f"@{tmp_path}/secrets.yml"]
     done = refuse([REPLACE], *kept, "-e", "shop_password=planted")
     assert read_commands(done.output)[0][3:-3] == kept
-    assert "This run also had -e for shop_password." in done.output
+    assert "This run also set shop_password with -e." in done.output
     assert "planted" not in done.output
 
 
@@ -72,4 +72,4 @@ def test_tags_and_options_stay_with_the_run_and_with_a_playbook_in_its_place(ref
         ["play.yml", *given[:4]],
         ["kraftops.kafka.doctor"],
     ]
-    assert "This run also had" not in done.output
+    assert "This run also set" not in done.output

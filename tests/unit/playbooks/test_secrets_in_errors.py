@@ -62,7 +62,7 @@ def test_a_secret_that_loses_a_comment_gets_a_warning(run: Run) -> None:
     done = run(fill_places(f"'{COMMENT}'"))
     assert done.code == 0, done.output
     for place in PLACES:
-        assert f": {place}: Ansible takes the part between {{# and #}} for a comment" in str(done.lines)
+        assert f": {place}: Ansible treats the part between {{# and #}} as a comment" in str(done.lines)
 
 
 @pytest.mark.parametrize("secret", ["".join(BROKEN), COMMENT])

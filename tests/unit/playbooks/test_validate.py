@@ -55,7 +55,7 @@ BAD_LINES = [
     f"{SEVEN}: kafka_cluster_name = my orders: not a cluster name. Use up to 63 letters, digits, dots, "
     "underscores and hyphens, starting with a letter or digit.",
     f"{SEVEN}: kafka_version = 5.0.0: not a version that this collection supports. Use one of {VERSIONS}.",
-    f"{SEVEN}: kafka_security = ssl: unknown. Use tls+scram (clients have passwords), tls (clients have certificates) or plaintext.",
+    f"{SEVEN}: kafka_security = ssl: not a security mode. Use tls+scram (clients have passwords), tls (clients have certificates) or plaintext.",
     "controller-1, controller-2, controller-3 and 3 more: kafka_properties[log.segment.bytes] = 1000: an invalid value: Kafka would "
     "not start. Use 1048576 or more.",
     "controller-1, controller-2, controller-3 and 3 more: kafka_properties[zookeeper.connect] = a:1: a ZooKeeper property. Remove it: "
@@ -72,7 +72,7 @@ BAD_LINES = [
     "broker-1: kafka_log_dirs = data: a relative path. Use an absolute path.",
     f"broker-2: kafka_node_id = twelve: not a whole number. {NUMBER}.",
     "broker-3: kafka_properties[listeners] = x: managed by the collection. Set kafka_address and the "
-    "ports (kafka_tls_port, kafka_controller_tls_port) instead, and kafka_listeners for more.",
+    "ports (kafka_tls_port, kafka_controller_tls_port) instead; add listeners with kafka_listeners.",
     "broker-1, controller-1, controller-2 and 4 more: kafka_placement_policy = enforced: not a valid value. Use enforce or warn.",
     "broker-1: kafka_node_id = 1: already the id of controller-1. Give each node its own id.",
     "broker-3: kafka_tls_port = 9404: already used by jmx_exporter_port on this host. Give each service on a host its own port.",
@@ -124,12 +124,12 @@ COMBINED = (
     "together. Use dedicated hosts for the controllers."
 )
 SMALL = [
-    "legacy: kafka_controllers: only 1 controller: losing it loses the cluster's metadata. "
+    "legacy: kafka_controllers: only 1 controller: if it is lost, so is the cluster's metadata. "
     "Use 3 controllers for anything but testing.",
-    "legacy: kafka_replication_factor = 1: only 1 replica: losing the broker loses the data. "
+    "legacy: kafka_replication_factor = 1: only 1 replica: if the broker is lost, so is the data. "
     "Use 3 brokers for anything but testing.",
     "legacy: kafka_rack: no host has a rack, so the placement cannot be checked. "
-    "Set kafka_rack on every host, or accept it.",
+    "Set it on every host, or ignore this warning.",
 ]
 RACK = "survives the loss of any one rack, controllers:"
 # folder of inventories/, warnings, first sentence, sentence about the racks of the controllers
@@ -361,7 +361,7 @@ def test_group_vars_templates_and_vaults(validate: Any, tmp_path: Path) -> None:
     inventory, password = vaulted_inventory(tmp_path)
     done = validate(inventory, "--vault-password-file", str(password), *GRAFANA)
     six = "controller-1, controller-2, controller-3 and 3 more"
-    needs = "Provide what it needs, or set the value directly."
+    needs = "Define the variables that it uses, or set the value directly."
     three = [line for line in done.lines if "kafka_heap" not in line]
     assert any(line.startswith(f"{six}: kafka_heap: refers to ") and needs in line for line in done.lines)
     assert three == [

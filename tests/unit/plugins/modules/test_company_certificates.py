@@ -142,7 +142,7 @@ def test_what_was_installed_as_given_is_corrected(tmp_path: Path, run_module: An
         ({"issuer": f"{CA} -addext nameConstraints=permitted;DNS:ample.test"}, "may not sign for b1.example.test"),
         ({"issuer": f"{CA} -addext nameConstraints=excluded;DNS:example.test"}, "may not sign for b1.example.test"),
         ({"issuer": f"{CA} -addext nameConstraints=permitted;DNS:.example.test"}, ""),
-        ({"root": f"{CA},pathlen:0"}, "its CA CN=root allows 0 CAs below itself, but has 1"),
+        ({"root": f"{CA},pathlen:0"}, "its CA CN=root allows 0 intermediate CAs below it, but the chain has 1"),
         ({"root": f"{CA},pathlen:1 -sha1"}, ""),
         ({"leaf": "-addext 1.2.3.4=critical,DER:0500"}, "has the unknown critical extension 1.2.3.4"),
         ({"leaf": "-addext keyUsage=keyEncipherment"}, "may not be used to sign a handshake"),
@@ -172,12 +172,12 @@ def test_files_that_are_named(tmp_path: Path) -> None:
     (tmp_path / "b1.crt").unlink()
     assert "openssl pkcs12 -nodes -in b1.p12 -out b1.pem" in folder.inspect()
     (tmp_path / "b1.p12").rename(tmp_path / "b1.crt")
-    assert "b1.crt cannot be read: it is binary" in folder.inspect()
+    assert "b1.crt cannot be read: it is a binary file" in folder.inspect()
     folder.write("b1.crt", "x" * (LARGEST_FILE + 1))
     assert "b1.crt cannot be read: it is larger than 1" in folder.inspect()
     folder.write("b1.pem", "".join(folder.good))
     folder.make("b1", f"-key b1.key -keyout unused -CA issuer.crt -CAkey issuer.key {LEAF} -days 400")
-    assert "b1.crt is newer than b1.pem, which is the one that is used" in folder.inspect()
+    assert "b1.crt is newer than b1.pem, but is ignored in favour of that file" in folder.inspect()
 
 
 def test_an_own_authority_below_a_root(tmp_path: Path) -> None:
@@ -185,7 +185,7 @@ def test_an_own_authority_below_a_root(tmp_path: Path) -> None:
     shutil.copy(tmp_path / "issuer.key", tmp_path / "ca.key")
     for names, finding in (
         (["issuer", "root"], ""),
-        (["root", "issuer"], "whose key is not ca.key"),
+        (["root", "issuer"], "which does not match ca.key"),
         (["issuer"], "was signed by"),
     ):
         folder.write("ca.crt", "".join(map(folder.text, names)))
