@@ -8,7 +8,7 @@
 #   limit         minutes after which the scenario is stopped
 #   affected_by   patterns of files; if one of them or a file of the scenario has changed, CI runs the scenario before the others
 #   converge      true: the scenario adds hosts to the shared cluster, so it sets the cluster up again
-#   fresh         true: the scenario is about a first start or a step with no way back, so each repetition needs new containers
+#   fresh         true: the scenario is about a first start or an irreversible step, so each repetition needs new containers
 #   core          oldest or newest: the end of the supported ansible-core that runs the scenario's playbooks
 #   shows         what a person may rely on
 
@@ -182,7 +182,7 @@ claims:
       an old client stops the upgrade;
       three nodes go from the oldest Kafka to the newest while messages flow, and none is lost: killed in the middle, log levels and status
       work with both versions, the quorum's leader may die, and the next run goes on; back and forth again; a forgotten broker blocks the new
-      features until it is removed; they are finalized when told, and then the way back is refused
+      features until it is removed; they are finalized when told, and then a rollback is refused
   migrate:
     cluster: K7
     core: newest

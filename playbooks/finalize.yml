@@ -1,5 +1,5 @@
 ---
-# After an upgrade: show which features the new version adds, what each means, and whether there is a way back. Finalizes them only with
+# After an upgrade: show which features the new version adds, what each means, and whether it can be undone. Finalizes them only with
 # -e kafka_finalize=<release>, such as 4.4. With kraft.version instead, a static quorum becomes dynamic. See docs/kafka_upgrade.md.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
