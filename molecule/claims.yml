@@ -235,7 +235,8 @@ claims:
       [docs/monitor_existing_cluster.md, playbooks/monitoring.yml, playbooks/stages/*_external.yml, roles/kafka_external/*, roles/*_exporter/*, roles/mtail/*,
        roles/kafka_preflight/tasks/components.yml, plugins/module_utils/_preflight/external.py]
     shows: >-
-      `docs/monitor_existing_cluster.md` works word for word on a Kafka with its own unit, user, paths, TLS, logins and ACLs: Prometheus has its metrics, lag and
+      `docs/monitor_existing_cluster.md` works word for word on a Kafka with its own unit, user, paths, TLS, logins and ACLs: Prometheus has its
+      metrics, lag and
       log events, no alert fires falsely, its process and files are untouched, and a second run changes nothing; the play in the README of each
       host and monitoring role works on a bare host, also in check mode and a second time
   clusters:

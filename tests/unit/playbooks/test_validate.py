@@ -55,7 +55,8 @@ BAD_LINES = [
     f"{SEVEN}: kafka_cluster_name = my orders: not a cluster name. Use up to 63 letters, digits, dots, "
     "underscores and hyphens, starting with a letter or digit.",
     f"{SEVEN}: kafka_version = 5.0.0: not a version that this collection supports. Use one of {VERSIONS}.",
-    f"{SEVEN}: kafka_security = ssl: not a security mode. Use tls+scram (clients have passwords), tls (clients have certificates) or plaintext.",
+    f"{SEVEN}: kafka_security = ssl: not a security mode. Use tls+scram (clients have passwords), "
+    "tls (clients have certificates) or plaintext.",
     "controller-1, controller-2, controller-3 and 3 more: kafka_properties[log.segment.bytes] = 1000: an invalid value: Kafka would "
     "not start. Use 1048576 or more.",
     "controller-1, controller-2, controller-3 and 3 more: kafka_properties[zookeeper.connect] = a:1: a ZooKeeper property. Remove it: "
