@@ -75,9 +75,10 @@ def find_secret_templates(name: str, raw: Mapping[str, Any]) -> Iterator[tuple[s
             is_property = name in PROPERTY_VARIABLES and bool(keys) and is_secret(keys[0], (), None)
             named = variable in SECRET_HOLDERS or SECRET_NAME.search(f"{place} {text}") or _LOGIN.search(text)
             secret = bool(inherited or is_property or named)
-            # A reference to a defined variable, usually from a vault, is neither a secret nor at fault.
+            # A reference to a variable, usually from a vault, is not a secret. Generated passwords contain no spaces,
+            # so {{ name }} is a reference even if the vault was forgotten, and the error should then name the variable.
             reference = ONLY_A_NAME.fullmatch(text)
-            if secret and not (reference and reference[1] in raw):
+            if secret and not (reference and (reference[1] in raw or " " in text)):
                 yield place, text
             waiting += [(word, secret) for word in re.findall(r"\w+", text) if word in raw]
 

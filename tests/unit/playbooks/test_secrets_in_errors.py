@@ -27,7 +27,7 @@ log_shipper_password: '{{ generated }}'
 vault_ok: Zq8vN2xLr7Tk4wPs
 """
 UNDEFINED, COMMENT = "a7{{Hn3kQp}}Rx55tuvw", "a7{#Hn3kQp#}Rx55tuvwRx55tuvw"
-BROKEN = [UNDEFINED, "a7{{1|Hn3kQp}}Rx55tuvw", "a7{%Hn3kQp%}Rx55tuvw", "a7{#Hn3kQpRx55tuvw"]
+BROKEN = [UNDEFINED, "a7{{1|Hn3kQp}}Rx55tuvw", "a7{%Hn3kQp%}Rx55tuvw", "a7{#Hn3kQpRx55tuvw", "{{Hn3kQp}}"]
 Run = Callable[[str], Outcome]
 
 
