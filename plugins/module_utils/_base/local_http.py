@@ -32,6 +32,17 @@ class Login(NamedTuple):
     password: str
 
 
+class _Redirects(urllib.request.HTTPRedirectHandler):
+    """Follows redirects as urllib does, but does not pass the login on to another server."""
+
+    def redirect_request(self, req: urllib.request.Request, *args: Any, **kwargs: Any) -> Any:
+        """Return the request that follows a redirect."""
+        following = super().redirect_request(req, *args, **kwargs)
+        if following and (following.type, following.host) != (req.type, req.host):
+            following.remove_header("Authorization")
+        return following
+
+
 def send_request(
     method: str,
     url: str,
@@ -45,7 +56,8 @@ def send_request(
     headers = {} if body is None else {"Content-Type": "application/json"}
     if login is not None:
         headers["Authorization"] = "Basic " + base64.b64encode(f"{login.user}:{login.password}".encode()).decode()
-    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context))
+    handlers = urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context), _Redirects()
+    opener = urllib.request.build_opener(*handlers)
     try:
         request = urllib.request.Request(url, data, headers, method=method)  # noqa: S310 (roles pass http or https addresses)
         try:
