@@ -10,7 +10,7 @@ from dataclasses import asdict
 from typing import Any
 
 from .._admin.node import QuorumView
-from .._admin.snapshot import Snapshot, behind_ms, format_ids, is_caught_up
+from .._admin.snapshot import Replication, Snapshot, behind_ms, format_ids, is_caught_up
 from .._admin.topics import Partition
 from .._base.text import shorten_names
 from .gates import Finding, Verdict
@@ -79,7 +79,7 @@ def summarize_partitions(snapshot: Snapshot) -> dict[str, Any]:
     """
     risks: dict[str, list[Partition]] = {"offline": [], "under_min_isr": [], "at_min_isr": [], "under_replicated": []}
     for partition in snapshot.partitions:
-        for risk in find_dangers(partition, snapshot.find_min_isr(partition)):
+        for risk in find_dangers(snapshot, partition):
             risks[risk].append(partition)
     words = {"offline": "no leader", "under_min_isr": "under min ISR", "at_min_isr": "at min ISR"}
     named = {
@@ -115,14 +115,14 @@ def at_risk(partition: Partition, words: str, minimum: int) -> str:
     return f"{partition.name}: {words}{limit}, ISR {format_ids(partition.isr)} of replicas {format_ids(partition.replicas)}"
 
 
-def find_dangers(partition: Partition, minimum: int) -> list[str]:
+def find_dangers(view: Replication, partition: Partition) -> list[str]:
     """Return the risks of a partition. One without a spare replica by design is always at its minimum, which is not a risk."""
-    found = ["under_replicated"] if len(partition.isr) < len(partition.replicas) else []
+    found = ["under_replicated"] if len(partition.isr) < view.find_factor(partition) else []
     if partition.leader < 0:
         found.append("offline")
-    elif len(partition.isr) < minimum:
+    elif view.is_under_minimum(partition):
         found.append("under_min_isr")
-    elif len(partition.isr) == minimum and len(partition.isr) < len(partition.replicas):
+    elif found and len(partition.isr) == view.find_minimum(partition):
         found.append("at_min_isr")
     return found
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.snapshot import Replication
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling import summary as _summary
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.gates import Finding, Verdict
 from tests.unit.plugins.module_utils.views import partition, quorum, snapshot
@@ -51,13 +52,20 @@ KINDS = [
     ("11", "11", 1, 11, []),
     ("11,12", "11,12", 2, 11, []),
     ("11", "11,12", 2, 11, ["under_replicated", "under_min_isr"]),
-    ("11", "11", 2, 11, ["under_min_isr"]),
+    # Kafka never requires more replicas in sync than a partition has.
+    ("11", "11", 2, 11, []),
 ]
 
 
 @pytest.mark.parametrize(("isr", "replicas", "minimum", "leader", "expected"), KINDS)
 def test_kinds(isr: str, replicas: str, minimum: int, leader: int, expected: list[str]) -> None:
-    assert _summary.find_dangers(partition(isr, replicas=replicas, leader=leader), minimum) == expected
+    one = partition(isr, replicas=replicas, leader=leader)
+    assert _summary.find_dangers(Replication((one,), {one.topic: minimum}), one) == expected
+
+
+def test_a_replica_that_is_being_added_is_not_missing() -> None:
+    one = partition("11,12", replicas="11,12,13")
+    assert _summary.find_dangers(Replication((one,), {one.topic: 2}, {one.name: (13,)}), one) == []
 
 
 def test_partitions_at_risk_are_named_the_worst_first() -> None:
