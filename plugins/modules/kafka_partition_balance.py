@@ -19,6 +19,7 @@ description:
   - Runs on any host that can reach the brokers.
 extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes, kraftops.kafka.connection.bootstrap]
 options:
+  cluster: {description: "The cluster's name in the inventory, for the options that the report suggests.", type: str, default: ""}
   names: {description: "Display names of the brokers, by id.", type: dict, default: {}}
   execute: {description: Execute the plan., type: bool, default: false}
   cancel: {description: "Revert running moves, and remove all their throttles.", type: bool, default: false}
@@ -143,7 +144,8 @@ def report(params: dict[str, Any], found: Found, throttle: int) -> dict[str, Any
     wishes, short = add_factors(wishes_of(params, layout), layout, declared, params["replication_factor"])
     plan = plan_moves(layout, wishes)
     now, then = measure_layout(layout, wishes), measure_layout(apply_plan(layout, plan), wishes)
-    faults, left, doing = describe_imbalance(now), describe_leftovers(found), describe_plan(plan, layout, throttle)
+    faults, doing = describe_imbalance(now), describe_plan(plan, layout, throttle)
+    left = describe_leftovers(found, params["cluster"])
     lines = [*left, *describe_limits(found, layout, wishes), *short]
     lines += faults or ["the cluster is balanced"]
     lines += ["the plan:", *doing] if doing else ["nothing to do"]
@@ -254,6 +256,7 @@ def main() -> None:
     texts = {"type": "list", "elements": "str", "default": []}
     options = {
         **BOOTSTRAP,
+        "cluster": {"type": "str", "default": ""},
         "names": {"type": "dict", "default": {}},
         "execute": {"type": "bool", "default": False},
         "cancel": {"type": "bool", "default": False},

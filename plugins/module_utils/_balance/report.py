@@ -14,13 +14,11 @@ from .execute import Batch
 from .plan import DiskMove, Move, Plan
 from .text import shorten_lines
 
-CANCEL = "-e kafka_balance_cancel=<cluster>"
 # The controller accepts at most 10,000 records per request.
 FREE_AT_ONCE = 1000
-EXECUTE = "-e kafka_balance_execute=<cluster>"
 
 
-def describe_leftovers(found: Found) -> list[str]:
+def describe_leftovers(found: Found, cluster: str) -> list[str]:
     """Return the leftovers of earlier moves: running moves, and throttles."""
     lines = [
         f"{topic}-{number} is being moved to {', '.join(found.layout.name(node) for node in move.adding) or 'fewer brokers'}"
@@ -41,12 +39,13 @@ def describe_leftovers(found: Found) -> list[str]:
     ]
     throttles += [f"topic {topic} has {key}" for topic, keys in sorted(found.throttled.items()) for key in sorted(keys)]
     lines += shorten_lines(throttles, "throttles")
+    execute, cancel = (f"-e kafka_balance_{action}={cluster or 'true'}" for action in ("execute", "cancel"))
     if found.leftover:
         lines.append(
-            f"nothing is being moved, so these leftover throttles only slow replication; {CANCEL} removes them"
+            f"nothing is being moved, so these leftover throttles only slow replication; {cancel} removes them"
         )
     elif lines:
-        lines.append(f"{EXECUTE} finishes these moves and continues with the plan; {CANCEL} reverts them")
+        lines.append(f"{execute} finishes these moves and continues with the plan; {cancel} reverts them")
     return lines
 
 

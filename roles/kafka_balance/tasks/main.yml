@@ -9,6 +9,7 @@
 - name: Balance | Report, and move partitions if requested
   kraftops.kafka.kafka_partition_balance:
     bootstrap: "{{ __kafka_cluster.bootstrap }}"
+    cluster: "{{ __kafka_cluster.name }}"
     names: "{{ dict(__kafka_mates | map(attribute='node_id') | map('string') | zip(__kafka_cluster.brokers)) }}"
     execute: >-
       {{ __kafka_drain.execute if __kafka_drain is defined

@@ -163,16 +163,16 @@ def test_leftovers() -> None:
     moving = {("orders", 1): Reassignment((13, 12, 11), (13,), (11,))}
     rates = {12: {"leader.replication.throttled.rate": "1000"}}
     throttled = {"orders": {"leader.replication.throttled.replicas": "1:12"}}
-    assert describe_leftovers(found()) == []
-    assert describe_leftovers(found(moving=moving, rates=rates)) == [
+    assert describe_leftovers(found(), "shop") == []
+    assert describe_leftovers(found(moving=moving, rates=rates), "shop") == [
         "orders-1 is being moved to broker-3",
         "broker-2 has leader.replication.throttled.rate=1000",
-        "-e kafka_balance_execute=<cluster> finishes these moves and continues with the plan; "
-        "-e kafka_balance_cancel=<cluster> reverts them",
+        "-e kafka_balance_execute=shop finishes these moves and continues with the plan; "
+        "-e kafka_balance_cancel=shop reverts them",
     ]
-    assert describe_leftovers(found(rates=rates, throttled=throttled))[1:] == [
+    assert describe_leftovers(found(rates=rates, throttled=throttled), "shop")[1:] == [
         "topic orders has leader.replication.throttled.replicas",
-        "nothing is being moved, so these leftover throttles only slow replication; -e kafka_balance_cancel=<cluster> removes them",
+        "nothing is being moved, so these leftover throttles only slow replication; -e kafka_balance_cancel=shop removes them",
     ]
     assert under_way(found(moving=moving))["moves"][0]["after"] == (13, 12)
     assert under_way(found(moving=moving))["moves"][0]["before"] == (12, 11)
