@@ -28,7 +28,7 @@ TOPIC = f'{CLUSTER}, topic=~"$topic"'
 GROUP = f'{TOPIC}, consumergroup=~"$group"'
 PAIR = (("consumergroup", "Group"), ("topic", "Topic"))
 NAMES = "{{consumergroup}} · {{topic}}"
-HEAD, OLDEST = f"kafka:topic_partition:head{{{TOPIC}}}", f"kafka:topic_partition:oldest{{{TOPIC}}}"
+OLDEST = f"kafka:topic_partition:oldest{{{TOPIC}}}"
 LAGS = "kafka:group_topic:lag"
 COMMITTED = f"kafka:group_partition:committed{{{GROUP}}}"
 LAG = f"kafka:group_partition:lag{{{GROUP}}}"

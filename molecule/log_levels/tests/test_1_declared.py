@@ -15,7 +15,7 @@ from tests.lab.temporary import wait_for_level
 
 RAFT, REQUESTS, SERVER = "org.apache.kafka.raft", "kafka.request.logger", "kafka.server"
 THREE = {RAFT: "DEBUG", REQUESTS: "DEBUG", SERVER: "DEBUG"}
-MANAGER, OWN, QUIET = "kafka.server.ReplicaManager", "com.example.Interceptor", "kafka.network"
+MANAGER, OWN = "kafka.server.ReplicaManager", "com.example.Interceptor"
 BROKER, CONTROLLER = "broker-2", "controller-1"
 FILES = {RAFT: "server.log", REQUESTS: "kafka-request.log"}
 USUAL = {RAFT: "INFO", REQUESTS: "WARN", SERVER: "INFO"}

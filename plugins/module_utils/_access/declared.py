@@ -269,7 +269,7 @@ def _check_subject(name: str) -> Iterator[str]:
     try:
         spell_name(name)
     except ValueError:
-        yield f"not the subject of a certificate as Kafka spells it. Use what this prints: {COMMAND}"
+        yield f"not a certificate subject in the format that Kafka uses. Use the output of this command: {COMMAND}"
 
 
 def _check_keys(item: Mapping[str, Any], known: Collection[str], may_be_secret: bool = False) -> Iterator[str]:

@@ -54,7 +54,7 @@ def test_the_subject_of_a_certificate_needs_no_password() -> None:
 
 
 SPELLING = (
-    "not the subject of a certificate as Kafka spells it. Use what this prints: "
+    "not a certificate subject in the format that Kafka uses. Use the output of this command: "
     "openssl x509 -noout -subject -nameopt RFC2253,oid,dump_all -in client.crt"
 )
 REFUSED: list[tuple[Any, str]] = [
