@@ -36,7 +36,7 @@ REFUSED: list[tuple[dict[str, Any], str]] = [
     ({"kafka_acls": [acl(principal="shop,web")]}, "principal shop,web is not one name"),
     ({"kafka_acls": [acl(principal="user:shop")]}, "principal 'user:shop' matches no user"),
     ({"kafka_acls": [acl(principal="User: shop")]}, "principal 'User: shop' matches no user"),
-    ({"kafka_acls": [acl(principal="CN=app, O=Example")]}, "principal CN=app, O=Example is not the subject"),
+    ({"kafka_acls": [acl(principal="CN=app, O=Example")]}, "principal CN=app, O=Example is not a certificate subject"),
     ({"kafka_acls": [acl(principal="CN=app-*")]}, "needs a principal other than CN=app-*"),
     ({"kafka_acls": [acl(principal="CN=kafka-node,O=orders")]}, "would have no effect, because it names a super user"),
     ({"kafka_acls": [acl(topic="pay,hr")]}, "no topic can have the name 'pay,hr'"),
