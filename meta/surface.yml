@@ -105,6 +105,7 @@ internal:
     - kafka_directory_drain
     - kafka_features
     - kafka_fencing
+    - kafka_found_secrets
     - kafka_hold
     - kafka_installation_info
     - kafka_log_fetch
@@ -113,6 +114,7 @@ internal:
     - kafka_metadata_info
     - kafka_metadata_restore
     - kafka_missed_election
+    - kafka_oauth_check
     - kafka_offline_info
     - kafka_process_info
     - kafka_quorum_voter
@@ -122,6 +124,7 @@ internal:
     - kafka_restart
     - kafka_restart_request
     - kafka_retention_info
+    - kafka_rights_info
     - kafka_state_info
     - kafka_stop
     - kafka_storage
@@ -179,6 +182,7 @@ internal:
     - minimum_rises
     - moved_controllers
     - named_by
+    - oauth_needs
     - other_versions
     - own_authorities
     - plan_summary
@@ -196,6 +200,7 @@ internal:
     - secured_brokers
     - server_properties
     - skipped_nodes
+    - stale_logins
     - start_plan
     - tagged_components
     - tools
@@ -212,6 +217,7 @@ internal:
     - digest_key
     - grafana_dashboards
     - host_library
+    - listener_certificates
     - play_variables
     - prometheus_additions
     - template_text

@@ -19,6 +19,14 @@
         lines: "{{ __kafka_preflight.certificates.values() | map(attribute='lines') | flatten }}"
       run_once: true
 
+    - name: Certificates | Name the clusters whose certificates the collection does not issue
+      kraftops.kafka.show_text:
+        lines: >-
+          {{ item }}: keeps the certificates that it was found with. To renew one, replace its file in /etc/kafka/found on the host,
+          and run site.yml.
+      loop: "{{ __kafka_model.clusters.values() | selectattr('security', 'eq', 'found') | map(attribute='name') | list }}"
+      run_once: true
+
 - name: Accept the hosts
   ansible.builtin.import_playbook: stages/accept_hosts.yml
   vars:

@@ -22,6 +22,17 @@
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml
 
+- name: Check the passwords of the mechanism PLAIN
+  hosts: kafka_reached
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Users
+      ansible.builtin.import_role:
+        name: kraftops.kafka.kafka_users
+        tasks_from: check_plain.yml
+
 - name: Say what was done
   hosts: kafka_reached
   gather_facts: false
@@ -37,5 +48,5 @@
     - name: Users | Name the clusters without users
       kraftops.kafka.show_text:
         lines: "{{ item }}: has no TLS, so it has no users; nothing was changed."
-      loop: "{{ __kafka_model.clusters.values() | rejectattr('secured') | map(attribute='name') | list }}"
+      loop: "{{ __kafka_model.clusters.values() | rejectattr('has_users') | map(attribute='name') | list }}"
       run_once: true

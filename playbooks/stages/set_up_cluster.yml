@@ -104,6 +104,20 @@
         name: kraftops.kafka.kafka
         tasks_from: configure.yml
 
+- name: Prove the rights of the nodes that are taken over as they were found
+  hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.differing_hosts(hostvars | default({}), 'kafka') }}"
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tags: [kafka]
+  tasks:
+    - name: Rights
+      ansible.builtin.include_role:
+        name: kraftops.kafka.kafka
+        tasks_from: prove_rights.yml
+        apply: {tags: [kafka]}
+      when: __kafka_preflight.predecessors | length > 0 and not ansible_check_mode
+
 - name: Format new directories
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.differing_hosts(hostvars | default({}), 'kafka') }}"
   become: true

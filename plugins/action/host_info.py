@@ -15,6 +15,7 @@ from ansible.plugins.action import ActionBase
 from ..module_utils._files.lasting_folder import find_obstacle
 from ..plugin_utils._authority import read_authority
 from ..plugin_utils._chain import describe_installed
+from ..plugin_utils._listener_certificates import inspect_listener
 from ..plugin_utils._role_steps import list_packages
 from ..plugin_utils._supplied import inspect_certificate
 from ..plugin_utils._vault import make_reader
@@ -38,6 +39,7 @@ class ActionModule(ActionBase):
         arguments = dict(self._task.args)
         if roles := [str(role) for role in arguments.get("roles", ())]:
             arguments["packages"] = list_packages(roles, self._loader, self._templar, task_vars or {})
+        own = arguments.pop("listener_certificates", None)
         asked = time.time()
         try:
             answer = self._execute_module("kraftops.kafka.host_info", arguments, task_vars=task_vars)
@@ -55,6 +57,11 @@ class ActionModule(ActionBase):
             with contextlib.suppress(ValueError):  # the findings say what is wrong with the file
                 result["report"]["authority"] = read_authority(str(self._task.args.get("tls_dir") or ""))
             result["report"]["certificates"] = self._inspect(result["report"].get("certificates", []), task_vars)
+            if own:
+                read, now = make_reader(self, task_vars), datetime.datetime.now(datetime.timezone.utc)
+                result["report"]["listener_findings"] = [
+                    found for item in own for found in inspect_listener(item, read, now)
+                ]
         return result
 
     def _inspect(self, certificates: list[dict[str, Any]], task_vars: dict[str, Any] | None) -> list[dict[str, Any]]:

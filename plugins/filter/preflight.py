@@ -103,6 +103,7 @@ from ..module_utils._preflight.answers import find_causes, find_reports, gather_
 from ..module_utils._preflight.authorities import judge_certificates
 from ..module_utils._preflight.empty_starts import plan_questions
 from ..module_utils._preflight.firewall import check_firewalls
+from ..module_utils._preflight.found import check_found, refuse_own_security
 from ..module_utils._preflight.machines import check_machines
 from ..module_utils._preflight.maintenance import advise_maintenance, left_alone, refuse_skipped
 from ..module_utils._preflight.monitoring import check_monitors
@@ -244,6 +245,7 @@ class Verdict:
         cluster = self.typed.clusters[name]
         found = select_reports(self.reports, cluster.nodes)
         bare = [host for host, report in found.items() if host in self.outside and not report["manifest"]]
+        self.problems += check_found(cluster, self.typed.nodes, found)
         for host, report in found.items():
             node = self.typed.nodes[host]
             self.problems += check_takeover(cluster, node, report, self.take_over, [] if host in self.outside else bare)
@@ -255,6 +257,10 @@ class Verdict:
         reports = select_reports(self.reports, cluster.nodes)
         course = plan_course(cluster, reports, secure)
         self.steps.update(course.after)
+        if cluster.is_found:
+            self.problems += [refuse_own_security(cluster)] * secure
+            self.security["voters"][name] = []
+            return
         self.add(check_course(cluster, course, reports, self.outside, confirmed))
         self.security["voters"][name] = find_voter_endpoints(cluster, course, self.typed.controllers_of(name))
         if secure:

@@ -42,7 +42,7 @@ _value:
 from dataclasses import asdict
 from typing import Any
 
-from ..module_utils._config.certificate_owners import EXPORTER, find_owners
+from ..module_utils._config.certificate_owners import EXPORTER, find_owners, list_own_certificates
 from ..module_utils._config.listeners import CLIENT
 from ..module_utils._firewall.openings import list_sources
 from ..module_utils._model.model import from_plain
@@ -90,6 +90,7 @@ def preflight_questions(model: Any, host: str, part: str = "kafka") -> dict[str,
         **questions,
         "directories": directories_of(node),
         "log_dir": node["app_log_dir"],
+        "listener_certificates": list_own_certificates(typed.clusters[node["cluster"]], typed.nodes[str(host)]),
         "plaintext_port": node["ports"].get(CLIENT, 0),
         "names": sorted({other.address for other in typed.nodes_of(node["cluster"])}),
         "tls_dir": typed.clusters[node["cluster"]].tls_dir,

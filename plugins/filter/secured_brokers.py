@@ -46,7 +46,9 @@ def secured_brokers(hosts: Any, hostvars: Any) -> list[str]:
     present = [str(host) for host in untag_value(hosts)]
     model = find_decision(read_results(hostvars, present), "model")
     clusters = from_plain(model).clusters.values() if model else ()
-    found = (next((name for name in cluster.brokers if name in present), "") for cluster in clusters if cluster.secured)
+    found = (
+        next((name for name in cluster.brokers if name in present), "") for cluster in clusters if cluster.has_users
+    )
     return [name for name in found if name]
 
 

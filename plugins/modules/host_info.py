@@ -57,6 +57,11 @@ options:
     type: list
     elements: dict
     default: []
+  listener_certificates:
+    description: The certificates of single listeners on the control node. Only the action plugin reads them.
+    type: list
+    elements: dict
+    default: []
   java_home:
     description: The Java installation for Kafka; empty for the one that the role installs.
     type: str
@@ -142,7 +147,8 @@ report:
     kafka_version: {description: "The running version of Kafka, or if stopped, the one that its files would start; or empty.", type: str}
     others:
       description: >-
-        The Kafka processes that this collection has not started, with C(pid), C(user), C(unit), C(version), C(network) and directories.
+        The Kafka processes that this collection has not started, with C(pid), C(user), C(unit), C(version), C(network), C(security)
+        and directories.
       type: list
     network: {description: The properties that name the node's listeners and controllers., type: dict}
     clients: {description: The number of connections to O(plaintext_port) by the address of the client., type: dict}
@@ -151,6 +157,14 @@ report:
       description: C(stopped) or C(controller) if M(kraftops.kafka.kafka_hold) holds the broker back, which then is not active.
       returned: while the broker is held
       type: str
+    found:
+      description: The C(files) and the names of the C(secrets) that the host keeps for a node of a found cluster.
+      returned: if it keeps any
+      type: dict
+    listener_findings:
+      description: What is wrong with the files in O(listener_certificates), each as file, why, and what to do.
+      returned: if that option is set
+      type: list
     metadata_logs:
       description:
         - The directories other than the first of O(directories) that have a metadata log, also those that only the manifest lists.
@@ -182,6 +196,7 @@ from ..module_utils._host import info as _node_report
 from ..module_utils._host import log_filesystem as _log_filesystem
 from ..module_utils._host import process_state as _loaded_state
 from ..module_utils._host import storage as _storage
+from ..module_utils._host.found_settings import list_kept_files
 from ..module_utils._host.hardening import read_hardening
 from ..module_utils._host.hold import read_hold
 from ..module_utils._host.installation import find_others
@@ -232,6 +247,7 @@ def report(module: AnsibleModule) -> dict[str, Any]:
         "system": module.params["system"],
         "roles": module.params["roles"],
         "kafka_held": held,
+        "found": list_kept_files(),
         "metadata_logs": _storage.find_metadata_logs(module.params["directories"]),
         "packages": read_packages(system, module.params["packages"]) if system else {},
         "firewall": report_firewalls(module.params["sources"]),
@@ -283,6 +299,7 @@ def main() -> None:
             "users": {"type": "list", "elements": "str", "default": []},
             "tls_dir": {"type": "str", "default": ""},
             "certificates": {"type": "list", "elements": "dict", "default": []},
+            "listener_certificates": {"type": "list", "elements": "dict", "default": []},
             "java_home": {"type": "str", "default": ""},
             "system": {"type": "dict", "default": {}},
             "roles": {"type": "list", "elements": "str", "default": []},

@@ -53,6 +53,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._base.identity import FOLDER as TLS_FOLDER
+from ..module_utils._base.identity import FOUND_FOLDER, TOOLS_FOLDER
 from ..module_utils._files.archive import write_archive
 from ..module_utils._files.atomic import replace_file
 from ..module_utils._host.metadata_log import list_saved_files
@@ -61,8 +63,8 @@ from ..module_utils._steps.step import finish_step
 
 CONFIG = "/etc/kafka"
 UNITS = ("/etc/systemd/system/kafka.service", "/etc/systemd/system/kafka.service.d/*")
-# With the private keys, which never leave their host. site.yml makes new ones.
-KEYS = "/etc/kafka/tls"
+# With the private keys, which never leave their host. site.yml makes new ones, except for a found cluster.
+KEYS = (TLS_FOLDER, FOUND_FOLDER, TOOLS_FOLDER)
 
 
 def find_config_files(directories: list[str]) -> list[str]:
@@ -70,7 +72,7 @@ def find_config_files(directories: list[str]) -> list[str]:
     found = [
         os.path.join(folder, name)
         for folder, _folders, names in os.walk(CONFIG)
-        if folder != KEYS
+        if folder not in KEYS
         for name in names
         if os.path.isfile(os.path.join(folder, name))
     ]

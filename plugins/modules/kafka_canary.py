@@ -24,6 +24,18 @@ options:
   principal: {description: The canary's user or the subject of its certificate; empty in a cluster without TLS., type: str, default: ""}
   password: {description: "The user's password; if empty, it is left unchanged.", type: str, default: ""}
   clients: {description: "Where to try the password, as C(host:port).", type: list, elements: str, default: []}
+  logins:
+    description:
+      - Listeners of the host that runs the module, one for each SCRAM mechanism that O(clients) do not cover. Passwords are set for
+        these mechanisms too, and are tried on these listeners.
+      - The certificate of such a listener is not verified, so use only addresses of that host.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      mechanism: {description: The mechanism., type: str, required: true, choices: [SCRAM-SHA-512, SCRAM-SHA-256]}
+      address: {description: "The listener, as C(host:port).", type: str, required: true}
+      tls: {description: Whether the listener uses TLS., type: bool, default: true}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -46,7 +58,7 @@ lines:
 from dataclasses import replace
 from typing import Any
 
-from ..module_utils._access.apply import apply_access, read_access
+from ..module_utils._access.apply import LOGINS, apply_access, find_login_ports, read_access
 from ..module_utils._access.declared import ABSENT, PRESENT, Access, User, parse_access
 from ..module_utils._access.plan import plan_access
 from ..module_utils._admin.access import AccessNode
@@ -67,14 +79,13 @@ def keep_access(module: KafkaModule, node: CanaryNode) -> list[str]:
     acls = parse_access({principal: {"produce": [TOPIC], "consume": {"topics": [TOPIC], "groups": [GROUP]}}}, []).acls
     users = (User(USER, password, state),) if principal == USER and (password or state == ABSENT) else ()
     declared = Access(users, acls if state == PRESENT else frozenset())
-    clients = [module.parse_endpoint("clients", text) for text in module.params["clients"]]
-    clients.sort(key=lambda client: client.host != node.endpoint.host)
-    seen = read_access(node, declared, clients)
+    ports = find_login_ports(module, node.endpoint)
+    seen = read_access(node, declared, ports)
     plan = plan_access(declared, seen)
     if state == ABSENT:
         plan = replace(plan, revoke=tuple(sorted(acls & seen.acls)))
     if not module.check_mode:
-        apply_access(node, plan)
+        apply_access(node, plan, ports)
     return plan.lines
 
 
@@ -98,6 +109,7 @@ def main() -> None:
     """Run the module."""
     options = {
         **BOOTSTRAP,
+        **LOGINS,
         "state": {"type": "str", "choices": [PRESENT, ABSENT], "default": PRESENT},
         "replication_factor": {"type": "int", "required": True},
         "principal": {"type": "str", "default": ""},

@@ -47,47 +47,56 @@ lines:
 import os
 import time
 from collections.abc import Collection, Mapping
+from dataclasses import replace
 from typing import Any
 
 from ..module_utils._admin.configs import ConfigsNode, RefusedError
 from ..module_utils._admin.module import NODES, KafkaModule
 from ..module_utils._admin.node import POLL_SECONDS
-from ..module_utils._admin.tls import make_context
 from ..module_utils._admin.voters import find_active
 from ..module_utils._base.endpoint import Endpoint
 from ..module_utils._base.errors import InputError
 from ..module_utils._base.identity import NODE_FILE, TRUST_FILE
 from ..module_utils._base.units import format_duration
 from ..module_utils._base.waiting import Wait
-from ..module_utils._config.listeners import parse_ports
+from ..module_utils._config.listener import Listener
 from ..module_utils._config.synonyms import FROM_NODE
 from ..module_utils._config.update_mode import node_scope_works
-from ..module_utils._host.certificate import Certificate, find_reload_obstacle, read_certificate
+from ..module_utils._host.certificate import (
+    Certificate,
+    find_reload_obstacle,
+    read_certificate,
+    read_listener_certificate,
+)
 from ..module_utils._host.process_state import find_changed, kafka_version, read_network
-from ..module_utils._host.served import read_loaded_expiry, read_served
+from ..module_utils._host.served import list_secured, read_loaded_expiry, read_served
 
 # For each answer, and for each change to apply. A broker tests a key store with a handshake for each of its threads.
 TIMEOUT_MS = 60_000
-# A broker tests a key store only if the path differs from the present one, so this is another spelling of it.
-CANDIDATE = os.path.join(os.path.dirname(NODE_FILE), ".", os.path.basename(NODE_FILE))
 
 
 class Listeners:
-    """The listeners with TLS of this host's node."""
+    """The listeners of this host's node that serve the certificate in one file."""
 
-    def __init__(self, module: KafkaModule) -> None:
-        """Find the listeners; raise InputError if the node is not among `nodes`."""
+    def __init__(self, module: KafkaModule, path: str, listeners: list[Listener]) -> None:
+        """Find the node; raise InputError if the node is not among `nodes`."""
         self.module, self.node_id = module, module.params["node_id"]
         node = next((node for node in module.params["nodes"] if node["node_id"] == self.node_id), None)
         if node is None:
             raise InputError(f"node_id = {self.node_id}: no such node in nodes")
         self.name, self.role = node["name"], "broker" if node["broker"] else "controller"
         self.endpoint = module.read_listeners(self.role)[self.node_id]
-        self.ports = parse_ports(read_network(running=True), with_tls=True)
+        self.path, self.listeners = path, listeners
+
+    def read_file(self) -> Certificate:
+        """Return the certificate in the file; raise OSError if it is not valid."""
+        if self.path != NODE_FILE:
+            return read_listener_certificate(self.path)
+        return read_certificate(NODE_FILE, TRUST_FILE, self.endpoint.host)
 
     def read(self) -> dict[str, Certificate]:
         """Return the certificate that each listener serves."""
-        return read_served(self.endpoint.host, self.ports, make_context())
+        return read_served(self.endpoint.host, self.listeners)
 
     def find_obstacle(self, served: Collection[Certificate], new: Certificate) -> str:
         """Return why the listeners cannot change to the new certificate without a restart, or an empty string."""
@@ -95,18 +104,22 @@ class Listeners:
             return "controllers can reload certificates only in Kafka 4.3 and later"
         if find_changed([TRUST_FILE]):
             return "the trusted authorities have changed too"
-        return next(filter(None, (find_reload_obstacle(old, new) for old in served)), "")
+        # Clients decide which CA they trust, and a public one changes its intermediate certificates at any time.
+        compared = (old if self.path == NODE_FILE else replace(old, issuer=new.issuer) for old in served)
+        return next(filter(None, (find_reload_obstacle(old, new) for old in compared)), "")
 
     def reload(self, names: Collection[str]) -> str:
         """Reload the named listeners; return why Kafka rejects the certificate, or an empty string. In check mode, only ask."""
         keys, resource = [f"listener.name.{name.lower()}.ssl.keystore.location" for name in names], str(self.node_id)
+        # A broker tests a key store only if the path differs from the present one, so this is another spelling of it.
+        candidate = os.path.join(os.path.dirname(self.path), ".", os.path.basename(self.path))
         with ConfigsNode(self._find_receiver(), timeout_ms=TIMEOUT_MS) as node:
             try:
-                node.alter(resource, [(key, CANDIDATE) for key in keys], validate_only=True)
+                node.alter(resource, [(key, candidate) for key in keys], validate_only=True)
             except RefusedError as refusal:
                 return f"Kafka rejects it: {refusal.said}"
             if not self.module.check_mode:
-                node.alter(resource, [(key, NODE_FILE) for key in keys], validate_only=False)
+                node.alter(resource, [(key, self.path) for key in keys], validate_only=False)
                 self._wait_for(keys, dynamic=True)
                 # The dynamic value was only the trigger; it would hide the one in server.properties.
                 node.alter(resource, [(key, None) for key in keys], validate_only=False)
@@ -162,15 +175,15 @@ def describe_restart() -> list[str]:
     ]
 
 
-def serve_certificate(module: KafkaModule) -> dict[str, Any]:
-    """Reload the listeners whose certificate differs from the one in the file."""
-    listeners = Listeners(module)
+def serve_certificate(listeners: Listeners) -> dict[str, Any]:
+    """Reload the listeners whose certificate differs from the one in their file."""
+    module = listeners.module
     try:
-        new, before = read_certificate(NODE_FILE, TRUST_FILE, listeners.endpoint.host), listeners.read()
+        new, before = listeners.read_file(), listeners.read()
     except OSError as problem:
         if not module.check_mode:
-            raise InputError(f"{NODE_FILE} is not valid: {problem}. Run site.yml") from problem
-        return {"changed": False, "served": {}, "lines": [f"{listeners.name}: {NODE_FILE} is not valid: {problem}."]}
+            raise InputError(f"{listeners.path} is not valid: {problem}. Run site.yml") from problem
+        return {"served": {}, "before": {}, "after": {}, "lines": [f"{listeners.path} is not valid: {problem}"]}
     behind = find_behind(before, before, new)
     obstacle = (listeners.find_obstacle(before.values(), new) or listeners.reload(behind)) if behind else ""
     reloaded = [] if obstacle else behind
@@ -180,22 +193,38 @@ def serve_certificate(module: KafkaModule) -> dict[str, Any]:
             msg=f"{listeners.name}: Kafka accepted the new certificate, but does not serve it on {', '.join(kept)}. "
             "server.log has the reason. Run site.yml, which restarts the node."
         )
-    lines = describe_served(listeners.ports, served, new)
-    lines += [f"cannot reload the new certificate: {obstacle}"] if obstacle else []
+    lines = describe_served([listener.name for listener in listeners.listeners], served, new)
     return {
-        "changed": bool(reloaded),
         "served": {name: certificate.serial for name, certificate in served.items()},
-        "lines": [f"{listeners.name}: {line}." for line in (*lines, *describe_restart())],
-        "diff": {
-            "before": {name: before[name].serial for name in reloaded},
-            "after": dict.fromkeys(reloaded, new.serial),
-        },
+        "before": {name: before[name].serial for name in reloaded},
+        "after": dict.fromkeys(reloaded, new.serial),
+        "lines": lines + ([f"cannot reload the new certificate: {obstacle}"] if obstacle else []),
+    }
+
+
+def serve_certificates(module: KafkaModule) -> dict[str, Any]:
+    """Reload the node's own certificate, and those of single listeners."""
+    files: dict[str, list[Listener]] = {NODE_FILE: []}
+    for listener in list_secured(read_network(running=True)):
+        files.setdefault(listener.certificate, []).append(listener)
+    groups = [Listeners(module, path, listeners) for path, listeners in files.items()]
+    results = [serve_certificate(group) for group in groups]
+    served, before, after = (
+        {name: serial for result in results for name, serial in result[key].items()}
+        for key in ("served", "before", "after")
+    )
+    lines = [*(line for result in results for line in result["lines"]), *describe_restart()]
+    return {
+        "changed": bool(after),
+        "served": served,
+        "lines": [f"{groups[0].name}: {line}." for line in lines],
+        "diff": {"before": before, "after": after},
     }
 
 
 def main() -> None:
     """Run the module."""
-    KafkaModule({**NODES, "node_id": {"type": "int", "required": True}}).run_action(serve_certificate)
+    KafkaModule({**NODES, "node_id": {"type": "int", "required": True}}).run_action(serve_certificates)
 
 
 if __name__ == "__main__":

@@ -51,12 +51,18 @@ processes:
         not formatted.
       type: dict
     static_quorum: {description: Whether the voters are a list in each node's file (C(kraft.version) 0)., type: bool}
+    security:
+      description: The C(properties) of listeners and security, and the C(jaas) entries and C(stores), without secrets.
+      type: dict
+    time: {description: The time on the host in seconds since 1970., type: float}
     voters: {description: The ids of the voters in the metadata log; none if the quorum is static., type: list}
 """
 
+import time
+
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host.installation import describe_process, describe_quorum, find_processes
+from ..module_utils._host.installation import describe_process, describe_quorum, describe_security, find_processes
 from ..module_utils._host.systemd import show_unit
 
 
@@ -69,7 +75,10 @@ def main() -> None:
     """Run the module."""
     module = AnsibleModule(argument_spec={}, supports_check_mode=True)
     try:
-        found = [describe_process(pid, words) for pid, words in find_processes().items()]
+        found = [
+            {**describe_process(pid, words), "security": describe_security(pid, words), "time": time.time()}
+            for pid, words in find_processes().items()
+        ]
         processes = [
             {**process, **describe_quorum(process), "unit_path": find_unit_path(module, process["unit"])}
             for process in found

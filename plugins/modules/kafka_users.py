@@ -10,7 +10,7 @@ module: kafka_users
 short_description: Manage Kafka users, ACLs and quotas as declared
 version_added: 0.1.0
 description:
-  - Creates users who log in with a password (SCRAM-SHA-512), changes passwords, grants permissions and sets quotas.
+  - Creates users who log in with a password (SCRAM), changes passwords, grants permissions and sets quotas.
   - Tells whether a password is the declared one by logging in with it. An unchanged user takes one login.
   - Never changes users, or ACLs of principals, that are not declared.
   - Reports undeclared ACLs of declared users, and removes them only with O(remove_acls).
@@ -18,13 +18,25 @@ description:
 extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes.diff, kraftops.kafka.connection.bootstrap]
 options:
   clients:
-    description: Listeners of brokers that take passwords, each as C(host:port); empty if no user has a password.
+    description: Listeners of brokers that take passwords with SCRAM-SHA-512, each as C(host:port); empty if no user has a password.
     type: list
     elements: str
     required: true
+  logins:
+    description:
+      - Listeners of the host that runs the module, one for each SCRAM mechanism that O(clients) do not cover. Passwords are set for
+        these mechanisms too, and are tried on these listeners.
+      - The certificate of such a listener is not verified, so use only addresses of that host.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      mechanism: {description: The mechanism., type: str, required: true, choices: [SCRAM-SHA-512, SCRAM-SHA-256]}
+      address: {description: "The listener, as C(host:port).", type: str, required: true}
+      tls: {description: Whether the listener uses TLS., type: bool, default: true}
   users:
     description:
-      - Users by name, each with C(password), C(produce) (topics), C(consume) (C(topics) and C(groups)), C(transactional) (ids),
+      - Users by name, each with C(password) or C(oauth), C(produce) (topics), C(consume) (C(topics) and C(groups)), C(transactional) (ids),
         C(quota), and C(state), V(present) or V(absent).
       - C(orders-*) means all names that start with C(orders-), and C(*) means all.
     type: dict
@@ -45,6 +57,22 @@ options:
     default: []
   remove_acls:
     description: Whether to remove undeclared ACLs of declared users.
+    type: bool
+    default: false
+  plain:
+    description: Whether a listener accepts the passwords with the mechanism PLAIN. They then need no listener with SCRAM.
+    type: bool
+    default: false
+  acl_default:
+    description:
+      - V(allow) is for a cluster with C(allow.everyone.if.no.acl.found=true). There, the first ACL on a resource closes it to everyone
+        else, and removing the last one opens it to everyone.
+      - Without O(confirmed), the module then changes nothing if it would close a resource, and keeps the last ACL of each resource.
+    type: str
+    choices: [deny, allow]
+    default: deny
+  confirmed:
+    description: Whether resources may be closed or opened; see O(acl_default).
     type: bool
     default: false
 author: The kraftops.kafka maintainers (@kraftops)
@@ -74,17 +102,20 @@ lines:
   elements: str
   sample: ["create user shop", "grant: User:shop may write topic orders"]
 users: {description: The declared users that may log in., returned: success, type: list, elements: str}
+closing: {description: The unconfirmed ACLs that would close a resource., returned: if there are any, type: list, elements: str}
 problems: {description: "All problems.", returned: failure, type: list, elements: str}
 """
 
 from typing import Any
 
-from ..module_utils._access.apply import apply_access, read_access
+from ..module_utils._access.apply import LOGINS, apply_access, find_login_ports, read_access
 from ..module_utils._access.declared import PRESENT, Access, find_problems, parse_access
-from ..module_utils._access.plan import plan_access
+from ..module_utils._access.plan import AccessPlan, find_uncovered, keep_closed, plan_access
 from ..module_utils._admin.access import AccessNode
+from ..module_utils._admin.found_login import read_logins
 from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ..module_utils._admin.node import first_current
+from ..module_utils._base.errors import InputError
 
 
 def read_declared(module: KafkaModule) -> Access:
@@ -101,20 +132,37 @@ def read_declared(module: KafkaModule) -> Access:
     return parse_access(users, acls, quotas)
 
 
+def protect_nodes(plan: AccessPlan) -> None:
+    """Raise InputError if the plan would end the login that the nodes of a found cluster use among themselves."""
+    affected = {*(user.name for user in (*plan.create, *plan.change)), *plan.lock_out}
+    for name in sorted(affected & {login.user for login in read_logins().values()}):
+        raise InputError(
+            f"nothing was changed: the nodes log in to each other as {name}. Remove that user from kafka_users"
+        )
+
+
 def keep_users(module: KafkaModule) -> dict[str, Any]:
     """Apply the declaration and return the module's result."""
-    declared = read_declared(module)
-    clients = [module.parse_endpoint("clients", text) for text in module.params["clients"]]
-    if not clients and any(user.password for user in declared.users if user.state == PRESENT):
+    declared, params = read_declared(module), module.params
+    has_listener = params["clients"] or params["logins"] or params["plain"]
+    if not has_listener and any(user.password for user in declared.users if user.state == PRESENT):
         module.fail_json(
             msg="clients: empty, so no password can be verified. Specify a listener with the protocol SASL_SSL"
         )
     with first_current(AccessNode, module.read_bootstrap()) as node:
-        clients.sort(key=lambda client: client.host != node.endpoint.host)
-        plan = plan_access(declared, read_access(node, declared, clients), module.params["remove_acls"])
+        ports = find_login_ports(module, node.endpoint)
+        seen = read_access(node, declared, ports)
+        plan = plan_access(declared, seen, params["remove_acls"])
+        protect_nodes(plan)
+        if params["acl_default"] == "allow" and not params["confirmed"]:
+            if closing := [str(acl) for acl in find_uncovered(plan.grant, seen.acls)]:
+                why = f"these would be the first ACLs on their resources, and would shut everyone else out: {'; '.join(closing)}"
+                module.fail_json(msg=f"No user was changed, because {why}.", closing=closing)
+            plan = keep_closed(plan, seen)
         if plan.lines and not module.check_mode:
-            apply_access(node, plan)
+            apply_access(node, plan, ports)
     left = [f"left unchanged, because it is not declared: {acl}" for acl in plan.extra]
+    left += [f"left unchanged, because everyone could use the resource without it: {acl}" for acl in plan.last]
     diff = {"before": "", "after": "".join(f"{line}\n" for line in plan.lines)}
     users = [user.name for user in declared.users if user.state == PRESENT]
     return {"changed": bool(plan.lines), "lines": plan.lines + left, "users": users, "diff": diff}
@@ -125,10 +173,14 @@ def main() -> None:
     options = {
         **BOOTSTRAP,
         "clients": {"type": "list", "elements": "str", "required": True},
+        **LOGINS,
         "users": {"type": "dict", "default": {}, "no_log": True},
         "acls": {"type": "list", "elements": "dict", "default": []},
         "quotas": {"type": "list", "elements": "dict", "default": []},
         "remove_acls": {"type": "bool", "default": False},
+        "plain": {"type": "bool", "default": False},
+        "acl_default": {"type": "str", "choices": ["deny", "allow"], "default": "deny"},
+        "confirmed": {"type": "bool", "default": False},
     }
     KafkaModule(options).run_action(keep_users)
 

@@ -92,14 +92,14 @@ def read_chain(owner: Mapping[str, Any], read: Read) -> str:
     path = find_files(owner)[0]
     if not path.exists():
         return ""
-    given = _load_chain(path, read)
-    chain = _sort_chain(given, parse_chain(read_authority(owner["folder"])))
+    given = load_chain(path, read)
+    chain = sort_chain(given, parse_chain(read_authority(owner["folder"])))
     while chain[-1] not in given:
         chain.pop()
     return "".join(map(format_pem, chain))
 
 
-def _sort_chain(given: list[x509.Certificate], trusted: list[x509.Certificate]) -> list[x509.Certificate]:
+def sort_chain(given: list[x509.Certificate], trusted: list[x509.Certificate]) -> list[x509.Certificate]:
     """Return the chain from the host's certificate, which has signed none of the others, to its root."""
     issuers = {item.issuer for item in given if not is_root(item)}
     leaf = min(given, key=lambda item: (is_authority(item), item.subject in issuers))
@@ -109,7 +109,7 @@ def _sort_chain(given: list[x509.Certificate], trusted: list[x509.Certificate]) 
 def read_key(owner: Mapping[str, Any], read: Read) -> str:
     """Return the private key in the only format that Kafka reads (PKCS#8)."""
     options = serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
-    return str(_load_key(find_files(owner)[1], read).private_bytes(*options).decode())
+    return str(load_key(find_files(owner)[1], read).private_bytes(*options).decode())
 
 
 def store_request(owner: Mapping[str, Any], request: str) -> None:
@@ -143,7 +143,7 @@ def inspect_certificate(owner: Mapping[str, Any], read: Read, now: datetime.date
         found["authorities"] = [describe_certificate(item) for item in trusted]
         path, beside = find_files(owner)
         if path.exists() or owner["mode"] != "csr":
-            chain = _sort_chain(_load_chain(path, read), trusted)
+            chain = sort_chain(load_chain(path, read), trusted)
             root = describe_certificate(chain[-1])["id"]
             found |= {"key": format_public(chain[0].public_key()), "subject": format_subject(chain[0].subject)}
             found |= {"root": root}
@@ -191,7 +191,7 @@ def _check_signing_key(folder: Path, signer: x509.Certificate, is_next: bool, re
         read(str(folder / KEY))
     except (OSError, ValueError):
         return
-    if not is_next and format_public(_load_key(folder / KEY, read).public_key()) != format_public(signer.public_key()):
+    if not is_next and format_public(load_key(folder / KEY, read).public_key()) != format_public(signer.public_key()):
         yield (
             f"begins with {format_subject(signer.subject)}, which does not match {KEY}",
             f"Put the certificate that matches {KEY} first",
@@ -201,7 +201,7 @@ def _check_signing_key(folder: Path, signer: x509.Certificate, is_next: bool, re
 def _check_ignored(path: Path, leaf: x509.Certificate, read: Read) -> Iterator[Finding]:
     """Report a newer .crt file that is ignored because the .pem file takes precedence."""
     other = path.with_suffix(".crt")
-    if other != path and other.exists() and find_dates(_sort_chain(_load_chain(other, read), [])[0]) > find_dates(leaf):
+    if other != path and other.exists() and find_dates(sort_chain(load_chain(other, read), [])[0]) > find_dates(leaf):
         yield str(other), f"is newer than {path.name}, but is ignored in favour of that file", "Remove one of them"
 
 
@@ -228,10 +228,11 @@ def _load_trusted(folder: Path) -> list[x509.Certificate]:
         raise UnusableError(
             path, "is encrypted, but it is a public certificate that clients need", "Run `ansible-vault decrypt` on it"
         )
-    return list(dict.fromkeys(_load_chain(path, read_pem)))
+    return list(dict.fromkeys(load_chain(path, read_pem)))
 
 
-def _load_chain(path: Path, read: Read) -> list[x509.Certificate]:
+def load_chain(path: Path, read: Read) -> list[x509.Certificate]:
+    """Return the certificates in a file; raise UnusableError if it has none."""
     if not path.exists():
         what = "the certificates that nodes trust" if path.name == CERTIFICATE else "the certificate of this host"
         fixes = (
@@ -248,7 +249,8 @@ def _load_chain(path: Path, read: Read) -> list[x509.Certificate]:
     return chain
 
 
-def _load_key(path: Path, read: Read) -> Any:
+def load_key(path: Path, read: Read) -> Any:
+    """Return the private key in a file; raise UnusableError if it has none."""
     if not path.exists():
         raise UnusableError(
             path, "is missing", "Put the private key there, or use one .pem file for key and certificate"
@@ -270,7 +272,7 @@ def _check_key(owner: Mapping[str, Any], path: Path, public: str, read: Read) ->
             yield str(find_files(owner)[0]), f"does not match the request in {path.name}", "Sign that request again"
         return
     yield from check_access(path)
-    if format_public(_load_key(path, read).public_key()) != public:
+    if format_public(load_key(path, read).public_key()) != public:
         yield (str(path), "has the private key of another certificate", "Use the key that matches this certificate")
 
 
@@ -283,15 +285,15 @@ def _check_certificate(
         yield "contains only CA certificates", "Add the host's certificate"
         return
     yield from check_leaf(leaf)
-    yield from _check_dates(leaf, now, again)
+    yield from check_dates(leaf, now, again)
     yield from _check_root(chain[-1], trusted)
     yield from _check_signers(chain[1:], now)
-    yield from check_issuers(chain[1:], _find_names(leaf))
+    yield from check_issuers(chain[1:], find_names(leaf))
     # A root that expires soon is not reported, because replacing it requires runs with the current certificates.
     for issuer in (item for item in chain[1:] if not is_root(item) and now < find_dates(item)[1]):
-        faults = _check_dates(issuer, now, "Request a certificate from the CA that replaces it")
+        faults = check_dates(issuer, now, "Request a certificate from the CA that replaces it")
         yield from ((f"its CA {format_subject(issuer.subject)} {why}", fix) for why, fix in faults)
-    missing = find_uncovered(_find_names(leaf), owner["names"])
+    missing = find_uncovered(find_names(leaf), owner["names"])
     if missing:
         wanted = ", ".join(f"{'DNS' if ip_of(name) is None else 'IP'}:{name}" for name in missing)
         fix = again if owner["mode"] == "csr" else "Request a new one"
@@ -307,7 +309,8 @@ def _name_variable(owner: Mapping[str, Any], principal: str) -> str:
     return f'Add "{principal}" to kafka_super_users, or issue it for {owner["principals"][0]}'
 
 
-def _check_dates(leaf: x509.Certificate, now: datetime.datetime, again: str) -> Iterator[tuple[str, str]]:
+def check_dates(leaf: x509.Certificate, now: datetime.datetime, again: str) -> Iterator[tuple[str, str]]:
+    """Yield why a certificate is not valid now, or not for long; `again` is the advice for renewing it."""
     begins, ends = find_dates(leaf)
     if ends <= now:
         yield f"expired on {ends:%Y-%m-%d}", again
@@ -337,7 +340,7 @@ def _check_root(last: x509.Certificate, trusted: list[x509.Certificate]) -> Iter
         yield why, f"Add that root certificate to {CERTIFICATE}"
 
 
-def _find_names(certificate: x509.Certificate) -> list[str]:
+def find_names(certificate: x509.Certificate) -> list[str]:
     """Return the names and addresses that a certificate covers. Peers match an IP address only against the IP entries."""
     names = find_extension(certificate, x509.SubjectAlternativeName)
     if names is None:

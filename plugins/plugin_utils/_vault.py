@@ -10,11 +10,12 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.plugins.loader import lookup_loader
+from ansible.plugins.lookup import LookupBase
 
 from ._pem import VAULT, convert_to_pem, read_pem
 
 
-def make_reader(action: ActionBase, task_vars: dict[str, Any] | None) -> Callable[[str], str]:
+def make_reader(action: ActionBase | LookupBase, task_vars: dict[str, Any] | None) -> Callable[[str], str]:
     """Return a function that returns a file as decrypted PEM text, or raises ValueError."""
     lookup = lookup_loader.get("ansible.builtin.file", loader=action._loader, templar=action._templar)
 

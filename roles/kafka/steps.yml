@@ -12,7 +12,7 @@
 
 - name: Write Kafka's files
   stage: files
-  cache: [__kafka_node, __kafka_log_config, __kafka_running, __kafka_other_version, __kafka_tools]
+  cache: [__kafka_node, __kafka_log_config, __kafka_running, __kafka_other_version, __kafka_tools, __kafka_oauth]
   config_files:
     digest_key: "{{ __kafka_digest_key }}"
     directories:
@@ -20,6 +20,7 @@
       - {path: "{{ __kafka_node.app_log_dir }}", owner: kafka, group: kafka, mode: "0750"}
       # The unit's CacheDirectory= is created here too, because kafka-storage runs before the first start.
       - {path: /var/cache/kafka, owner: kafka, group: kafka}
+      - {path: /etc/kafka/oauth, when: __kafka_oauth.files | length > 0}
     files:
       # A running node gets held files only at its turn in a rolling restart, so that an unplanned restart never loads untested files.
       - path: /etc/kafka/server.properties
@@ -40,7 +41,14 @@
         content: "{{ __kafka_log_config.declared | to_nice_json(sort_keys=true) }}\n"
         hold: "{{ __kafka_other_version | bool }}"
       - "{{ __kafka_tools.files | map('combine', {'hold': __kafka_other_version | bool}) | list }}"
+      # These files are named after their content, so writing one does not affect what a running node would load.
+      - {path: "{{ item.path }}", content: "{{ lookup('ansible.builtin.file', item.source, rstrip=False) }}", loop: "{{ __kafka_oauth.files }}"}
     absent_marked: "{{ __kafka_tools.stale }}"
+
+- name: Keep the stores and secrets that the node was found with
+  stage: secrets
+  when: __kafka_cluster.security == 'found'
+  kafka_found_secrets: {metadata_log_dir: "{{ __kafka_node.metadata_log_dir }}", java_home: "{{ __kafka_java | dirname | dirname }}"}
 
 - name: Write the commands of the collection
   stage: commands

@@ -28,7 +28,7 @@
                 group: kafka_exporter
                 mode: "0640"
                 sensitive: "{{ item.user | default('') | length > 0 }}"
-          - loop: "{{ __kafka_model.external_clusters.values() | list }}"
+          - loop: "{{ __kafka_exporter_logins }}"
             block:
               - {path: "/etc/kafka_exporter/{{ item.name }}.env", template: password.env.j2, mode: "0600", sensitive: true, when: item.user != ''}
               - path: /etc/kafka_exporter/{{ item.name }}-ca.crt

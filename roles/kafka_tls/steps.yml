@@ -32,3 +32,10 @@
         directories: [{path: /etc/kafka}, {path: /etc/kafka/tls}]
         files:
           - {path: /etc/kafka/client.properties, template: client.properties.j2, group: "{{ __kafka_tls_group }}", mode: "0640"}
+
+    - vars:
+        __kafka_tls_own: "{{ query('kraftops.kafka.listener_certificates', __kafka_model, inventory_hostname) }}"
+      block:
+        - name: Write the certificates of listeners that have their own
+          when: __kafka_tls_own | length > 0
+          config_files: {files: "{{ __kafka_tls_own }}"}

@@ -4,30 +4,72 @@
 
 from __future__ import annotations
 
+import ssl
 from collections.abc import Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import astuple
+from typing import Any
 
 from .._admin.access import AccessNode, AclEntry
-from .._admin.login import try_login
+from .._admin.found_login import read_logins
+from .._admin.login import LoginPort, try_login
+from .._admin.module import KafkaModule, Options
 from .._admin.node import AT_ONCE
-from .._base.endpoint import Endpoint
+from .._admin.tls import make_context
+from .._base.endpoint import AS_BROKER, Endpoint
+from .._base.mechanisms import SCRAM
 from .declared import PRESENT, Access, Acl, User
 from .plan import AccessPlan, Seen
 
+LOGINS: Options = {
+    "logins": {
+        "type": "list",
+        "elements": "dict",
+        "default": [],
+        "options": {
+            "mechanism": {"type": "str", "required": True, "choices": list(SCRAM)},
+            "address": {"type": "str", "required": True},
+            "tls": {"type": "bool", "default": True},
+        },
+    }
+}
 
-def read_access(node: AccessNode, declared: Access, clients: Sequence[Endpoint]) -> Seen:
-    """Return users, ACLs and quotas; passwords are tried on the first of `clients`."""
-    users = node.scram_users()
-    known = [user for user in declared.users if user.state == PRESENT and user.name in users]
-    return Seen(frozenset(users), _find_logins(known, clients), frozenset(map(_read_acl, node.acls())), node.quotas())
+
+def find_login_ports(module: KafkaModule, asked: Endpoint) -> list[LoginPort]:
+    """Return a listener for each SCRAM mechanism. Of the option `clients`, that is the one on the broker that answers."""
+    clients = [module.parse_endpoint("clients", text) for text in module.params["clients"]]
+    nearest = sorted(clients, key=lambda client: client.host != asked.host)[:1]
+    return [
+        *(LoginPort(endpoint, make_context()) for endpoint in nearest),
+        *(_make_local_port(module, item) for item in module.params["logins"]),
+    ]
 
 
-def _find_logins(users: Iterable[User], clients: Sequence[Endpoint]) -> frozenset[str]:
+def _make_local_port(module: KafkaModule, item: dict[str, Any]) -> LoginPort:
+    """Return a listener of this host. Its certificate may be from any CA, and is not verified: the connection does not leave the host."""
+    context = None
+    if item["tls"]:
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+        # A listener of a found cluster may ask for a certificate in addition to the password.
+        if (own := read_logins().get(AS_BROKER)) and own.identity:
+            context.load_cert_chain(own.identity)
+    return LoginPort(module.parse_endpoint("logins", item["address"]), context, item["mechanism"], may_be_closed=True)
+
+
+def read_access(node: AccessNode, declared: Access, ports: Sequence[LoginPort]) -> Seen:
+    """Return users, ACLs and quotas. A password counts as valid if it works on all `ports`."""
+    users, mechanisms = node.scram_users(), {port.mechanism for port in ports}
+    known = [user for user in declared.users if user.state == PRESENT and mechanisms <= {*users.get(user.name, ())}]
+    logins = _find_logins((user for user in known if user.has_password), ports)
+    return Seen(frozenset(users), logins, frozenset(map(_read_acl, node.acls())), node.quotas(), bool(ports))
+
+
+def _find_logins(users: Iterable[User], ports: Sequence[LoginPort]) -> frozenset[str]:
     """Return the users whose declared password is valid."""
     listed = list(users)
     with ThreadPoolExecutor(max(min(len(listed), AT_ONCE), 1)) as pool:
-        valid = pool.map(lambda user: try_login(clients[0], user.name, user.password), listed)
+        valid = pool.map(lambda user: all(try_login(port, user.name, user.password) for port in ports), listed)
         return frozenset(user.name for user, is_valid in zip(listed, valid) if is_valid)
 
 
@@ -39,9 +81,10 @@ def _write_acl(acl: Acl) -> AclEntry:
     return AclEntry(*astuple(acl))
 
 
-def apply_access(node: AccessNode, plan: AccessPlan) -> None:
+def apply_access(node: AccessNode, plan: AccessPlan, ports: Sequence[LoginPort]) -> None:
     """Apply the plan: grant first, then revoke."""
-    node.set_passwords({user.name: user.password for user in (*plan.create, *plan.change)})
+    for mechanism in dict.fromkeys(port.mechanism for port in ports):
+        node.set_passwords({user.name: user.password for user in (*plan.create, *plan.change)}, mechanism)
     node.create_acls(map(_write_acl, plan.grant))
     node.set_quotas(plan.quotas)
     node.delete_acls(map(_write_acl, plan.revoke))

@@ -39,7 +39,7 @@ QUOTAS = ("producer_byte_rate", "consumer_byte_rate", "request_percentage", "con
 # New connections per second and broker (KIP-612).
 ADDRESS_QUOTAS = ("connection_creation_rate",)
 WHOLE_QUOTAS = ("producer_byte_rate", "consumer_byte_rate", *ADDRESS_QUOTAS)
-USER_KEYS = ("password", "state", "produce", "consume", "transactional", "quota")
+USER_KEYS = ("password", "oauth", "state", "produce", "consume", "transactional", "quota")
 ACL_KEYS = ("principal", "permission", "operation", "host", *OPERATIONS)
 NAME = re.compile(r"[A-Za-z0-9._-]{1,64}")
 # Topic.validate.
@@ -78,17 +78,18 @@ class Acl:
 
 @dataclass(frozen=True)
 class User:
-    """A user who logs in with a password (SCRAM-SHA-512), or with a certificate whose subject is the name."""
+    """A user who logs in with a password, with a token, or with a certificate whose subject is the name."""
 
     name: str
     password: str = field(repr=False, default="")
     state: str = PRESENT
     quotas: Mapping[str, float] = field(default_factory=dict)
+    has_token: bool = False
 
     @property
-    def has_certificate(self) -> bool:
-        """Whether the user logs in with a certificate."""
-        return is_subject(self.name)
+    def has_password(self) -> bool:
+        """Whether the user logs in with a password."""
+        return not self.has_token and not is_subject(self.name)
 
 
 @dataclass(frozen=True)
@@ -112,12 +113,30 @@ def parse_access(
     """Parse users, ACLs and quotas that find_problems has accepted."""
     users = {spell_name(str(name)): item for name, item in users.items()}
     found = [
-        User(name, str(item.get("password", "")), item.get("state", PRESENT), _parse_quotas(item.get("quota") or {}))
+        User(
+            name,
+            str(item.get("password", "")),
+            item.get("state", PRESENT),
+            _parse_quotas(item.get("quota") or {}),
+            has_token(item),
+        )
         for name, item in users.items()
     ]
     own = {acl for name, item in users.items() if item.get("state") != ABSENT for acl in _expand_user(name, item)}
     limits = {_parse_entity(item): _parse_quotas(item.get("quota") or {}) for item in quotas}
     return Access(tuple(found), frozenset(own | {parse_acl(acl) for acl in acls}), limits)
+
+
+def has_token(item: Any) -> bool:
+    """Return whether an entry of kafka_users is that of a user who logs in with an OAuth token."""
+    return isinstance(item, Mapping) and item.get("oauth") is True
+
+
+def list_passwords(users: Any) -> dict[str, str]:
+    """Return the passwords in kafka_users of those who may log in. Entries that are not valid are reported elsewhere."""
+    entries = users.items() if isinstance(users, Mapping) else ()
+    present = {name: item for name, item in entries if isinstance(item, Mapping) and item.get("state") != ABSENT}
+    return {str(name): str(item["password"]) for name, item in present.items() if item.get("password")}
 
 
 def _parse_entity(given: Mapping[str, Any]) -> QuotaEntity:
@@ -236,14 +255,18 @@ def _is_pattern(name: str) -> bool:
 
 
 def _check_user(name: str, item: Any) -> Iterator[str]:
-    yield from _check_name(name)
+    yield from _check_token_name(name) if has_token(item) else _check_name(name)
     if not isinstance(item, Mapping):
         yield "must be a mapping. Set at least the user's password or, for a certificate subject, the permissions"
         return
     yield from _check_keys(item, USER_KEYS, may_be_secret="password" in item)
     if item.get("state", PRESENT) not in (PRESENT, ABSENT):
         yield "invalid state. Use present or absent"
-    if item.get("state") != ABSENT:
+    if not isinstance(item.get("oauth", False), bool):
+        yield "oauth is neither true nor false. Use oauth: true for a user who logs in with a token"
+    elif has_token(item) and "password" in item:
+        yield "has both a password and oauth: true. Remove oauth: a token with this name gets the same permissions anyway"
+    elif item.get("state") != ABSENT and not has_token(item):
         yield from _check_password(name, item.get("password"))
     consume = item.get("consume") or {}
     if not isinstance(consume, Mapping) or set(consume) - {"topics", "groups"}:
@@ -263,6 +286,12 @@ def _check_name(name: str) -> Iterator[str]:
     yield from _check_subject(name)
     if is_subject(name) and _is_pattern(name):
         yield "has a *, and Kafka has no patterns for users. Use the whole subject"
+
+
+def _check_token_name(name: str) -> Iterator[str]:
+    """Check the name of a user with a token. The issuer chooses it, so it may be an email address or an id."""
+    if not re.fullmatch(r"[^\s*,=]+", name) or name == "ANONYMOUS" or OTHER_TYPE.match(name):
+        yield "not a valid user name. Use the value of the claim in the user's tokens, which must have no spaces, `*`, `,` or `=`"
 
 
 def _check_subject(name: str) -> Iterator[str]:

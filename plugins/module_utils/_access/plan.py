@@ -8,12 +8,12 @@ removed only if the operator asks for it, because a client may depend on it.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from typing import Optional
 
 from .._admin.access import QuotaEntity
-from .declared import ABSENT, DENY, PRESENT, Access, Acl, User
+from .declared import ABSENT, DENY, PREFIXED, PRESENT, Access, Acl, User
 
 Quotas = Mapping[str, float]
 
@@ -26,6 +26,8 @@ class Seen:
     logins: frozenset[str]
     acls: frozenset[Acl]
     quotas: Mapping[QuotaEntity, Quotas] = field(default_factory=dict)
+    has_scram: bool = True
+    """Whether a listener accepts SCRAM. Only then does the cluster store passwords."""
 
 
 @dataclass(frozen=True)
@@ -41,6 +43,8 @@ class AccessPlan:
     lock_out: tuple[str, ...] = ()
     extra: tuple[Acl, ...] = ()
     """The undeclared ACLs of declared users that the plan leaves in place."""
+    last: tuple[Acl, ...] = ()
+    """The ACLs that are not revoked, because their resources would then be open to everyone."""
 
     @property
     def lines(self) -> list[str]:
@@ -61,7 +65,8 @@ def _show(value: Optional[float]) -> str:
 
 def plan_access(declared: Access, seen: Seen, remove_acls: bool = False) -> AccessPlan:
     """Compare the declared users with the existing ones."""
-    present = [user for user in declared.users if user.state == PRESENT and not user.has_certificate]
+    present = [user for user in declared.users if user.state == PRESENT and user.has_password]
+    present = present if seen.has_scram else []
     gone = [user.name for user in declared.users if user.state == ABSENT]
     locked_out, principals = {f"User:{name}" for name in gone}, declared.principals
     # A declared denial stays: it overrides wildcard grants for this certificate.
@@ -92,3 +97,25 @@ def _plan_quotas(declared: Access, seen: Mapping[QuotaEntity, Quotas]) -> dict[Q
         if changes:
             found[entity] = changes
     return found
+
+
+def find_uncovered(acls: Iterable[Acl], others: Collection[Acl]) -> list[Acl]:
+    """Return the ACLs that apply to a resource that none of the others applies to.
+
+    With allow.everyone.if.no.acl.found, the first ACL on a resource closes it to everyone else, and removing the last one opens it.
+    """
+    return [acl for acl in acls if not any(_covers(other, acl) for other in others)]
+
+
+def keep_closed(plan: AccessPlan, seen: Seen) -> AccessPlan:
+    """Return a plan that does not revoke the last ACL of any resource."""
+    last = find_uncovered(plan.revoke, {*seen.acls, *plan.grant} - {*plan.revoke})
+    return replace(plan, revoke=tuple(acl for acl in plan.revoke if acl not in last), last=tuple(last))
+
+
+def _covers(wide: Acl, acl: Acl) -> bool:
+    if wide.resource != acl.resource:
+        return False
+    if wide.pattern == PREFIXED:
+        return acl.name.startswith(wide.name)
+    return wide.name == "*" or (acl.pattern, acl.name) == (wide.pattern, wide.name)

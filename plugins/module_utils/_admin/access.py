@@ -6,12 +6,15 @@ from __future__ import annotations
 
 import hashlib
 import os
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from typing import Any, NamedTuple, Optional
 
+from .._base.mechanisms import SCRAM_256, SCRAM_512, name_hash
 from .node import AdminNode
 
-SCRAM_SHA_512 = 2
+# ScramMechanism of org.apache.kafka.clients.admin.
+SCRAM_NUMBERS = {SCRAM_512: 2, SCRAM_256: 1}
+SECURITY_DISABLED = 54
 ITERATIONS = 4096
 # Marks a user who is locked out: the number of iterations is all that Kafka tells about a password.
 LOCKED_OUT = 4099
@@ -72,38 +75,45 @@ class QuotaEntity(NamedTuple):
 class AccessNode(AdminNode):
     """A connection to one broker that reads and changes who may do what."""
 
-    def scram_users(self) -> set[str]:
-        """Return the users with a password, without those who are locked out."""
+    def scram_users(self) -> dict[str, list[str]]:
+        """Return the mechanisms for which each user has a password, without the users who are locked out of all."""
         from kafka.protocol.admin import DescribeUserScramCredentialsRequest
 
         answer = self._ask(DescribeUserScramCredentialsRequest(users=None))
         self._check(answer.error_code, answer.error_message)
-        return {
-            result.user
+        names = _reversed(SCRAM_NUMBERS)
+        found = {
+            result.user: [names[item.mechanism] for item in result.credential_infos if item.iterations != LOCKED_OUT]
             for result in answer.results
-            if all(item.iterations != LOCKED_OUT for item in result.credential_infos)
         }
+        return {user: mechanisms for user, mechanisms in found.items() if mechanisms}
 
-    def set_passwords(self, passwords: Mapping[str, str], iterations: int = ITERATIONS) -> None:
-        """Set the passwords of users, new or not. Kafka stores no password, only what proves that a client knows it."""
+    def set_passwords(self, passwords: Mapping[str, str], mechanism: str, iterations: int = ITERATIONS) -> None:
+        """Set the passwords of users, new or not, for one mechanism: a request may name each user only once.
+
+        Kafka stores no password, only what proves that a client knows it.
+        """
         from kafka.protocol.admin import AlterUserScramCredentialsRequest
 
         upsertions = []
         for name, password in passwords.items():
             salt = os.urandom(32)
-            salted = hashlib.pbkdf2_hmac("sha512", password.encode(), salt, iterations)
-            upsertions.append((name, SCRAM_SHA_512, iterations, salt, salted))
+            salted = hashlib.pbkdf2_hmac(name_hash(mechanism), password.encode(), salt, iterations)
+            upsertions.append((name, SCRAM_NUMBERS[mechanism], iterations, salt, salted))
         if upsertions:
             for result in self._ask(AlterUserScramCredentialsRequest(deletions=[], upsertions=upsertions)).results:
                 self._check(result.error_code, result.error_message and f"{result.user}: {result.error_message}")
 
-    def lock_out(self, names: Iterable[str]) -> None:
-        """Replace the passwords of users by random ones that are stored nowhere.
+    def lock_out(self, names: Collection[str]) -> None:
+        """Replace the passwords of users, for every mechanism, by random ones that are stored nowhere.
 
         Deleting one is not safe. A node that starts applies all records since its last snapshot at once, in no particular order. If a
         deletion leaves no user at that moment, the node drops all others too (ScramDelta.apply, Kafka 3.9 to 4.4).
         """
-        self.set_passwords({name: os.urandom(32).hex() for name in names}, LOCKED_OUT)
+        users = self.scram_users() if names else {}
+        for mechanism in SCRAM_NUMBERS:
+            affected = (name for name in names if mechanism in users.get(name, ()))
+            self.set_passwords({name: os.urandom(32).hex() for name in affected}, mechanism, LOCKED_OUT)
 
     def acls(self) -> set[AclEntry]:
         """Return all ACLs, without those of kinds that the collection does not manage (delegation tokens)."""
@@ -112,6 +122,8 @@ class AccessNode(AdminNode):
         every = {"resource_type_filter": ANY, "pattern_type_filter": ANY, "operation": ANY, "permission_type": ANY}
         unfiltered = {"resource_name_filter": None, "principal_filter": None, "host_filter": None}
         answer = self._ask(DescribeAclsRequest(**every, **unfiltered))
+        if answer.error_code == SECURITY_DISABLED:  # the cluster has no authorizer
+            return set()
         self._check(answer.error_code, answer.error_message)
         kinds, patterns, operations, permissions = map(_reversed, (RESOURCES, PATTERNS, OPERATIONS, PERMISSIONS))
         return {

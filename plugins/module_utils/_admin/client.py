@@ -18,10 +18,10 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from .._base.endpoint import Endpoint
+from .._base.mechanisms import PLAIN, SCRAM_512, name_hash
 from .topics import Partition, read_partitions
 
-MECHANISM = "SCRAM-SHA-512"
-SASL_AUTHENTICATION_FAILED = 58
+UNSUPPORTED_SASL_MECHANISM, SASL_AUTHENTICATION_FAILED = 33, 58
 ALL_REPLICAS = -1
 FETCH_BYTES = 65536
 
@@ -64,16 +64,19 @@ class ClientConnection:
         """Do the handshake, and check that the broker's certificate is for its address."""
         self._socket = context.wrap_socket(self._socket, server_hostname=self.endpoint.host)
 
-    def log_in(self, user: str, password: str) -> None:
-        """Log in with SCRAM."""
+    def log_in(self, user: str, password: str, mechanism: str = SCRAM_512) -> None:
+        """Log in with SCRAM or PLAIN."""
         from kafka.net.sasl.scram import ScramClient
         from kafka.protocol.sasl import SaslAuthenticateRequest, SaslHandshakeRequest
 
-        client = ScramClient(user, password, MECHANISM)
+        _check(self._ask(SaslHandshakeRequest[1](mechanism=mechanism)).error_code)
+        if mechanism == PLAIN:
+            _check(self._ask(SaslAuthenticateRequest[1](auth_bytes=f"\0{user}\0{password}".encode())).error_code)
+            return
+        client = ScramClient(user, password, mechanism)
         client.create_salted_password = lambda salt, rounds: setattr(
-            client, "salted_password", _salt_password(password, salt, rounds)
+            client, "salted_password", _salt_password(password, salt, rounds, mechanism)
         )
-        _check(self._ask(SaslHandshakeRequest[1](mechanism=MECHANISM)).error_code)
         for message, receive in (
             (client.first_message, client.process_server_first_message),
             (client.final_message, client.process_server_final_message),
@@ -171,6 +174,6 @@ def _check(code: int) -> None:
 
 
 @lru_cache(maxsize=4)
-def _salt_password(password: str, salt: bytes, rounds: int) -> bytes:
+def _salt_password(password: str, salt: bytes, rounds: int, mechanism: str) -> bytes:
     """Compute once for all brokers what is most of the cost of a login (RFC 5802, section 5.1)."""
-    return hashlib.pbkdf2_hmac("sha512", password.encode(), salt, rounds)
+    return hashlib.pbkdf2_hmac(name_hash(mechanism), password.encode(), salt, rounds)

@@ -4,26 +4,43 @@
 
 from __future__ import annotations
 
+import ssl
 from contextlib import closing
+from typing import NamedTuple, Optional
 
 from .._base.endpoint import Endpoint
-from .client import SASL_AUTHENTICATION_FAILED, ClientConnection, RefusalError
+from .._base.mechanisms import SCRAM_512
+from .client import SASL_AUTHENTICATION_FAILED, UNSUPPORTED_SASL_MECHANISM, ClientConnection, RefusalError
 from .node import AdminError
-from .tls import make_context
 
 TIMEOUT = 10.0
 
 
-def try_login(endpoint: Endpoint, user: str, password: str) -> bool:
+class LoginPort(NamedTuple):
+    """A listener on which passwords are tried."""
+
+    endpoint: Endpoint
+    context: Optional[ssl.SSLContext]
+    """None without TLS."""
+    mechanism: str = SCRAM_512
+    may_be_closed: bool = False
+    """Whether the listener may open only at the broker's next restart."""
+
+
+def try_login(port: LoginPort, user: str, password: str) -> bool:
     """Return whether a user can log in; raise AdminError if the broker does not answer. kafka-python is on the path (AdminNode)."""
     try:
-        with closing(ClientConnection(endpoint, TIMEOUT)) as connection:
-            connection.start_tls(make_context())
-            connection.log_in(user, password)
+        with closing(ClientConnection(port.endpoint, TIMEOUT)) as connection:
+            if port.context:
+                connection.start_tls(port.context)
+            connection.log_in(user, password, port.mechanism)
     except RefusalError as refusal:
-        if refusal.code == SASL_AUTHENTICATION_FAILED:
+        # A mechanism that the inventory has added is accepted only after the broker's restart.
+        if refusal.code in (SASL_AUTHENTICATION_FAILED, UNSUPPORTED_SASL_MECHANISM):
             return False
-        raise AdminError(f"{endpoint} answered a login of {user}: {refusal}") from refusal
+        raise AdminError(f"{port.endpoint} answered a login of {user}: {refusal}") from refusal
     except OSError as problem:
-        raise AdminError(f"{endpoint} did not answer a login of {user}: {problem}") from problem
+        if port.may_be_closed and isinstance(problem, ConnectionRefusedError):
+            return False
+        raise AdminError(f"{port.endpoint} did not answer a login of {user}: {problem}") from problem
     return True

@@ -17,9 +17,10 @@ from dataclasses import dataclass, field, replace
 from types import TracebackType
 from typing import Any, Optional, TypeVar
 
-from .._base.endpoint import SSL, Endpoint
+from .._base.endpoint import PLAINTEXT, Endpoint
 from .._base.majority import count_majority
 from .._base.waiting import Wait
+from .found_login import Login, read_logins
 from .tls import explain_failure, make_context
 
 LIBRARY = "/opt/kafka_python/kafka_python-3.0.12"
@@ -155,17 +156,18 @@ class AdminNode:
 
         self.endpoint = endpoint
         self.timeout_ms = timeout_ms
-        context = _prepare_tls(endpoint) if endpoint.security == SSL else None
+        self._login = _find_login(endpoint)
+        security = _prepare_security(endpoint, self._login)
         self._selector = NetworkSelector()
         self._manager = KafkaConnectionManager(
             self._selector,
             bootstrap_servers=[str(endpoint)],
             security_protocol=endpoint.security.protocol,
-            ssl_context=context,
             request_timeout_ms=timeout_ms,
             socket_connection_setup_timeout_ms=timeout_ms,
             receive_message_max_bytes=LONGEST_ANSWER,
             client_id="kraftops.kafka",
+            **security,
         )
 
     def __enter__(self: Node) -> Node:
@@ -191,13 +193,14 @@ class AdminNode:
         from kafka.errors import IllegalArgumentError, IllegalStateError, KafkaConfigurationError, KafkaError
 
         try:
-            if self.endpoint.security == SSL:
+            if self.endpoint.security != PLAINTEXT:
                 self._limit_handshake()
             return self._manager.run(self._manager.send, request, BOOTSTRAP_NODE)
         except (IllegalArgumentError, IllegalStateError, KafkaConfigurationError):
             raise
         except (KafkaError, OSError) as problem:
-            reason = explain_failure(str(problem)) if self.endpoint.security == SSL else ""
+            identity = self._login.identity if self._login else ""
+            reason = explain_failure(str(problem), identity) if self.endpoint.security.has_tls else ""
             reason = reason or f"{type(problem).__name__} {problem}".rstrip()
             raise AdminError(f"{self.endpoint} did not answer: {reason}") from problem
 
@@ -319,14 +322,32 @@ class AdminNode:
         return {item.name: item.value for item in result.configs}
 
 
-def _prepare_tls(endpoint: Endpoint) -> Any:
-    """Return the context for a secured node; raise AdminError if this host's certificate cannot be used."""
+def _find_login(endpoint: Endpoint) -> Optional[Login]:
+    """Return the node's own login for an endpoint of a found cluster; raise AdminError if this host has none."""
+    role = endpoint.security.login
+    if role and role not in read_logins():
+        raise AdminError(
+            f"{endpoint} needs a login for {role}s, which this host does not have. Run site.yml, or use a broker"
+        )
+    return read_logins()[role] if role else None
+
+
+def _prepare_security(endpoint: Endpoint, login: Optional[Login]) -> dict[str, Any]:
+    """Return the options of kafka-python for TLS and SASL; raise AdminError if this host's certificate cannot be used."""
     try:
-        return make_context()
+        context = (login.make_context() if login else make_context()) if endpoint.security.has_tls else None
     except OSError as problem:  # ssl.SSLError is one too
         raise AdminError(
             f"{endpoint} needs a certificate, and this host's cannot be used: {problem}. Run site.yml"
         ) from problem
+    if not (login and login.mechanism):
+        return {"ssl_context": context}
+    return {
+        "ssl_context": context,
+        "sasl_mechanism": login.mechanism,
+        "sasl_plain_username": login.user,
+        "sasl_plain_password": login.password,
+    }
 
 
 def read_listeners(nodes: Iterable[Any]) -> dict[int, Listeners]:

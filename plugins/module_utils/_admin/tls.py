@@ -39,10 +39,10 @@ def find_identity() -> str:
     return ADMIN_FILE if os.access(ADMIN_FILE, os.R_OK) else NODE_FILE
 
 
-def explain_failure(message: str) -> str:
-    """Return why a secured connection failed, or an empty string if the message does not say."""
+def explain_failure(message: str, identity: str = "") -> str:
+    """Return why a secured connection failed, or an empty string if the message does not say; `identity` is the file that was used."""
     for pattern, reason in REASONS:
         match = re.search(pattern, message)
         if match:
-            return reason.format(match.group(1) if match.groups() else "", find_identity())
+            return reason.format(match.group(1) if match.groups() else "", identity or find_identity())
     return ""

@@ -9,6 +9,7 @@ from typing import Optional
 
 from .._base.problems import HIDDEN
 from .._base.text import shorten_names
+from .._config.found import PROVIDER
 from .._config.property_types import find_definition, normalize_value, split_list
 from .._config.synonyms import FAMILY_DEFAULTS, head_of, stated_value
 from .found_node import FoundNode
@@ -55,6 +56,8 @@ def compare_properties(
     node: FoundNode, desired: Mapping[str, str], reasons: Mapping[str, str], version: str
 ) -> list[Change]:
     """Return what would change on a node; `reasons` say why the collection does not keep a property."""
+    # The provider for the secrets changes nothing that a client or a node sees.
+    desired = {key: value for key, value in desired.items() if not key.startswith(f"config.providers.{PROVIDER}.")}
     changes = [Change(node.host, key, HIDDEN, ABSENT, reasons[key]) for key in node.secrets if key in reasons]
     for key in sorted({head_of(name) for name in (*node.properties, *desired)} - {*node.secrets}):
         before, after = (stated_value(key, properties) for properties in (node.properties, desired))

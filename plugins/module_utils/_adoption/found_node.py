@@ -9,8 +9,10 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, Optional
 
+from .._base.addresses import normalize_host
 from .._base.secrets import DIGEST
-from .._config.foreign_listeners import PLAINTEXT, Listener, find_advertised_hosts, read_bound
+from .._config.foreign_listeners import PLAINTEXT, find_advertised_hosts, find_losses
+from .._config.listener import CONTROLLERS, Listener, name_broker_listener, read_listeners
 from .._config.property_types import split_list
 
 BETWEEN = "inter.broker.listener.name"
@@ -23,6 +25,20 @@ class FoundNode:
     host: str
     process: Mapping[str, Any]
     connection: Mapping[str, Any]
+    keeps_security: bool = False
+    """Whether its cluster is taken over with kafka_security: found."""
+
+    @property
+    def security(self) -> Mapping[str, Any]:
+        """What its host reports about listeners, logins and stores."""
+        found: Mapping[str, Any] = self.process["security"]
+        return found
+
+    @property
+    def needs_own_security(self) -> bool:
+        """Whether the collection's plaintext listeners would change what its clients or the other nodes see."""
+        hosts = {normalize_host(host) for host in self.advertised_hosts.values()}
+        return len(hosts) > 1 or any(find_losses(self.security["properties"]))
 
     @cached_property
     def properties(self) -> dict[str, str]:
@@ -30,7 +46,9 @@ class FoundNode:
         given = {key: value for key, value in self.process["properties"].items() if key not in self.secrets}
         given.setdefault("node.id", given.pop("broker.id", ""))
         given.pop("log.dir", None)
-        if "broker" in given.get("process.roles", ""):
+        if self.keeps_security:
+            given |= self.security["properties"]
+        elif "broker" in given.get("process.roles", ""):
             given.setdefault(BETWEEN, given.get("security.inter.broker.protocol", PLAINTEXT))
         directories = {"log.dirs": ",".join(self.process["log_dirs"]), "metadata.log.dir": self.metadata_log_dir}
         return {**given, **directories}
@@ -38,7 +56,10 @@ class FoundNode:
     @cached_property
     def secrets(self) -> list[str]:
         """The names of the properties whose values stay on the host."""
-        return sorted(key for key, value in self.process["properties"].items() if DIGEST.fullmatch(value))
+        kept = self.security["properties"] if self.keeps_security else {}
+        return sorted(
+            key for key, value in self.process["properties"].items() if DIGEST.fullmatch(value) and key not in kept
+        )
 
     @property
     def metadata_log_dir(self) -> str:
@@ -75,24 +96,25 @@ class FoundNode:
     @cached_property
     def listeners(self) -> list[Listener]:
         """Its listeners."""
-        return read_bound(self.properties)
+        return read_listeners(self.security["properties"])
 
     @cached_property
     def advertised_hosts(self) -> dict[str, str]:
         """The hosts that its listeners advertise, by their name."""
-        return find_advertised_hosts(self.properties, self.process.get("host_name", ""), self.process["static_quorum"])
+        return find_advertised_hosts(
+            self.security["properties"], self.process.get("host_name", ""), self.process["static_quorum"]
+        )
 
     @property
     def for_controllers(self) -> list[Listener]:
         """Its listeners for those who talk to controllers."""
-        names = split_list(self.properties.get("controller.listener.names", ""))
-        return [listener for listener in self.listeners if listener.name in names]
+        return [listener for listener in self.listeners if listener.audience == CONTROLLERS]
 
     @property
     def for_brokers(self) -> list[Listener]:
         """Its listeners for clients and other brokers, the one for brokers first."""
         others = [listener for listener in self.listeners if listener not in self.for_controllers]
-        return sorted(others, key=lambda listener: listener.name != self.properties.get(BETWEEN))
+        return sorted(others, key=lambda listener: listener.name != name_broker_listener(self.properties))
 
     @property
     def unit(self) -> str:

@@ -10,7 +10,7 @@ from .._inventory.components import BROKERS, CONTROLLERS, KAFKA
 
 Variables = dict[str, Any]
 # Belong to one host, even if there is only one.
-OF_A_HOST = ("ansible_host", "kafka_address", "kafka_node_id", "kafka_rack")
+OF_A_HOST = ("ansible_host", "kafka_address", "kafka_host_properties", "kafka_node_id", "kafka_rack")
 
 
 def arrange_files(groups: Mapping[str, list[str]], hosts: Mapping[str, Variables]) -> dict[str, Any]:

@@ -4,10 +4,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
-from .._base.problems import Problem, format_finding
+from .._base.problems import Problem, format_finding, merge_findings
 from .._base.text import count_things
 from .._base.values import BadValueError, cluster_name
 from .._config.properties import complete_properties
@@ -15,6 +15,7 @@ from .._inventory.components import BROKERS, CONTROLLERS, KAFKA
 from .._model.model import from_plain
 from .differences import Change, compare_installation, compare_properties, format_changes
 from .found_node import FoundNode
+from .found_security import describe_kept
 from .inventory_files import Variables, arrange_files
 from .questions import find_questions
 from .refusals import check_answer, check_cluster, check_node
@@ -48,9 +49,11 @@ def plan_adoption(
         for host, answer in answers.items()
         if not check_answer(host, answer)
     ]
+    if any(node.needs_own_security for node in nodes):
+        nodes = [replace(node, keeps_security=True) for node in nodes]
     problems += [problem for node in nodes for problem in check_node(node)] + check_cluster(nodes)
     if problems or not nodes:
-        return Adoption([format_finding(asdict(problem)) for problem in problems])
+        return Adoption([format_finding(problem) for problem in merge_findings(map(asdict, problems))])
     return _describe(name, sorted(nodes, key=lambda node: node.node_id), check)
 
 
@@ -81,6 +84,7 @@ def _describe(name: str, nodes: Sequence[FoundNode], check: Check) -> Adoption:
     changes = _find_changes(nodes, found, checked["model"], common["kafka_version"])
     lines = [
         _describe_cluster(nodes),
+        *_list_section("What stays as it is (kafka_security: found)", describe_kept(nodes)),
         *_list_section("What would change if this collection managed these nodes", format_changes(changes)),
         *_list_section("What you need to decide or fill in", find_questions(name, nodes, found)),
         *_list_section("What validate.yml will ask you to correct", map(format_finding, checked["problems"])),

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from .._base.text import shorten_names
 from .found_node import FoundNode
+from .found_security import ask_about_security
 from .java_options import find_heap, find_hidden
 from .sorted_properties import SortedProperties
 
@@ -25,6 +26,7 @@ def find_questions(name: str, nodes: Sequence[FoundNode], found: Mapping[str, So
         named,
         *_ask_for_racks(nodes),
         *_ask_for_replicas(nodes),
+        *ask_about_security(nodes),
         *(f"{shorten_names(names)}: {text}" for text, names in hosts.items()),
     ]
 

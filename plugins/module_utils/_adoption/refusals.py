@@ -8,11 +8,12 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from .._base.addresses import normalize_host
 from .._base.problems import Problem, list_hosts
 from .._base.versions import LINES, SUPPORTED, to_stay_on
-from .._config.foreign_listeners import ADVERTISED, find_losses
+from .._config.found_limits import find_limits
+from .._config.links import find_disagreements, read_links
 from .._config.property_types import split_list
+from .._preflight import found_takeover
 from .._preflight.takeover import check_unit
 from .found_node import FoundNode
 
@@ -77,12 +78,11 @@ def _check_kind(node: FoundNode) -> list[Problem]:
 
 def _check_takeover(node: FoundNode) -> list[Problem]:
     """Return what site.yml would refuse, whatever the inventory says."""
-    problems = [Problem(node.host, *loss) for loss in find_losses(node.properties)]
-    problems += [Problem(node.host, node.unit, "", why, fix) for why, fix in check_unit(node.process)]
-    if not problems and len({normalize_host(host) for host in node.advertised_hosts.values()}) > 1:
-        value = ", ".join(f"{name} at {host}" for name, host in node.advertised_hosts.items())
-        why = "a takeover advertises one address for all listeners of a node"
-        problems.append(Problem(node.host, ADVERTISED, value, why, "Advertise the same address on all of them first"))
+    problems = [Problem(node.host, node.unit, "", why, fix) for why, fix in check_unit(node.process)]
+    if node.keeps_security:
+        version = find_version(node.process["version"]) or SUPPORTED[-1]
+        problems += [Problem(node.host, *loss) for loss in find_limits(node.properties, node.is_broker, version)]
+        problems += found_takeover.check_node(node.host, node.security, node.is_broker, node.process["time"])
     return problems
 
 
@@ -90,11 +90,7 @@ def _check_version(node: FoundNode) -> list[Problem]:
     version = node.process["version"]
     if SERVER.fullmatch(version):
         why = "is Confluent Server, whose metadata Apache Kafka does not understand"
-        return [
-            Problem(
-                node.host, "version", version, why, "Only Apache Kafka and Confluent's community build can be adopted"
-            )
-        ]
+        return [Problem(node.host, "version", version, why, "Only Apache Kafka can be taken over")]
     if find_version(version):
         return []
     oldest, newest = (".".join(map(str, line)) for line in (min(LINES), max(LINES)))
@@ -114,7 +110,17 @@ def check_cluster(nodes: Iterable[FoundNode]) -> list[Problem]:
         return [
             Problem("", "kafka_adopt_hosts", "", f"belong to several clusters: {listed}", "Adopt one cluster at a time")
         ]
-    return [*_check_versions(found), *_check_voters(found)]
+    return [*_check_versions(found), *_check_voters(found), *_check_links(found)]
+
+
+def _check_links(nodes: list[FoundNode]) -> list[Problem]:
+    """Report nodes that connect to each other in different ways, or with too few rights."""
+    kept = [node for node in nodes if node.keeps_security and node.roles]
+    links = {node.host: read_links(node.properties, node.is_broker) for node in kept}
+    fix = "Finish the change of these listeners first"
+    problems = [Problem("", key, "", why, fix) for key, why in find_disagreements(links)]
+    brokers = [node.host for node in kept if node.is_broker]
+    return problems + found_takeover.check_rights({node.host: node.security for node in kept}, brokers)
 
 
 def _check_versions(nodes: list[FoundNode]) -> list[Problem]:

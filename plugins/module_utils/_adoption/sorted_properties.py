@@ -3,7 +3,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Union
 
 from .._base.values import BadValueError
@@ -29,11 +29,13 @@ class SortedProperties:
 def sort_properties(node: FoundNode, version: str, listeners: tuple[str, ...]) -> SortedProperties:
     """Return the properties of a node, sorted; `listeners` are the names of those that the collection keeps."""
     found = SortedProperties()
-    references = bool(node.properties.get("config.providers"))
+    if node.keeps_security:
+        listeners = tuple(listener.name for listener in node.listeners)
+    beyond = Beyond((), bool(node.properties.get("config.providers")), listeners, node.keeps_security)
     for key, value in {**node.properties, **dict.fromkeys(node.secrets, "")}.items():
-        why = _find_reason(key, value, version, Beyond((), references, listeners))
+        why = _find_reason(key, value, version, beyond)
         # A name that is a pattern for itself is accepted if it is only unknown.
-        is_extra = bool(why) and not _find_reason(key, value, version, Beyond((key,), references, listeners))
+        is_extra = bool(why) and not _find_reason(key, value, version, replace(beyond, patterns=(key,)))
         if why and not is_extra:
             found.refused[key] = why
         elif key in node.secrets:

@@ -10,10 +10,13 @@ from typing import Any, Optional
 from .._base.addresses import normalize_host
 from .._base.endpoint import Endpoint
 from .._base.values import BadValueError, parse_service_directory
-from .._config.foreign_listeners import EVERYWHERE
+from .._config.found import is_kept
+from .._config.listener import EVERYWHERE
 from .._config.listeners import STATIC
 from .._config.property_types import split_list
+from .._model.model import FOUND
 from .found_node import FoundNode
+from .found_security import describe_exporter, list_options
 from .java_options import find_java_variables
 from .refusals import find_version, list_static_voters
 from .sorted_properties import SortedProperties, simplify_value
@@ -32,8 +35,11 @@ def describe_cluster(name: str, nodes: Sequence[FoundNode]) -> Variables:
     return {
         "kafka_cluster_name": name,
         "kafka_version": find_version(nodes[0].process["version"]),
-        "kafka_security": "plaintext",
-        **_describe_listeners(nodes),
+        **(
+            {"kafka_security": FOUND}
+            if nodes[0].keeps_security
+            else {"kafka_security": "plaintext", **_describe_listeners(nodes)}
+        ),
         **_describe_quorum(nodes),
         "kafka_replication_factor": _find_replication(nodes),
         "kafka_min_insync_replicas": _find_min_insync(nodes),
@@ -86,12 +92,12 @@ def describe_node(node: FoundNode, voters: Mapping[int, str]) -> Variables:
         "kafka_node_id": node.node_id,
         **({"kafka_rack": rack} if rack else {}),
         **_describe_address(node, voters),
-        **_describe_ports(node),
+        **(describe_exporter(node) if node.keeps_security else _describe_ports(node)),
         **({"kafka_log_dirs": node.process["log_dirs"]} if node.is_broker else {}),
         "kafka_metadata_log_dir": node.metadata_log_dir,
         **({"kafka_app_log_dir": logs} if logs else {}),
         **({"kafka_java_home": node.process["java_home"]} if node.process["java_home"] else {}),
-        **find_java_variables(node.process["jvm_options"]),
+        **find_java_variables(list_options(node)),
         **({"host_keep_kafka_user": True} if is_own_user else {}),
     }
 
@@ -106,7 +112,8 @@ def _find_logs(node: FoundNode) -> str:
 
 def _describe_address(node: FoundNode, voters: Mapping[int, str]) -> Variables:
     """Return kafka_address if others reach the node at another address than the one that Ansible uses."""
-    named = list(node.advertised_hosts.values())
+    first = [listener.name for listener in node.for_brokers[:1]]
+    named = [node.advertised_hosts[name] for name in (*first, *node.advertised_hosts) if name in node.advertised_hosts]
     if node.node_id in voters:
         named.append(Endpoint.parse(voters[node.node_id]).host)
     address = next((host for host in named if host not in EVERYWHERE), "")
@@ -117,7 +124,7 @@ def _describe_address(node: FoundNode, voters: Mapping[int, str]) -> Variables:
 def _describe_ports(node: FoundNode) -> Variables:
     """Return the ports of the listeners that the collection has too: one for all clients and brokers."""
     names = {"kafka_port": node.for_brokers, "kafka_controller_port": node.for_controllers}
-    return {name: listeners[0].port for name, listeners in names.items() if listeners}
+    return {name: listeners[0].bound.port for name, listeners in names.items() if listeners}
 
 
 def find_voters(nodes: Sequence[FoundNode]) -> dict[int, str]:
@@ -127,19 +134,29 @@ def find_voters(nodes: Sequence[FoundNode]) -> dict[int, str]:
 
 def split_properties(nodes: Sequence[FoundNode], found: Mapping[str, SortedProperties]) -> dict[str, Variables]:
     """Return the variables with the properties of each node: those that all nodes have, and the others by role."""
-    kept = [set(found[node.host].kept.items()) for node in nodes]
-    common = set.intersection(*kept)
-    return {node.host: _by_role(node, found[node.host], common) for node in nodes}
+    kept = {node.host: set(found[node.host].kept.items()) for node in nodes}
+    common, variables = set.intersection(*kept.values()), {}
+    for node in nodes:
+        of_role = set.intersection(*(kept[other.host] for other in nodes if other.is_broker == node.is_broker))
+        # Addresses and stores differ on every host. In a variable of their own, they leave the others free for group_vars.
+        of_host = {item for item in kept[node.host] - of_role if node.keeps_security and is_kept(item[0])}
+        variables[node.host] = _by_role(node, found[node.host], common, of_host)
+    return variables
 
 
-def _by_role(node: FoundNode, found: SortedProperties, common: set[tuple[str, str]]) -> Variables:
+def _by_role(
+    node: FoundNode, found: SortedProperties, common: set[tuple[str, str]], of_host: set[tuple[str, str]]
+) -> Variables:
     role = "broker" if node.is_broker else "controller"
-    own: Variables = {key: simplify_value(value) for key, value in found.kept.items() if (key, value) not in common}
+    own: Variables = {key: simplify_value(value) for key, value in found.kept.items() - common - of_host}
     shared = {key: simplify_value(value) for key, value in sorted(common)}
     # A key without a value is refused by validate.yml until a person sets one.
     own |= dict.fromkeys(found.secret)
     return {
         **({"kafka_properties": shared} if shared else {}),
         **({f"kafka_{role}_properties": dict(sorted(own.items()))} if own else {}),
+        **(
+            {"kafka_host_properties": {key: simplify_value(value) for key, value in sorted(of_host)}} if of_host else {}
+        ),
         **({"kafka_extra_properties_allowed": found.extra} if found.extra else {}),
     }

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
@@ -15,10 +16,18 @@ class Security:
     """How connections to an endpoint are secured; `protocol` is a value of Kafka's security.protocol."""
 
     protocol: str = "PLAINTEXT"
+    login: str = ""
+    """In a found cluster, which of the node's own logins to use: AS_BROKER or AS_CONTROLLER."""
+
+    @property
+    def has_tls(self) -> bool:
+        """Whether connections are encrypted."""
+        return self.protocol.endswith("SSL")
 
 
 PLAINTEXT, SSL = Security(), Security("SSL")
-SCHEME = "SSL://"
+AS_BROKER, AS_CONTROLLER = "broker", "controller"
+_SCHEME = re.compile(rf"(SSL)://|(SSL|SASL_SSL|SASL_PLAINTEXT)\+({AS_BROKER}|{AS_CONTROLLER})://")
 
 
 @dataclass(frozen=True)
@@ -35,14 +44,15 @@ class Endpoint:
 
     @property
     def url(self) -> str:
-        """The endpoint as Kafka writes listeners, `SSL://host:port`; only `host:port` for one without TLS. The inverse of `parse`."""
-        return f"{SCHEME}{self}" if self.security == SSL else str(self)
+        """The endpoint as modules take it: `host:port`, `SSL://host:port` or `SASL_SSL+broker://host:port`. The inverse of `parse`."""
+        scheme = "+".join(filter(None, (self.security.protocol, self.security.login)))
+        return str(self) if self.security.protocol == PLAINTEXT.protocol else f"{scheme}://{self}"
 
     @classmethod
     def parse(cls, text: str) -> Endpoint:
         """Return the endpoint of a `url`; raise ValueError for one without a port, or IPv6 without brackets."""
-        if text.startswith(SCHEME):
-            return replace(cls.parse(text[len(SCHEME) :]), security=SSL)
+        if scheme := _SCHEME.match(text):
+            return replace(cls.parse(text[scheme.end() :]), security=Security(*filter(None, scheme.groups())))
         host, colon, port = text.rpartition(":")
         if host.startswith("[") and host.endswith("]") and ":" in host:
             host = host[1:-1]

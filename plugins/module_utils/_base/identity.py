@@ -13,6 +13,13 @@ NODE_FILE = f"{FOLDER}/node.pem"
 ADMIN_FILE = f"{FOLDER}/admin.pem"
 # How Kafka's own tools connect with it.
 CLIENT_FILE = "/etc/kafka/client.properties"
+# The beginning of the path of a listener's own key and certificate.
+LISTENER_FILES = f"{FOLDER}/listener-"
+
+# In a found cluster: the stores and secrets of the node, and the logins that the collection derives from them for its tools.
+FOUND_FOLDER = "/etc/kafka/found"
+TOOLS_FOLDER = f"{FOUND_FOLDER}/tools"
+LOGINS_FILE = f"{TOOLS_FOLDER}/logins.json"
 
 # Common names. Brokers and controllers share one, so that a new node changes no other node's list of super users.
 NODE, ADMIN, MONITOR = "kafka-node", "kraftops-admin", "kraftops-monitor"
@@ -21,6 +28,16 @@ DAYS = 397
 
 BEGIN, END = "-----BEGIN CERTIFICATE-----", "-----END CERTIFICATE-----"
 _CERTIFICATE = re.compile(f"{BEGIN}(.+?){END}", re.DOTALL)
+
+
+def name_listener_file(listener: str) -> str:
+    """Return the file with the key and the certificate of a listener that has its own."""
+    return f"{LISTENER_FILES}{listener.lower()}.pem"
+
+
+def name_client_file(role: str) -> str:
+    """Return the file with which Kafka's own tools connect to the brokers or the controllers of a found cluster."""
+    return f"{TOOLS_FOLDER}/{role}.properties"
 
 
 def find_certificates(text: str) -> set[str]:

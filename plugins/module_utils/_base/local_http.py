@@ -50,13 +50,18 @@ def send_request(
     context: Optional[ssl.SSLContext],
     login: Optional[Login] = None,
     body: Any = None,
+    proxy: str = "",
 ) -> Answer:
     """Send `body` as JSON, and return the answer whatever its status; raise URLError with the `reason` if there is none."""
     data = None if body is None else json.dumps(body).encode()
     headers = {} if body is None else {"Content-Type": "application/json"}
     if login is not None:
         headers["Authorization"] = "Basic " + base64.b64encode(f"{login.user}:{login.password}".encode()).decode()
-    handlers = urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context), _Redirects()
+    handlers = (
+        urllib.request.ProxyHandler({"https": proxy} if proxy else {}),
+        urllib.request.HTTPSHandler(context=context),
+        _Redirects(),
+    )
     opener = urllib.request.build_opener(*handlers)
     try:
         request = urllib.request.Request(url, data, headers, method=method)  # noqa: S310 (roles pass http or https addresses)

@@ -58,10 +58,8 @@ class BadElementsError(BadValueError):
         return [part for element, bad in self._elements for part in bad.parts(element)]
 
 
-_LISTENER = re.compile("[a-z][a-z0-9_]*")
 _KAFKA_LISTENER = re.compile("[A-Za-z][A-Za-z0-9_-]*")
 _VOTER = re.compile(r"[0-9]+@[^@,\s]+:[0-9]+")
-_OWN_LISTENERS = ("client", "client_tls", "controller", "controller_tls", "internal")
 _CATALOGUE_FIX = (
     "Use the format of packaging/catalogue.yml: {kafka: {versions: {'4.3.2': {digests: {any: 'sha512:...'}}}}}"
 )
@@ -282,9 +280,9 @@ def yes_or_no(value: Any) -> bool:
 
 
 def parse_security(value: Any) -> str:
-    """Return how a cluster is secured: tls+scram, tls or plaintext."""
+    """Return how a cluster is secured."""
     security = str(value).strip().lower()
-    if security not in ("plaintext", "tls", "tls+scram"):
+    if security not in ("plaintext", "tls", "tls+scram", "found"):
         fix = "Use tls+scram (clients have passwords), tls (clients have certificates) or plaintext"
         raise BadValueError("not a security mode", fix)
     return security
@@ -441,11 +439,6 @@ def parse_mapping(value: Any, secret: bool = False) -> dict[str, Any]:
     return found
 
 
-def parse_listeners(value: Any) -> dict[str, dict[str, Any]]:
-    """Return the port, address and protocol of each additional listener, by its name in Kafka. An empty address means the node's own."""
-    return {_listener_name(name): _listener(name, item) for name, item in parse_mapping(value).items()}
-
-
 def parse_listener_names(value: Any) -> dict[str, str]:
     """Return what the listeners CLIENT and CONTROLLER are called on the nodes of an adopted cluster."""
     found = {name.upper(): parse_text(item) for name, item in parse_mapping(value).items()}
@@ -467,32 +460,6 @@ def parse_voters(value: Any) -> str:
     if found and not all(_VOTER.fullmatch(voter.strip()) for voter in found.split(",")):
         raise BadValueError("not a list of voters", "Use the nodes' controller.quorum.voters, as adopt.yml writes it")
     return found
-
-
-def _listener_name(name: str) -> str:
-    if not _LISTENER.fullmatch(name) or name in _OWN_LISTENERS:
-        why = "the name of one of the collection's own listeners" if name in _OWN_LISTENERS else "not a name"
-        raise BadValueError(
-            f"{name}: {why}", "Use another name, made of lower-case letters, digits and underscores, such as external"
-        )
-    return name.upper()
-
-
-def _listener(name: str, value: Any) -> dict[str, Any]:
-    found = parse_mapping(value)
-    if "port" not in found or not found.keys() <= {"port", "address", "advertised_port", "protocol"}:
-        raise BadValueError(
-            f"{name}: needs a port, and may have an address, an advertised_port and a protocol",
-            f"Write {name}: {{port: 9097, address: broker-1.example.com}}",
-        )
-    protocol = str(found.get("protocol", "SASL_SSL")).upper()
-    if protocol not in ("SASL_SSL", "SSL"):
-        why = f"{name}: {protocol} is not a valid protocol for a client listener"
-        raise BadValueError(why, "Use SASL_SSL (clients with passwords) or SSL (clients with certificates)")
-    address = parse_address(found["address"]) if "address" in found else ""
-    port = parse_port(found["port"])
-    advertised = parse_port(found.get("advertised_port", port))
-    return {"port": port, "address": address, "advertised_port": advertised, "protocol": protocol}
 
 
 def parse_logger(name: str) -> str:

@@ -214,7 +214,7 @@ class Canary:
                     connection.start_tls(self._context)
             if self._settings.user:
                 with _in_stage(result.LOGIN):
-                    connection.log_in(self._settings.user, self._password)
+                    connection.log_in(self._settings.user, self._password, self._settings.mechanism)
             yield connection
 
 

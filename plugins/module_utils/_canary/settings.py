@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import Optional
 
 from .._base.canary import PASSWORD_FILE, PASSWORD_VARIABLE, SETTINGS_FILE
+from .._base.mechanisms import SCRAM_512
 from .._files.compare import read_text
 
 
@@ -33,6 +34,7 @@ class Settings:
     """Who logs in with a password; empty if no one does."""
     certificate: str = ""
     """The file with key and certificate, where clients have no passwords."""
+    mechanism: str = SCRAM_512
 
     def name_broker(self, node_id: int) -> str:
         """Return a broker's name; one that has joined since the settings were written has only its id."""

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from .._base.canary import USER
 from .._base.endpoint import Endpoint
+from .._base.mechanisms import SCRAM
 from .._canary.settings import Broker, Settings
 from .._model.model import Cluster, Model
 from .certificate_owners import EXPORTER_FOLDER
@@ -29,4 +30,5 @@ def _find_way(model: Model, cluster: Cluster) -> Settings:
     files = f"{EXPORTER_FOLDER}/{cluster.name}"
     if cluster.client_protocol == "SSL":
         return Settings(cluster.name, brokers, f"{files}-trust.pem", certificate=f"{files}.pem")
-    return Settings(cluster.name, brokers, f"{files}-trust.pem", user=USER)
+    mechanism = next((name for name in SCRAM if name in cluster.mechanisms), SCRAM[0])
+    return Settings(cluster.name, brokers, f"{files}-trust.pem", user=USER, mechanism=mechanism)

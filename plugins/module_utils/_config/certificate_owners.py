@@ -7,8 +7,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._base.identity import MONITOR, NODE, NODE_FILE, TRUST_FILE
-from .._model.model import Cluster, Model
-from .listeners import target_step
+from .._model.model import Cluster, Model, Node
+from .listeners import list_declared, target_step
 from .security import find_super_users
 
 EXPORTER = "kafka_exporter"
@@ -76,3 +76,18 @@ def _find_in_cluster(model: Model, cluster: Cluster) -> list[CertificateOwner]:
         for monitor in model.monitoring[:1]
     ]
     return nodes + exporters
+
+
+def list_own_certificates(cluster: Cluster, node: Node) -> list[dict[str, str]]:
+    """Return each certificate of a single listener: its `path` on the host, its files on the control node, and the `name` to cover."""
+    declared = ((listener, node.listeners[listener.name]) for listener in list_declared(node))
+    return [
+        {
+            "path": listener.certificate,
+            "certificate": item["certificate"],
+            "key": item.get("key") or item["certificate"],
+            "name": listener.advertised.host,
+        }
+        for listener, item in declared
+        if item.get("certificate") and (target_step(cluster) or node.step)
+    ]

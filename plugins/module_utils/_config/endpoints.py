@@ -5,15 +5,24 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
+from typing import Any
 
-from .._base.endpoint import PLAINTEXT, SSL, Endpoint
+from .._base.endpoint import AS_BROKER, AS_CONTROLLER, PLAINTEXT, SSL, Endpoint, Security
+from .._base.identity import NODE_FILE
+from .._base.mechanisms import SCRAM, SCRAM_512
 from .._model.model import Cluster, Model, Node
-from .listeners import CLIENT, CLIENT_TLS, CONTROLLER, CONTROLLER_TLS, INTERNAL, find_client_ports
+from .links import read_links
+from .listener import Listener
+from .listeners import CLIENT, CLIENT_TLS, CONTROLLER, CONTROLLER_TLS, INTERNAL, list_for_clients, list_listeners
+from .property_types import split_list
 
 
 def set_steps(model: Model, steps: Mapping[str, int], secured: Collection[str]) -> Model:
     """Return the model with the step of each node, and with addresses for it; in the clusters in `secured`, tools connect with TLS."""
-    nodes = {name: _set_step(node, steps[name], node.cluster in secured) for name, node in model.nodes.items()}
+    nodes = {
+        name: _set_step(model.clusters[node.cluster], node, steps[name], node.cluster in secured)
+        for name, node in model.nodes.items()
+    }
     clusters = {
         name: _set_addresses(cluster, [nodes[node] for node in cluster.nodes], name in secured)
         for name, cluster in model.clusters.items()
@@ -27,27 +36,63 @@ def set_client_protocols(model: Model, protocols: Mapping[str, str]) -> Model:
     return replace(model, clusters=clusters)
 
 
-def _set_step(node: Node, step: int, secured: bool) -> Node:
+def _set_step(cluster: Cluster, node: Node, step: int, secured: bool) -> Node:
+    logins = _list_local_logins(cluster, node) if secured or cluster.is_found else []
+    if cluster.is_found:
+        urls = _find_link_urls(cluster, node)
+        return replace(node, broker=urls.get(AS_BROKER, ""), controller=urls.get(AS_CONTROLLER, ""), logins=logins)
     security = SSL if secured else PLAINTEXT
     urls = {name: Endpoint(node.address, port, security).url for name, port in node.ports.items()}
     broker, controller = (INTERNAL, CONTROLLER_TLS) if secured else (CLIENT, CONTROLLER)
-    return replace(node, step=step, broker=urls.get(broker, ""), controller=urls.get(controller, ""))
+    return replace(node, step=step, broker=urls.get(broker, ""), controller=urls.get(controller, ""), logins=logins)
+
+
+def _find_link_urls(cluster: Cluster, node: Node) -> dict[str, str]:
+    """Return where the other nodes of a found cluster reach a node, by its role."""
+    places = {listener.name.upper(): listener.advertised for listener in list_listeners(cluster, node)}
+    voters = dict(voter.split("@") for voter in split_list(cluster.quorum_voters))
+    urls = {}
+    for role, link in read_links(node.found_properties, node.is_broker).items():
+        if role in node.roles and link.listener in places:
+            is_listed = role == AS_CONTROLLER and str(node.node_id) in voters
+            endpoint = Endpoint.parse(voters[str(node.node_id)]) if is_listed else places[link.listener]
+            urls[role] = replace(endpoint, security=Security(link.protocol, role)).url
+    return urls
+
+
+def _is_login_server(cluster: Cluster, listener: Listener) -> bool:
+    """Return whether every node can try a password on a listener, at the broker's address and with the cluster's CA."""
+    is_ordinary = not cluster.is_found and not listener.bound.host and listener.certificate == NODE_FILE
+    return is_ordinary and SCRAM_512 in listener.mechanisms
+
+
+def _list_local_logins(cluster: Cluster, node: Node) -> list[dict[str, Any]]:
+    listeners = list_for_clients(cluster, node)
+    covered = {SCRAM_512} if any(_is_login_server(cluster, listener) for listener in listeners) else set()
+    return [
+        {"mechanism": mechanism, "address": str(listener.bound.seen_locally()), "tls": listener.has_tls}
+        for mechanism in SCRAM
+        for listener in [item for item in listeners if mechanism in item.mechanisms][:1]
+        if mechanism not in covered
+    ]
 
 
 def _set_addresses(cluster: Cluster, nodes: list[Node], secured: bool) -> Cluster:
-    for_tools, for_clients = (INTERNAL, CLIENT_TLS) if secured else (CLIENT, CLIENT)
-    brokers = [node for node in nodes if node.is_broker]
+    brokers = [node for node in nodes if node.broker]
+    for_tools = [str(Endpoint.parse(broker.broker)) for broker in brokers]
     return replace(
         cluster,
         secured=secured,
+        has_users=secured or cluster.is_found,
         bootstrap=[broker.broker for broker in brokers],
-        controller_bootstrap=[node.controller for node in nodes if node.is_controller],
-        bootstrap_servers=[str(Endpoint(broker.address, broker.ports[for_tools])) for broker in brokers],
-        client_servers=[str(Endpoint(broker.address, broker.ports[for_clients])) for broker in brokers],
+        controller_bootstrap=[node.controller for node in nodes if node.controller],
+        bootstrap_servers=for_tools,
+        client_servers=[str(Endpoint(node.address, node.ports[CLIENT_TLS])) for node in brokers]
+        if secured
+        else for_tools,
         login_servers=[
-            str(Endpoint(broker.address, port))
-            for broker in brokers
-            for port in find_client_ports(cluster, broker, "SASL_SSL")[:1]
-            if secured
+            str(Endpoint(broker.address, listener.bound.port))
+            for broker in (brokers if secured else ())
+            for listener in [item for item in list_for_clients(cluster, broker) if _is_login_server(cluster, item)][:1]
         ],
     )

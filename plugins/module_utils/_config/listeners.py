@@ -9,11 +9,27 @@ controllers, and with Kafka 4.3 that loses the quorum.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from functools import partial
 from typing import Any, Optional
 
 from .._base.endpoint import Endpoint
+from .._base.identity import NODE_FILE, name_listener_file
+from .._base.mechanisms import SCRAM_512
 from .._model.model import Cluster, Model, Node
+from .listener import (
+    ADVERTISED,
+    BETWEEN_BROKERS,
+    BOUND,
+    BROKERS,
+    CLIENTS,
+    CONTROLLERS,
+    OF_CONTROLLERS,
+    PROTOCOL_MAP,
+    Listener,
+    find_protocol,
+    read_listeners,
+)
 
 # How far a node is on the way: only plaintext; TLS as well, but unused; nodes and tools use TLS, clients may use both; only TLS.
 PLAINTEXT, PREPARED, PREFERRED, ENCRYPTED = STEPS = range(4)
@@ -39,51 +55,94 @@ PORTS = {
     "controller": {CONTROLLER: "kafka_controller_port", CONTROLLER_TLS: "kafka_controller_tls_port"},
 }
 WITH_TLS = frozenset((CLIENT_TLS, INTERNAL, CONTROLLER_TLS))
+AUDIENCES = {INTERNAL: BROKERS, CONTROLLER: CONTROLLERS, CONTROLLER_TLS: CONTROLLERS}
+NAMING = (BOUND, ADVERTISED, PROTOCOL_MAP, OF_CONTROLLERS, BETWEEN_BROKERS)
 
 # By step: what brokers open, which of it they use among themselves, and what controllers open. All nodes use the first of the latter.
 OPENED_BY_BROKERS = ((CLIENT,), (CLIENT, CLIENT_TLS, INTERNAL), (CLIENT, CLIENT_TLS, INTERNAL), (CLIENT_TLS, INTERNAL))
-BETWEEN_BROKERS = (CLIENT, CLIENT, INTERNAL, INTERNAL)
+USED_BY_BROKERS = (CLIENT, CLIENT, INTERNAL, INTERNAL)
 OPENED_BY_CONTROLLERS = ((CONTROLLER,), (CONTROLLER, CONTROLLER_TLS), (CONTROLLER_TLS, CONTROLLER), (CONTROLLER_TLS,))
 
 
 def target_step(cluster: Cluster) -> int:
-    """Return the step that the inventory asks for."""
-    return PLAINTEXT if cluster.security == "plaintext" else ENCRYPTED
+    """Return the step that the inventory asks for. A found cluster has none of the collection's listeners with TLS."""
+    return ENCRYPTED if cluster.security in CLIENT_PROTOCOLS else PLAINTEXT
 
 
 def find_client_protocol(cluster: Cluster, loaded: Iterable[Mapping[str, str]] = ()) -> str:
     """Return the protocol of CLIENT_TLS: the one in the `loaded` properties of its nodes, or else the one that the inventory asks for."""
+    found = (find_protocol(properties, CLIENT_TLS) for properties in loaded)
     wanted = CLIENT_PROTOCOLS.get(cluster.security, PROTOCOLS[CLIENT_TLS])
-    return next(filter(None, (parse_protocols(properties).get(CLIENT_TLS) for properties in loaded)), wanted)
+    return next((protocol for protocol in found if protocol in CLIENT_PROTOCOLS.values()), wanted)
 
 
-def find_protocols(cluster: Cluster, node: Node) -> dict[str, str]:
-    """Return the security protocol of each listener that a node may have."""
-    named = {name: item["protocol"] for name, item in find_named(node).items()}
-    return {**PROTOCOLS, CLIENT_TLS: cluster.client_protocol, **named}
-
-
-def find_client_ports(cluster: Cluster, broker: Node, protocol: str) -> list[int]:
-    """Return the ports on which a secured broker accepts clients with a protocol."""
-    own = [broker.ports[CLIENT_TLS]] if cluster.client_protocol == protocol else []
-    return own + [item["port"] for item in broker.listeners.values() if item["protocol"] == protocol]
-
-
-def listener_ports(node: Node) -> dict[str, int]:
-    """Return the port of each listener that a node opens."""
+def list_listeners(cluster: Cluster, node: Node) -> list[Listener]:
+    """Return the listeners that a node opens, each with the address that it advertises."""
+    if cluster.is_found:
+        return [_add_address(listener, node) for listener in read_listeners(node.found_properties)]
     brokers = OPENED_BY_BROKERS[node.step] if node.is_broker else ()
     controllers = OPENED_BY_CONTROLLERS[node.step] if node.is_controller else ()
-    return {
-        **{name: node.ports[name] for name in brokers},
-        **{name: item["port"] for name, item in find_named(node).items()},
-        **{name: node.ports[name] for name in controllers},
-    }
+    return [
+        *(_make_preset(cluster, node, name) for name in brokers),
+        # These always use TLS, so a plaintext node does not have them.
+        *(list_declared(node) if node.step != PLAINTEXT else ()),
+        *(_make_preset(cluster, node, name) for name in controllers),
+    ]
+
+
+def list_for_clients(cluster: Cluster, broker: Node) -> list[Listener]:
+    """Return the listeners on which clients can log in once the cluster is secured, the main one first."""
+    if cluster.is_found:
+        return [listener for listener in list_listeners(cluster, broker) if listener.audience == CLIENTS]
+    return [_make_preset(cluster, broker, CLIENT_TLS), *list_declared(broker)] if broker.is_broker else []
+
+
+def list_declared(node: Node) -> list[Listener]:
+    """Return the listeners in kafka_listeners."""
+    return [
+        Listener(
+            name,
+            item["protocol"],
+            Endpoint(item.get("bind_address", ""), item["port"]),
+            Endpoint(item["address"] or node.address, item.get("advertised_port", item["port"])),
+            tuple(item.get("mechanisms", [SCRAM_512])) if item["protocol"] == "SASL_SSL" else (),
+            name_listener_file(name) if item.get("certificate") else NODE_FILE,
+        )
+        for name, item in node.listeners.items()
+    ]
+
+
+def _make_preset(cluster: Cluster, node: Node, name: str) -> Listener:
+    """Return one of the collection's own listeners. They are bound to every address, because tools on the host use the loopback one."""
+    protocol, port = _find_preset_protocol(cluster, name), node.ports[name]
+    return Listener(
+        name_listener(cluster, name),
+        protocol,
+        Endpoint("", port),
+        Endpoint(node.address, port),
+        tuple(cluster.mechanisms) if protocol == "SASL_SSL" else (),
+        NODE_FILE if name in WITH_TLS else "",
+        AUDIENCES.get(name, CLIENTS),
+    )
+
+
+def _find_preset_protocol(cluster: Cluster, name: str) -> str:
+    return cluster.client_protocol if name == CLIENT_TLS else PROTOCOLS[name]
+
+
+def _add_address(listener: Listener, node: Node) -> Listener:
+    return replace(listener, advertised=replace(listener.advertised, host=listener.advertised.host or node.address))
+
+
+def listener_ports(cluster: Cluster, node: Node) -> dict[str, int]:
+    """Return the port of each listener that a node opens."""
+    return {listener.name: listener.bound.port for listener in list_listeners(cluster, node)}
 
 
 def controller_endpoints(cluster: Cluster, node: Node) -> list[dict[str, Any]]:
     """Return the name, host and port of each listener of a controller, as the quorum records them."""
-    names = OPENED_BY_CONTROLLERS[node.step]
-    return [{"name": name_listener(cluster, name), "host": node.address, "port": node.ports[name]} for name in names]
+    own = (listener for listener in list_listeners(cluster, node) if listener.audience == CONTROLLERS)
+    return [{"name": item.name, "host": item.advertised.host, "port": item.advertised.port} for item in own]
 
 
 def name_listener(cluster: Cluster, name: str) -> str:
@@ -91,40 +150,35 @@ def name_listener(cluster: Cluster, name: str) -> str:
     return cluster.listener_names.get(name, name)
 
 
-def find_named(node: Node) -> dict[str, dict[str, Any]]:
-    """Return the listeners that the inventory adds for clients. They always use TLS, so a plaintext node does not have them."""
-    return node.listeners if node.step != PLAINTEXT else {}
-
-
-def find_advertised(node: Node, name: str) -> Endpoint:
-    """Return where a node tells clients and other nodes to reach one of its listeners."""
-    if name not in node.listeners:
-        return Endpoint(node.address, node.ports[name])
-    listener = node.listeners[name]
-    return Endpoint(listener["address"] or node.address, listener.get("advertised_port", listener["port"]))
-
-
 def build_listeners(model: Model, host: str) -> dict[str, str]:
     """Return the properties that name a node's listeners, and those of other nodes that it uses."""
     node = model.nodes[host]
     cluster = model.clusters[node.cluster]
-    label = partial(name_listener, cluster)
-    ports, named, more = listener_ports(node), OPENED_BY_CONTROLLERS[node.step], find_named(node)
-    # A broker uses only the first one; a controller opens all that are named here.
-    controllers = named if node.is_controller else named[:1]
-    used = {*OPENED_BY_BROKERS[node.step], *named, *more}
-    protocols = {name: protocol for name, protocol in find_protocols(cluster, node).items() if name in used}
-    servers = [Endpoint(item.address, item.ports[named[0]]) for item in model.controllers_of(node.cluster)]
+    if cluster.is_found:
+        servers = [Endpoint.parse(url) for url in cluster.controller_bootstrap]
+        own = {key: value for key, value in node.found_properties.items() if key in NAMING}
+    else:
+        port_name = OPENED_BY_CONTROLLERS[node.step][0]
+        servers = [Endpoint(item.address, item.ports[port_name]) for item in model.controllers_of(node.cluster)]
+        own = _name_own_listeners(cluster, node)
+    # With the other property, the nodes of a static quorum would have no voters.
+    return own | ({STATIC: cluster.quorum_voters} if cluster.quorum_voters else {DYNAMIC: ",".join(map(str, servers))})
+
+
+def _name_own_listeners(cluster: Cluster, node: Node) -> dict[str, str]:
+    label, listeners = partial(name_listener, cluster), list_listeners(cluster, node)
+    of_controllers = OPENED_BY_CONTROLLERS[node.step]
+    used = [name for name in PROTOCOLS if name in (*OPENED_BY_BROKERS[node.step], *of_controllers)]
+    protocols = {label(name): _find_preset_protocol(cluster, name) for name in used}
+    protocols |= {listener.name: listener.protocol for listener in listeners}
     found = {
-        # Bound to every address of the host, because the exporters and tools on it use the loopback one.
-        "listeners": ",".join(f"{label(name)}://{Endpoint('', port)}" for name, port in ports.items()),
-        "advertised.listeners": ",".join(f"{label(name)}://{find_advertised(node, name)}" for name in ports),
-        "listener.security.protocol.map": ",".join(f"{label(name)}:{protocol}" for name, protocol in protocols.items()),
-        "controller.listener.names": ",".join(map(label, controllers)),
-        # With the other one, the nodes of a static quorum would have no voters.
-        **({STATIC: cluster.quorum_voters} if cluster.quorum_voters else {DYNAMIC: ",".join(map(str, servers))}),
+        BOUND: ",".join(f"{listener.name}://{listener.bound}" for listener in listeners),
+        ADVERTISED: ",".join(f"{listener.name}://{listener.advertised}" for listener in listeners),
+        PROTOCOL_MAP: ",".join(f"{name}:{protocol}" for name, protocol in protocols.items()),
+        # A broker uses only the first one; a controller opens all that are named here.
+        OF_CONTROLLERS: ",".join(map(label, of_controllers if node.is_controller else of_controllers[:1])),
     }
-    return {**found, "inter.broker.listener.name": label(BETWEEN_BROKERS[node.step])} if node.is_broker else found
+    return {**found, BETWEEN_BROKERS: label(USED_BY_BROKERS[node.step])} if node.is_broker else found
 
 
 def find_step(properties: Mapping[str, str], names: Mapping[str, str]) -> Optional[int]:
@@ -143,20 +197,3 @@ def find_step(properties: Mapping[str, str], names: Mapping[str, str]) -> Option
         return ENCRYPTED
     first = properties.get("controller.listener.names", "").split(",")[0]
     return PREPARED if own.get(first) == CONTROLLER else PREFERRED
-
-
-def parse_protocols(properties: Mapping[str, str]) -> dict[str, str]:
-    """Return the security protocol of each listener that these properties name."""
-    pairs = (item.strip().partition(":") for item in properties.get("listener.security.protocol.map", "").split(","))
-    return {name: protocol for name, _colon, protocol in pairs if name}
-
-
-def parse_ports(properties: Mapping[str, str], *, with_tls: bool) -> dict[str, int]:
-    """Return the port of each listener with TLS, or without, that a node with these properties opens."""
-    protocols = parse_protocols(properties)
-    opened = (item.strip().partition("://") for item in properties.get("listeners", "").split(","))
-    return {
-        name: Endpoint.parse(address).port
-        for name, _separator, address in opened
-        if name and protocols.get(name, name).endswith("SSL") == with_tls
-    }

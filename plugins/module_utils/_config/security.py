@@ -6,20 +6,25 @@ Nodes and the collection's tools are super users by the subject of their certifi
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from .._base.identity import ADMIN, NODE, NODE_FILE, TRUST_FILE, format_principal
+from .._base.mechanisms import LOGIN_MODULES, OAUTH, PLAIN
 from .._model.model import Cluster, Node
-from .listeners import CLIENT_TLS, CONTROLLER_TLS, ENCRYPTED, INTERNAL, PLAINTEXT, find_named, find_protocols
+from . import jaas, oauth
+from .found import add_provider
+from .listener import Listener, format_prefix
+from .listeners import CONTROLLER_TLS, ENCRYPTED, PLAINTEXT, list_listeners
 
 # How long (ms) a client's login is valid. After a change of its password, a connected client is cut off after this time (KIP-368).
 LOGIN_MS = 3_600_000
 AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
 ANONYMOUS = "ANONYMOUS"
-SCRAM_LOGIN = "org.apache.kafka.common.security.scram.ScramLoginModule required;"
 
 
 def find_super_users(cluster: Cluster) -> list[str]:
     """Return who may do everything: the subjects of the certificates of nodes and administrators, and those that the inventory adds."""
-    requested = [format_principal(name, cluster.name) for name in (NODE, ADMIN)]
+    requested = [] if cluster.is_found else [format_principal(name, cluster.name) for name in (NODE, ADMIN)]
     return list(dict.fromkeys([*requested, *cluster.super_users]))
 
 
@@ -29,6 +34,8 @@ def security_properties(cluster: Cluster, node: Node) -> dict[str, str]:
     Each key has a listener's prefix, because Kafka reloads certificates only for a listener. The prefix also applies to connections that
     the node opens, so brokers need that of the controllers' listener too.
     """
+    if cluster.is_found:
+        return add_provider(node.properties) | oauth.add_validators(node.found_properties, cluster.version)
     if node.step == PLAINTEXT:
         return {}
     super_users = find_super_users(cluster)
@@ -40,21 +47,45 @@ def security_properties(cluster: Cluster, node: Node) -> dict[str, str]:
         "authorizer.class.name": AUTHORIZER,
         "super.users": ";".join(f"User:{name}" for name in super_users),
     }
-    named, protocols = find_named(node), find_protocols(cluster, node)
-    for listener in (CONTROLLER_TLS, INTERNAL, CLIENT_TLS, *named) if node.is_broker else (CONTROLLER_TLS,):
-        has_logins = protocols[listener] == "SASL_SSL"
-        prefix = f"listener.name.{listener.lower()}."
-        owned |= {
-            f"{prefix}ssl.client.auth": "none" if has_logins else "required",
-            f"{prefix}ssl.keystore.location": NODE_FILE,
-            f"{prefix}ssl.keystore.type": "PEM",
-            f"{prefix}ssl.truststore.location": TRUST_FILE,
-            f"{prefix}ssl.truststore.type": "PEM",
-        }
-        if has_logins:
-            owned |= {
-                f"{prefix}connections.max.reauth.ms": str(LOGIN_MS),
-                f"{prefix}sasl.enabled.mechanisms": "SCRAM-SHA-512",
-                f"{prefix}scram-sha-512.sasl.jaas.config": SCRAM_LOGIN,
-            }
+    secured = [listener for listener in list_listeners(cluster, node) if listener.has_tls]
+    owned |= _secure_listener(CONTROLLER_TLS, NODE_FILE, has_logins=False)
+    for listener in secured:
+        owned |= _secure_listener(listener.name, listener.certificate, listener.has_logins)
+        owned |= _allow_logins(cluster, node, listener) if listener.has_logins else {}
     return owned
+
+
+def _secure_listener(name: str, certificate: str, has_logins: bool) -> dict[str, str]:
+    own = {
+        "ssl.client.auth": "none" if has_logins else "required",
+        "ssl.keystore.location": certificate,
+        "ssl.keystore.type": "PEM",
+        "ssl.truststore.location": TRUST_FILE,
+        "ssl.truststore.type": "PEM",
+    }
+    return {format_prefix(name) + key: value for key, value in own.items()}
+
+
+def _allow_logins(cluster: Cluster, node: Node, listener: Listener) -> dict[str, str]:
+    prefix = format_prefix(listener.name)
+    owned = {
+        f"{prefix}connections.max.reauth.ms": str(LOGIN_MS),
+        f"{prefix}sasl.enabled.mechanisms": ",".join(listener.mechanisms),
+    }
+    for mechanism in listener.mechanisms:
+        key = format_prefix(listener.name, mechanism) + jaas.PROPERTY
+        owned[key] = node.plain_logins.get(key) or jaas.format_entry(LOGIN_MODULES[mechanism], {})
+    if OAUTH in listener.mechanisms and (settings := find_oauth(cluster, node, listener.name)):
+        owned |= oauth.build_properties(listener.name, settings, cluster.version)
+    return owned
+
+
+def find_oauth(cluster: Cluster, node: Node, listener: str) -> oauth.Settings:
+    """Return the settings of OAUTHBEARER for a listener: its own, or those of the cluster."""
+    settings: oauth.Settings = node.listeners.get(listener, {}).get("oauth") or cluster.oauth
+    return settings
+
+
+def format_plain_logins(passwords: Mapping[str, str]) -> str:
+    """Return the JAAS property with which a listener accepts these users with the mechanism PLAIN."""
+    return jaas.format_entry(LOGIN_MODULES[PLAIN], {f"user_{name}": passwords[name] for name in sorted(passwords)})

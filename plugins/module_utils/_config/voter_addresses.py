@@ -13,10 +13,11 @@ from dataclasses import dataclass
 from typing import Any
 
 from .._base.addresses import ip_of, is_loopback, normalize_host
+from .._base.endpoint import Endpoint
 from .._base.next_step import AGAIN, NextStep, Refusal
 from .._base.problems import Problem
 from .._model.model import Node
-from .listeners import PORTS, listener_ports
+from .listeners import OPENED_BY_CONTROLLERS, PORTS
 
 ADDRESS, PAGE = "kafka_address", "docs/addresses.md"
 
@@ -40,12 +41,13 @@ class Move:
 
 def compare_voter(node: Node, endpoints: Iterable[Mapping[str, Any]]) -> Move:
     """Return how the recorded endpoints of a controller differ from the inventory."""
-    recorded, declared, ports = {}, {}, listener_ports(node)
+    recorded, declared, address = {}, {}, Endpoint.parse(node.controller).host
+    ports = {name: node.ports[name] for name in OPENED_BY_CONTROLLERS[node.step] if not node.found_properties}
     for endpoint in endpoints:
         name = endpoint["name"]
-        if normalize_host(endpoint["host"]) != normalize_host(node.address):
-            recorded[ADDRESS], declared[ADDRESS] = endpoint["host"], node.address
-        if name in PORTS["controller"] and ports.get(name, endpoint["port"]) != endpoint["port"]:
+        if normalize_host(endpoint["host"]) != normalize_host(address):
+            recorded[ADDRESS], declared[ADDRESS] = endpoint["host"], address
+        if ports.get(name, endpoint["port"]) != endpoint["port"]:
             variable = PORTS["controller"][name]
             recorded[variable], declared[variable] = str(endpoint["port"]), str(ports[name])
     return Move(node.name, recorded, declared)

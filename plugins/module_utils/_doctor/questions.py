@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from .._base.endpoint import Endpoint
 from .._base.identity import NODE_FILE, TRUST_FILE
 from .._base.secrets import reference_of
-from .._config.listeners import CLIENT, CLIENT_TLS, PLAINTEXT
+from .._config.listeners import CLIENT_TLS, PLAINTEXT
 from .._model.model import Model, Node
 from .._monitoring.consumer_policies import list_policies
 
@@ -48,11 +48,12 @@ def list_routes(model: Model, host: str) -> list[Route]:
 
 
 def _list_ports(node: Node, to_brokers: bool) -> list[Route]:
-    ports = {Endpoint.parse(node.controller).port: CONTROLLER} if node.controller else {}
+    kinds = {Endpoint.parse(node.controller): CONTROLLER} if node.controller else {}
     if node.broker and to_brokers:
-        ports[node.ports[CLIENT if node.step == PLAINTEXT else CLIENT_TLS]] = CLIENTS
-        ports[Endpoint.parse(node.broker).port] = BROKER
-    return [Route(node.name, node.address, port, kind) for port, kind in ports.items()]
+        kinds |= {Endpoint(node.address, node.ports[CLIENT_TLS]): CLIENTS} if node.step != PLAINTEXT else {}
+        kinds[Endpoint.parse(node.broker)] = BROKER
+    places = {(endpoint.host, endpoint.port): kind for endpoint, kind in kinds.items()}
+    return [Route(node.name, host, port, kind) for (host, port), kind in places.items()]
 
 
 def list_questions(model: Model, host: str) -> dict[str, Any]:

@@ -19,6 +19,8 @@ from .._admin.node import AT_ONCE, LIBRARY, AdminError, AdminNode, LibraryError
 from .._base.endpoint import Endpoint
 from .._base.identity import NODE_FILE
 from .._canary.result import read_round
+from .._config.found import JAAS_FILE, SECRETS_FILE
+from .._files.java_properties import parse_properties
 from .._host import journal, process_state, systemd
 from .._host.certificate import find_expiry, read_certificate
 from .._host.hold import CONTROLLER, read_hold
@@ -29,6 +31,7 @@ from .._host.node_file import read_invocation
 from .._host.node_probe import find_pending
 from .._host.process import uptime_seconds
 from .._host.recovery import read_recovery
+from .._host.security_probe import read_other_expiry
 from .._host.served import read_loaded_expiry
 from .._host.storage import existing_parent, read_mounts
 from .._logging import temporary
@@ -105,6 +108,8 @@ def read_secrets(names: list[str]) -> set[str]:
     files = [
         process_state.read_files(folder, reveal=True) for folder in (process_state.CONFIG_FOLDER, process_state.FOLDER)
     ]
+    kept = {**parse_properties(read_text(SECRETS_FILE)), "sasl.jaas.config": read_text(JAAS_FILE)}
+    files.append({"properties": {key: value for key, value in kept.items() if value}, "jvm_options": []})
     return {value for found in files for value in list_secret_values(found["properties"], found["jvm_options"], names)}
 
 
@@ -172,6 +177,9 @@ def read_certificates(asked: Questions) -> list[dict[str, Any]]:
             found += [{"path": name, "flaw": "", "ends": ends, "loaded": False} for name, ends in expiry.items()]
         if path == NODE_FILE and (loaded := read_loaded_expiry(path)):
             found.append({"path": path, "flaw": "", "ends": loaded, "loaded": True})
+    for path, ends in read_other_expiry().items() if asked["node"] else ():
+        flaw = "certificate has expired" if ends < time.time() else ""
+        found.append({"path": path, "flaw": flaw, "ends": ends, "loaded": False})
     return found
 
 

@@ -11,6 +11,7 @@ from dataclasses import asdict
 from statistics import median_low
 from typing import Any
 
+from .._base.monitoring_tls import FOLDER as MONITORING_FOLDER
 from .._base.units import format_duration, format_size
 from .._logs.events import format_time
 from .._preflight.cluster_identity import check_disks, join_member
@@ -204,8 +205,10 @@ def find_certificate_invalid(case: Case) -> Iterator[Finding]:
             if item["flaw"]:
                 what = "has expired" if "expired" in item["flaw"] else "is not valid"
                 evidence = f"its peers reject it: {item['flaw']}"
-                command = f"{PLAYBOOK}certificates"
-                yield Finding([host.name], f"the certificate {item['path']} {what}", [evidence], "Renew it", command)
+                advice, command = "Renew it", f"{PLAYBOOK}certificates"
+                if host.node and host.node.found_properties and not item["path"].startswith(MONITORING_FOLDER):
+                    advice, command = "Replace the file on the host, and restart the node with it", f"{PLAYBOOK}site"
+                yield Finding([host.name], f"the certificate {item['path']} {what}", [evidence], advice, command)
             elif item["loaded"] and item["ends"] < host.symptoms["time"]:
                 what, evidence = (
                     "the certificate that Kafka was started with has expired",

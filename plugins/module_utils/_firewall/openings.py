@@ -8,7 +8,8 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from .._config.listeners import CONTROLLER, CONTROLLER_TLS, INTERNAL, listener_ports
+from .._config.listener import BROKERS, CONTROLLERS
+from .._config.listeners import list_listeners
 from .._model.model import Model
 from .._model.service import Service
 
@@ -69,10 +70,11 @@ def _open_listeners(model: Model, host: str, leaving: Collection[str]) -> Iterat
     # The lag exporter and the canary run on the first monitoring host.
     readers = [model.monitoring_nodes[name].address for name in model.monitoring[:1] if name != host]
     inside, clients = declared.get(NODES, []), declared.get(CLIENTS, [])
-    for name, port in listener_ports(node).items():
-        if name in (CONTROLLER, CONTROLLER_TLS):
+    for listener in list_listeners(model.clusters[node.cluster], node):
+        port = listener.bound.port
+        if listener.audience == CONTROLLERS:
             yield Opening(port, "tcp", peers, inside)
-        elif name == INTERNAL:
+        elif listener.audience == BROKERS:
             yield Opening(port, "tcp", peers + readers, inside)
         else:
             yield Opening(port, "tcp", peers + readers, inside + clients, CLIENTS, bool(clients))

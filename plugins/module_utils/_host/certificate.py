@@ -13,11 +13,16 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from .._admin.found_login import PARTIAL_CHAIN
 from .._base.addresses import ip_of, normalize_host
+from .._base.identity import list_certificates
 from .._base.units import format_duration
+from .info import read_text
 
 # Each end needs two or three rounds to read what the other has written.
 ROUNDS = 10
+# X509_V_FLAG_NO_CHECK_TIME, for which Python has no name.
+NO_CHECK_TIME = 0x200000
 # The parts of a subject (RFC 4519) that the collection uses.
 PARTS = {"commonName": "CN", "organizationName": "O"}
 
@@ -44,6 +49,23 @@ def read_certificate(path: str, trust: str, host: str) -> Certificate:
         context.load_verify_locations(trust)
         context.load_cert_chain(path)
     return parse_certificate(_shake_hands(client, server, host))
+
+
+def make_describing_context(certificate: str) -> ssl.SSLContext:
+    """Return a context that accepts exactly this certificate, even an expired one. Python describes only what it has verified."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname = False
+    context.verify_flags |= PARTIAL_CHAIN | NO_CHECK_TIME
+    context.load_verify_locations(cadata=certificate)
+    return context
+
+
+def read_listener_certificate(path: str) -> Certificate:
+    """Return the certificate in the file of a listener that has its own, whichever CA has signed it; raise OSError."""
+    server = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    server.load_cert_chain(path)
+    client = make_describing_context(list_certificates(read_text(path))[0])
+    return parse_certificate(_shake_hands(client, server, "localhost"))
 
 
 def _shake_hands(client: ssl.SSLContext, server: ssl.SSLContext, host: str) -> Any:

@@ -10,11 +10,13 @@ import re
 import socket
 import time
 from collections.abc import Mapping, Sequence
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
+from .._base.identity import FOUND_FOLDER
 from .._base.secrets import SECRET_NAME, digest_secret
 from .._config.property_types import split_list
 from .._files.java_properties import parse_properties
+from .found_settings import Settings, describe_settings, read_settings
 from .info import read_link, read_text, unit_of, user_name
 from .metadata_log import read_metadata_log
 from .process import JAR, kafka_version, uptime_seconds
@@ -100,7 +102,7 @@ def hide_secret(option: str) -> str:
     name, equals, value = option.partition("=")
     if equals and name != LOGIN_FILE and SECRET_NAME.search(name):
         return f"{name}={digest_secret(name, value)}"
-    return option_without_secret(option)
+    return option if name == LOGIN_FILE else option_without_secret(option)
 
 
 def read_properties(arguments: Sequence[str], folder: str) -> tuple[str, dict[str, str]]:
@@ -140,12 +142,58 @@ def describe_quorum(process: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def describe_process(pid: int, words: Sequence[str]) -> dict[str, Any]:
-    """Describe a Kafka process and its storage, with digests in place of secrets."""
+class Start(NamedTuple):
+    """What a process was started with, including its secrets."""
+
+    environment: dict[str, str]
+    folder: str
+    options: list[str]
+    path: str
+    properties: dict[str, str]
+
+
+def read_start(pid: int, words: Sequence[str]) -> Start:
+    """Return what a Kafka process was started with."""
     at, environment = words.index(MAIN_CLASS), read_environment(pid)
     folder = read_link(f"/proc/{pid}/cwd") or "/"
     options = expand_options(words[1:at], environment, folder)
-    path, properties = read_properties(words[at + 1 :], folder)
+    return Start(environment, folder, options, *read_properties(words[at + 1 :], folder))
+
+
+def _read_settings(pid: int, words: Sequence[str]) -> Settings:
+    start = read_start(pid, words)
+    return read_settings(
+        start.properties, start.options, find_java_home(pid, words[0]), start.environment, start.folder
+    )
+
+
+def describe_security(pid: int, words: Sequence[str]) -> dict[str, Any]:
+    """Describe the listeners, logins and stores of a Kafka process, without any secret."""
+    settings = _read_settings(pid, words)
+    used = [store.path for _kind, store in settings.list_stores()]
+    # A run that was killed may have written the copies already, and the file that names them.
+    files = (
+        path for path in (*used, settings.jaas_file, *settings.provider_files) if not path.startswith(FOUND_FOLDER)
+    )
+    return {
+        **describe_settings(settings),
+        "has_jaas_file": os.path.isfile(settings.jaas_file),
+        "newer": [path for path in dict.fromkeys(files) if is_newer(path, pid)],
+    }
+
+
+def read_predecessor_settings(metadata_log_dir: str) -> Optional[Settings]:
+    """Return the settings of the process of another installation that runs the node with this directory, or None."""
+    for pid, words in find_processes().items():
+        start = read_start(pid, words)
+        if OWN_OPTIONS not in words and find_directories(start.properties, start.folder)[0] == metadata_log_dir:
+            return _read_settings(pid, words)
+    return None
+
+
+def describe_process(pid: int, words: Sequence[str]) -> dict[str, Any]:
+    """Describe a Kafka process and its storage, with digests in place of secrets."""
+    environment, folder, options, path, properties = read_start(pid, words)
     metadata, data = find_directories(properties, folder)
     return {
         "pid": pid,
@@ -169,14 +217,14 @@ def describe_process(pid: int, words: Sequence[str]) -> dict[str, Any]:
 
 def find_others() -> list[dict[str, Any]]:
     """Return what a run must know about the Kafka processes that the unit of this collection has not started."""
-    found = [describe_process(pid, words) for pid, words in find_processes().items() if OWN_OPTIONS not in words]
-    return [
-        {
-            **{key: process[key] for key in FOR_TAKEOVER},
-            "network": {key: process["properties"][key] for key in KEPT if key in process["properties"]},
-        }
-        for process in found
-    ]
+    found = []
+    for pid, words in find_processes().items():
+        if OWN_OPTIONS not in words:
+            process, properties = describe_process(pid, words), read_start(pid, words).properties
+            network = {key: properties[key] for key in KEPT if key in properties}
+            security = describe_security(pid, words)
+            found.append({**{key: process[key] for key in FOR_TAKEOVER}, "network": network, "security": security})
+    return found
 
 
 def find_predecessor(report: Mapping[str, Any]) -> Optional[dict[str, Any]]:

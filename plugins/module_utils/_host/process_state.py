@@ -14,7 +14,11 @@ import re
 from collections.abc import Iterable
 from typing import Any, Optional
 
+from .._base.identity import LISTENER_FILES
 from .._base.secrets import SECRET_VALUE, digest_secret
+from .._config.found import MARK
+from .._config.links import MECHANISM_KEYS
+from .._config.listener import ADVERTISED, BETWEEN_BROKERS, BROKERS_PROTOCOL
 from .._config.secret_values import is_secret
 from .._files.java_properties import parse_properties
 from .info import read_text
@@ -30,6 +34,7 @@ NETWORK = (
     "controller.quorum.bootstrap.servers",
     "controller.quorum.voters",
 )
+OF_FOUND_NODES = (MARK, ADVERTISED, BETWEEN_BROKERS, BROKERS_PROTOCOL, *MECHANISM_KEYS.values())
 LOG_CONFIGS = ("log4j2.yaml", "log4j.properties")
 FILE_DIGEST = "sha256:"
 # The unit contains a digest of its own text under this name; PLACEHOLDER replaces it in the digested text.
@@ -115,7 +120,9 @@ def read_network(running: bool, folder: str = FOLDER, config_folder: str = CONFI
     """Return the properties that name a node's listeners and controllers: as its process has loaded them, or as its next start would."""
     loaded = parse_properties(read_text(os.path.join(folder, PROPERTIES))) if running else {}
     properties = loaded or parse_properties(read_text(os.path.join(config_folder, PROPERTIES)))
-    return {key: properties[key] for key in NETWORK if key in properties}
+    keys = [*NETWORK, *(OF_FOUND_NODES if MARK in properties else ())]
+    keys += [key for key, value in properties.items() if value.startswith(LISTENER_FILES)]
+    return {key: properties[key] for key in keys if key in properties}
 
 
 def read_super_users(folder: str = FOLDER) -> list[str]:

@@ -5,19 +5,21 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Optional
 
-from .._admin.tls import make_context
+from .._admin.found_login import read_stored
 from .._base.identity import NODE_FILE, TRUST_FILE
-from .._config.listeners import CONTROLLER_TLS, parse_ports
+from .._config.found import MARK
+from .._config.listener import Listener, read_listeners
+from .._config.listeners import CONTROLLER_TLS
 from .._files.textfile import Gauge
-from .certificate import Certificate, find_expiry, read_certificate
+from .certificate import Certificate, find_expiry, read_certificate, read_listener_certificate
 from .info import find_clients
 from .process_state import read_network
-from .served import read_loaded_expiry, read_served
+from .served import list_secured, read_loaded_expiry, read_served
 
 
 @dataclass(frozen=True)
@@ -32,24 +34,48 @@ class Security:
     served: Mapping[str, Certificate] = field(default_factory=dict)
     plaintext: Mapping[str, int] = field(default_factory=dict)
     """Connections by listener, once the node itself has moved to TLS."""
+    of_listeners: Mapping[str, Optional[Certificate]] = field(default_factory=dict)
+    """What is installed for the listeners that have their own certificate."""
 
 
 def read_security(host: str, running: bool) -> Security:
     """Read the node of this host, which others reach as `host`. A node that went back to plaintext still has files, but uses none."""
     network = read_network(running)
-    ports = parse_ports(network, with_tls=True)
-    if not ports or not os.path.exists(TRUST_FILE):
+    if MARK in network:
+        return Security(read_stored().get("expiry", {}))
+    secured = list_secured(network)
+    if not secured or not os.path.exists(TRUST_FILE):
         return Security()
-    expiry = find_expiry(NODE_FILE, TRUST_FILE, host)
+    own = read_listener_certificates(secured)
+    expiry = find_expiry(NODE_FILE, TRUST_FILE, host) | {path: item.ends if item else 0 for path, item in own.items()}
     if not running:
         return Security(expiry)
     installed, served = None, {}
     with suppress(OSError):  # the expiry of a file that is not valid is 0
-        installed, served = read_certificate(NODE_FILE, TRUST_FILE, host), read_served(host, ports, make_context())
+        installed, served = read_certificate(NODE_FILE, TRUST_FILE, host), read_served(host, secured)
     moved = network.get("controller.listener.names", "").startswith(CONTROLLER_TLS)
-    still_open = parse_ports(network, with_tls=False) if moved else {}
-    plaintext = {listener: sum(find_clients(port).values()) for listener, port in still_open.items()}
-    return Security(expiry, read_loaded_expiry(NODE_FILE), installed, served, plaintext)
+    still_open = [listener for listener in read_listeners(network) if moved and not listener.has_tls]
+    plaintext = {listener.name: sum(find_clients(listener.bound.port).values()) for listener in still_open}
+    of_listeners = {listener.name: own[listener.certificate] for listener in secured if listener.certificate in own}
+    return Security(expiry, read_loaded_expiry(NODE_FILE), installed, served, plaintext, of_listeners)
+
+
+def read_listener_certificates(listeners: Iterable[Listener]) -> dict[str, Optional[Certificate]]:
+    """Return the certificates of the listeners that have their own, by path; None for a file that is not valid."""
+    found: dict[str, Optional[Certificate]] = {}
+    for path in (listener.certificate for listener in listeners if listener.certificate != NODE_FILE):
+        found[path] = None
+        with suppress(OSError):
+            found[path] = read_listener_certificate(path)
+    return found
+
+
+def read_other_expiry() -> dict[str, float]:
+    """Return when the certificates expire that the collection does not issue: those of a found node, or of single listeners."""
+    network = read_network(running=False)
+    if MARK in network:
+        return dict(read_stored().get("expiry", {}))
+    return {path: item.ends for path, item in read_listener_certificates(list_secured(network)).items() if item}
 
 
 def security_metrics(found: Security) -> list[Gauge]:
@@ -63,7 +89,7 @@ def security_metrics(found: Security) -> list[Gauge]:
     outdated = Gauge("kafka_tls_listener_outdated", "1 if a listener serves another certificate than the file has.")
     for listener, certificate in found.served.items():
         served.add(int(certificate.ends), listener=listener)
-        outdated.add(certificate != found.installed, listener=listener)
+        outdated.add(certificate != found.of_listeners.get(listener, found.installed), listener=listener)
     plaintext = Gauge("kafka_plaintext_connections", "Connections without TLS to a node that has moved to TLS.")
     for listener, count in found.plaintext.items():
         plaintext.add(count, listener=listener)

@@ -7,30 +7,52 @@ from __future__ import annotations
 import os
 import socket
 import ssl
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from typing import Optional
+from dataclasses import replace
+from typing import Any, Optional
 
-from .certificate import Certificate, parse_certificate
+from .._admin.tls import find_identity, make_context
+from .._base.identity import NODE_FILE
+from .._config.listener import Listener, read_listeners
+from .certificate import Certificate, make_describing_context, parse_certificate
 from .info import read_text
 from .process_state import FOLDER, STATE, parse_state
 
 HANDSHAKE_SECONDS = 2.0
 
 
-def read_served(host: str, ports: Mapping[str, int], context: ssl.SSLContext) -> dict[str, Certificate]:
+def list_secured(network: Mapping[str, str]) -> list[Listener]:
+    """Return the listeners with TLS of one of the collection's own nodes, each with the file of its certificate."""
+    secured = (listener for listener in read_listeners(network) if listener.has_tls)
+    return [replace(listener, certificate=listener.certificate or NODE_FILE) for listener in secured]
+
+
+def read_served(host: str, listeners: Iterable[Listener]) -> dict[str, Certificate]:
     """Return the certificate of each listener, by its name; without listeners that do not answer, or whose certificate is not valid."""
     found = {}
-    for listener, port in ports.items():
+    for listener in listeners:
+        place = (listener.bound.host or host, listener.bound.port)
         with suppress(OSError):
-            found[listener] = _ask(host, port, context)
+            context = make_context() if listener.certificate == NODE_FILE else _trust_served(place)
+            found[listener.name] = parse_certificate(_ask(place, host, context, binary=False))
     return found
 
 
-def _ask(host: str, port: int, context: ssl.SSLContext) -> Certificate:
-    plain = socket.create_connection((host, port), HANDSHAKE_SECONDS)
+def _trust_served(place: tuple[str, int]) -> ssl.SSLContext:
+    """Return a context for a listener with its own certificate, whose CA this host need not know."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    context.load_cert_chain(find_identity())
+    context = make_describing_context(ssl.DER_cert_to_PEM_cert(_ask(place, place[0], context, binary=True)))
+    context.load_cert_chain(find_identity())
+    return context
+
+
+def _ask(place: tuple[str, int], host: str, context: ssl.SSLContext, binary: bool) -> Any:
+    plain = socket.create_connection(place, HANDSHAKE_SECONDS)
     with context.wrap_socket(plain, server_hostname=host) as connection:
-        certificate = parse_certificate(connection.getpeercert())
+        certificate = connection.getpeercert(binary)
         # Let Kafka finish its part of the handshake, or it may count a failed login.
         with suppress(OSError):
             connection.unwrap()

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from .._base.canary import TOPIC, USER
+from .._base.mechanisms import SCRAM
 from .._base.problems import Findings
 from .._model.model import Model
 from .reader import HostReader
@@ -21,6 +22,12 @@ def check_canary(model: Model, readers: Mapping[str, HostReader], findings: Find
         if not model.monitoring:
             why = "the canary runs on the first host of the group monitoring, but that group is empty"
             findings.problem((cluster.name, VARIABLE), True, why, "Add a host to that group, or remove the variable")
+        if cluster.is_found:
+            why = "the canary has no login of its own in a cluster with kafka_security: found"
+            findings.problem((cluster.name, VARIABLE), True, why, "Remove the variable")
+        elif cluster.security == "tls+scram" and not set(SCRAM) & set(cluster.mechanisms):
+            why = "the canary logs in to the main listener with SCRAM, which kafka_sasl_mechanisms does not include"
+            findings.problem((cluster.name, VARIABLE), True, why, f"Add {SCRAM[0]} to it, or remove the variable")
         for host in cluster.brokers:
             users, topics = readers[host].given("kafka_users"), readers[host].given("kafka_topics")
             if isinstance(users, Mapping) and USER in users:

@@ -31,6 +31,7 @@ from .canary import check_canary
 from .components import EXTERNAL
 from .fault_tolerance import describe_tolerance
 from .grafana_additions import check_grafana
+from .logins import check_logins, with_plain_logins
 from .prometheus import check_prometheus
 from .quorum import check_quorum
 from .reader import UNSET, HostReader
@@ -80,6 +81,7 @@ def inventory_check(
     _alertmanager_input.check_receivers(model.monitoring_nodes, readers, refused, run)
     check_grafana(model, readers, refused, run)
     check_prometheus(model.monitoring_nodes, readers, defaults, run)
+    check_logins(model, readers, run)
     check_canary(model, readers, run)
     check_folders(model, readers, run)
     properties = _check_properties(model)
@@ -90,7 +92,9 @@ def inventory_check(
     warnings = merge_findings(warning for findings in plain for warning in findings["warnings"])
     notes = {name: describe_tolerance(model, name) + describe_log_limits(model, name) for name in model.clusters}
     return {
-        "model": to_plain(with_references(replace(model, missing_programs=missing), hostvars)),
+        "model": to_plain(
+            with_references(replace(with_plain_logins(model, readers), missing_programs=missing), hostvars)
+        ),
         "log_levels": log_levels,
         "problems": problems,
         "warnings": warnings,

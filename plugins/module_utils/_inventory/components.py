@@ -13,13 +13,16 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from .._model.external import ExternalCluster
-from .._model.model import Cluster
+from .._model.model import FOUND, Cluster
 from .._model.service import Service
 
 KAFKA, CONTROLLERS, BROKERS, MONITORING = "kafka", "kafka_controllers", "kafka_brokers", "monitoring"
 # Hosts whose Kafka is only monitored. The group is not a child of kafka, so that no play that changes a node includes them.
 EXTERNAL = "kafka_external"
 JMX_PROXY = "monitoring_tls_jmx"
+WITH_TLS = ("tls+scram", "tls")
+# Not a variable, but the property that has the ports of a found cluster.
+FOUND_LISTENERS = "listeners"
 Settings = Callable[[str, str], Any]
 """The value of a variable on a host."""
 
@@ -54,8 +57,8 @@ class Component:
     """Its user, if not named after the unit."""
     named_ports: str = ""
     """A variable with more ports, by name."""
-    secured: bool | None = None
-    """Whether it applies only to clusters with TLS (true) or without (false)."""
+    security: tuple[str, ...] = ()
+    """The values of kafka_security that it applies to, if not all."""
     each_cluster: bool = False
     """Whether each Kafka cluster has its own instance, all on the first host of the group."""
     tags: tuple[str, ...] = ()
@@ -70,7 +73,7 @@ class Component:
     @property
     def serves(self) -> bool:
         """Whether it runs a service, and does not only write files."""
-        return bool(self.ports or self.switch)
+        return bool(self.ports or self.switch or self.named_ports)
 
     @property
     def all_ports(self) -> tuple[str, ...]:
@@ -134,17 +137,18 @@ COMPONENTS = (
     ),
     Component("kafka_tls", (KAFKA,), tags=("kafka",)),
     Component("kafka", (KAFKA,), tags=("kafka", "restart")),
-    Component("kafka", (CONTROLLERS,), ports=("kafka_controller_port",), secured=False, in_opt=False),
-    Component("kafka", (BROKERS,), ports=("kafka_port",), secured=False, in_opt=False),
-    Component("kafka", (CONTROLLERS,), ports=("kafka_controller_tls_port",), secured=True, in_opt=False),
+    Component("kafka", (CONTROLLERS,), ports=("kafka_controller_port",), security=("plaintext",), in_opt=False),
+    Component("kafka", (BROKERS,), ports=("kafka_port",), security=("plaintext",), in_opt=False),
+    Component("kafka", (CONTROLLERS,), ports=("kafka_controller_tls_port",), security=WITH_TLS, in_opt=False),
     Component(
         "kafka",
         (BROKERS,),
         ports=("kafka_tls_port", "kafka_internal_port"),
         named_ports="kafka_listeners",
-        secured=True,
+        security=WITH_TLS,
         in_opt=False,
     ),
+    Component("kafka", (KAFKA,), named_ports=FOUND_LISTENERS, security=(FOUND,), in_opt=False),
     Component("log_shipper", (KAFKA,), switch="log_shipper_enabled", tags=("log_shipper",)),
     Component(
         "prometheus",
@@ -236,7 +240,7 @@ def find_services(
             host
             for host in addresses
             if any(host in groups.get(group, ()) for group in component.groups)
-            and (component.secured is None or component.secured == (settings(host, "kafka_security") != "plaintext"))
+            and (not component.security or settings(host, "kafka_security") in component.security)
         ]
         if component.each_cluster:
             for host in hosts[:1]:

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from .._base.addresses import is_loopback, normalize_host
 from .._base.problems import Findings
-from .._config.listeners import find_advertised, target_step
+from .._config.listeners import list_declared
 from .._model.external import ExternalNode
 from .._model.model import UNKNOWN_ID, Model, Node
 from .._model.service import Service
@@ -75,14 +75,14 @@ def _advertised(model: Model, findings: Findings) -> None:
     """Report an address and port that several listeners advertise: a client must reach the one broker that leads a partition."""
     owner: dict[tuple[str, int], str] = {}
     for node in model.nodes.values():
-        if node.listeners and not target_step(model.clusters[node.cluster]):
+        if node.listeners and model.clusters[node.cluster].security == "plaintext":
             why = "has no effect with kafka_security: plaintext, because these listeners always use TLS"
             findings.warning((node.name, "kafka_listeners"), None, why, "Secure the cluster, or remove the variable")
-        for name in node.listeners:
-            endpoint = find_advertised(node, name)
+        for listener in list_declared(node):
+            name, endpoint = listener.name, listener.advertised
             first = owner.setdefault((normalize_host(endpoint.host), endpoint.port), f"{name.lower()} of {node.name}")
             # A port that is bound on the host itself is checked elsewhere, against the host's other ports.
-            is_bound = (endpoint.host, endpoint.port) == (node.address, node.listeners[name]["port"])
+            is_bound = (endpoint.host, endpoint.port) == (node.address, listener.bound.port)
             if first != f"{name.lower()} of {node.name}" and not is_bound:
                 why = f"already advertised by {first}, but clients must be able to reach each broker individually"
                 fix = "Give each broker its own address or, behind one load balancer, its own advertised_port"

@@ -75,10 +75,11 @@ def check_clusters(model: Model, readers: Readers, findings: Findings) -> None:
                 fix = "List every node of the cluster; clusters that use ZooKeeper are not supported"
                 findings.problem((hosts, f"{PREFIX}roles"), None, f"cluster {name} has no {role}", fix)
         if cluster.brokers:
-            _check_connection(cluster, readers[cluster.brokers[0]], findings)
+            check_connection(cluster, readers[cluster.brokers[0]], findings)
 
 
-def _check_connection(cluster: ExternalCluster, reader: HostReader, findings: Findings) -> None:
+def check_connection(cluster: ExternalCluster, reader: HostReader, findings: Findings) -> None:
+    """Report what the lag exporter lacks for its protocol, and what it cannot use."""
     if f"{PREFIX}protocol" in reader.refused:
         return
     login = {f"{PREFIX}user": cluster.user, PASSWORD: reader.written(PASSWORD)}

@@ -11,6 +11,7 @@ from . import consumer_variables as _consumers
 from . import external_variables as _external
 from . import firewall_variables as _firewall
 from . import java_variables as _java
+from . import listener_variables as _listeners
 from . import log_variables as _logs
 from . import monitoring_variables as _monitoring
 from . import system_variables as _system
@@ -57,8 +58,9 @@ MODEL_VARIABLES: Mapping[str, Parse] = {
     "kafka_firewall_scrapers": _firewall.parse_networks,
     "kafka_firewall_viewers": _firewall.parse_networks,
     "kafka_heap": values.parse_heap,
+    "kafka_host_properties": values.parse_mapping,
     "kafka_listener_names": values.parse_listener_names,
-    "kafka_listeners": values.parse_listeners,
+    "kafka_listeners": _listeners.parse_listeners,
     "kafka_log_dirs": values.parse_directories,
     "kafka_log_file_count": values.log_file_count,
     "kafka_log_file_size": values.log_file_size,
@@ -72,12 +74,14 @@ MODEL_VARIABLES: Mapping[str, Parse] = {
     "kafka_min_insync_replicas": _parsers.at_least(1, 32767),
     "kafka_monitor_principal": values.parse_principal,
     "kafka_node_id": values.parse_integer,
+    "kafka_oauth": _listeners.parse_oauth,
     "kafka_placement_policy": values.one_of("enforce", "warn"),
     "kafka_properties": values.parse_mapping,
     "kafka_quorum_sizes": values.quorum_sizes,
     "kafka_quorum_voters": values.parse_voters,
     "kafka_rack": values.parse_rack,
     "kafka_replication_factor": _parsers.at_least(1, 32767),
+    "kafka_sasl_mechanisms": _listeners.parse_mechanisms,
     "kafka_security": values.parse_security,
     "kafka_super_users": values.parse_principals,
     "kafka_tls_days": _parsers.at_least(7, 3650),

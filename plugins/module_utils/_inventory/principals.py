@@ -6,10 +6,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from .._access.mapping_rules import RULES, map_subject
+from .._base.mapping_rules import RULES, map_subject
 from .._base.problems import Findings
 from .._base.subjects import is_subject
-from .._config.listeners import CLIENT_TLS, CONTROLLER_TLS, INTERNAL, find_protocols
+from .._config.listeners import CLIENT_TLS, CONTROLLER_TLS, INTERNAL, list_for_clients
 from .._config.security import find_super_users
 from .._model.model import Cluster, Node
 
@@ -46,8 +46,7 @@ def _find_losses(cluster: Cluster, node: Node, rules: str) -> Iterator[str]:
 
 def find_renamed(cluster: Cluster, broker: Node, subjects: Sequence[str]) -> dict[str, str]:
     """Return the subjects that every client listener maps to another name, each with that name."""
-    protocols = find_protocols(cluster, broker)
-    keys = [_find_key(broker, name) for name in (CLIENT_TLS, *broker.listeners) if protocols[name] == "SSL"]
+    keys = [_find_key(broker, item.name) for item in list_for_clients(cluster, broker) if item.protocol == "SSL"]
     if not keys or not all(key in broker.properties for key in keys):
         return {}
     try:

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 from functools import partial
 from typing import Any, Optional
 
@@ -12,7 +13,10 @@ from .._access.declared import USER_KEYS
 from .._base import values
 from .._base.problems import HIDDEN, Findings
 from .._base.secrets import SECRET_NAME
+from .._config.listeners import NAMING
 from .._config.property_check import BadElementsError
+from .._config.property_types import split_list
+from .._model.model import FOUND
 from . import reserved_properties as rules
 from .alert_templates import read_with_templates
 from .limits import check_size
@@ -160,11 +164,8 @@ class HostReader:
         """Return a variable's Kafka properties in Kafka's own spelling, without invalid ones."""
         checked: dict[str, str] = {}
         declared = {key: value for variable in PROPERTY_VARIABLES for key, value in self.get(variable).items()}
-        secured = self.get("kafka_security") != "plaintext"
-        renamed = self.get("kafka_listener_names")
-        plain = tuple(renamed.get(name, name) for name in rules.LISTENERS)
-        listeners = (*rules.TLS_LISTENERS, *self.get("kafka_listeners")) if secured else plain
-        beyond = rules.allowed_beyond(self.get("kafka_extra_properties_allowed"), declared, listeners)
+        beyond = rules.allowed_beyond(self.get("kafka_extra_properties_allowed"), declared, self._name_listeners())
+        beyond = replace(beyond, is_found=self.get("kafka_security") == FOUND)
         for key, value in self.get(name).items():
             try:
                 checked[key] = rules.accept_property(values.property_key(key), value, version, beyond)
@@ -176,6 +177,16 @@ class HostReader:
                     bad.why = f"{', '.join(bad.elements)}: {bad.why}"
                 self._refuse(where, value, bad)
         return checked
+
+    def _name_listeners(self) -> tuple[str, ...]:
+        """Return the listeners for which the host may have properties."""
+        if self.get("kafka_security") == FOUND:
+            texts = [str(self.get(variable).get(key, "")) for variable in PROPERTY_VARIABLES for key in NAMING]
+            names = (item.partition(":")[0].upper() for text in texts for item in split_list(text))
+            return tuple(dict.fromkeys(names)) or ("PLAINTEXT",)
+        if self.get("kafka_security") != "plaintext":
+            return (*rules.TLS_LISTENERS, *self.get("kafka_listeners"))
+        return tuple(self.get("kafka_listener_names").get(name, name) for name in rules.LISTENERS)
 
     def check_types(self, readable: Readable, needed: Callable[[str], bool], findings: Findings) -> None:
         """Check all variables of the host, including those that the model does not need; `needed` tells which are used on it.

@@ -17,6 +17,7 @@ from typing import Any
 
 from .._base.values import BadValueError, property_value
 from .._base.versions import minor_of
+from .._config.found import IS_OPEN, SECURITY_KEYS, SUPER_USERS, is_kept
 from .._config.listeners import CLIENT, CLIENT_TLS, CONTROLLER, CONTROLLER_TLS, INTERNAL
 from .._config.property_check import ILLEGAL, check_value
 from .._config.property_types import (
@@ -116,10 +117,6 @@ JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter"
 
 EXTRA = "kafka_extra_properties_allowed"
 _PLUGIN = f"; list plug-in properties in {EXTRA}"
-SECURITY_KEYS = re.compile(
-    r"(sasl|ssl|security|delegation\.token)\..+|authorizer\.class\.name|super\.users|allow\.everyone\.if\.no\.acl\.found"
-    r"|connections\.max\.reauth\.ms"
-)
 HARMLESS = ("ssl.principal.mapping.rules", "sasl.kerberos.principal.to.local.rules")
 # Kafka also reads these, outside its ConfigDef: AbstractConfig (config.providers), JmxReporter, MetricsContext, KafkaCSVMetricsReporter.
 # Properties for tiered storage have a prefix that is itself a property.
@@ -150,6 +147,8 @@ class Beyond:
     patterns: tuple[str, ...] = ()
     references: bool = False
     listeners: tuple[str, ...] = LISTENERS
+    is_found: bool = False
+    """Whether the inventory has the listeners and the security settings too."""
 
 
 def allowed_beyond(
@@ -163,6 +162,11 @@ def allowed_beyond(
 def accept_property(key: str, given: Any, version: str, beyond: Beyond) -> str:
     """Return a property's value as written to the file; raise BadValueError if the property or its value is not allowed."""
     text = property_value(given)
+    if beyond.is_found and is_kept(key):
+        # The values are those that the nodes run with, so only the name is checked here.
+        if base_name(key) not in definitions_of(NODE) and key not in (SUPER_USERS, IS_OPEN):
+            _known_otherwise(key, version, beyond)
+        return text
     _owned(key)
     minor = minor_of(version)
     if key.startswith(ZOOKEEPER_KEYS):
@@ -196,6 +200,8 @@ def _no_security(key: str) -> None:
     name = base_name(key)
     if name not in HARMLESS and SECURITY_KEYS.fullmatch(name):
         fix = "Set kafka_security: tls+scram instead, which secures all listeners and enables ACLs"
+        if name.startswith("sasl."):
+            fix += ", and choose the logins with kafka_sasl_mechanisms and kafka_oauth"
         raise BadValueError("managed by the collection", fix)
 
 

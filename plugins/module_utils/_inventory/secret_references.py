@@ -9,16 +9,18 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
+from .._access.declared import list_passwords
 from .._base.secrets import Reference, digest_secret, reference_of
 from .._base.untag import refers_to_secret, untag_value
 from .._base.values import BadValueError, property_value
 from .._config.secret_values import is_secret
+from .._config.security import format_plain_logins
 from .._model.model import Model
 
 # Values that are never secret, even from a vault: a vault may hold all variables of a host.
 _NO_SECRET = re.compile(r"[+-]?[0-9]+(\.[0-9]+)?|true|false", re.IGNORECASE)
 # Variables that may hold a node's property, the most specific first.
-VARIABLES = ("kafka_controller_properties", "kafka_broker_properties", "kafka_properties")
+VARIABLES = ("kafka_host_properties", "kafka_controller_properties", "kafka_broker_properties", "kafka_properties")
 
 
 class SecretError(Exception):
@@ -84,7 +86,10 @@ def _secret(key: str, value: str, host: str, variables: Mapping[str, Any]) -> st
     found = reference_of(value)
     if found is None:
         return value
-    for _name, given in _entries(key, variables):
+    candidates = [given for _name, given in _entries(key, variables)]
+    if found.variable == "kafka_users":
+        candidates = [format_plain_logins(list_passwords(untag_value(variables.get("kafka_users"))))]
+    for given in candidates:
         try:
             secret = property_value(untag_value(given))
         except BadValueError:

@@ -18,12 +18,13 @@ from .._base.untag import untag_value
 from .._base.values import heap_bytes
 from .._base.versions import AVOID
 from .._config.endpoints import set_client_protocols, set_steps
+from .._config.listener import read_ports
 from .._config.listeners import PORTS, find_client_protocol, target_step
 from .._config.synonyms import head_of
 from .._model.external import ExternalNode
 from .._model.model import UNKNOWN_ID, Cluster, Model, MonitoringNode, Node
-from . import conflicts, consumer_variables, external, firewall_variables, system_variables
-from .components import BROKERS, COMPONENTS, CONTROLLERS, EXTERNAL, KAFKA, Settings, find_services
+from . import conflicts, consumer_variables, external, firewall_variables, found_clusters, system_variables
+from .components import BROKERS, COMPONENTS, CONTROLLERS, EXTERNAL, FOUND_LISTENERS, KAFKA, Settings, find_services
 from .exporter_ports import VARIABLE as EXPORTER_PORT
 from .exporter_ports import number_clusters
 from .monitoring_tls import check_jmx_proxy, read_monitoring_tls
@@ -46,6 +47,8 @@ CLUSTER_WIDE = (
     "kafka_super_users",
     "kafka_monitor_principal",
     "kafka_canary_enabled",
+    "kafka_sasl_mechanisms",
+    "kafka_oauth",
 )
 GROUPS = tuple(
     dict.fromkeys([KAFKA, CONTROLLERS, BROKERS, *(group for component in COMPONENTS for group in component.groups)])
@@ -72,7 +75,9 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
     agree = partial(_agreed, readers=readers, findings=findings)
     watched = external.read_clusters(outside, readers, list(monitoring), agree)
     addresses = _addresses(clusters, nodes, members, readers)
-    services = find_services(members, {**watched, **clusters}, addresses, _settings(readers, outside))
+    exporters = found_clusters.read_exporters(clusters, nodes, readers, agree, findings)
+    with_exporter = {name: item for name, item in clusters.items() if not item.is_found or name in exporters}
+    services = find_services(members, {**watched, **with_exporter}, addresses, _settings(readers, nodes, outside))
     tls = read_monitoring_tls(readers, findings)
     for host in (*nodes, *outside):
         check_jmx_proxy(readers[host], findings)
@@ -90,6 +95,7 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
             lag_exporter_local=bool(tls) and _is_lag_exporter_local(monitoring, readers),
             external_clusters=watched,
             external_nodes=outside,
+            found_exporters=exporters,
             numbered_exporters=numbered,
             firewalls=_read_declared(readers, firewall_variables.VARIABLES),
             systems=_read_declared(readers, system_variables.VARIABLES),
@@ -97,6 +103,7 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
         )
     )
     external.check_clusters(model, readers, findings)
+    found_clusters.check_clusters(model, readers, findings)
     conflicts.find_conflicts(model, findings)
     return model, findings, readers
 
@@ -141,8 +148,10 @@ def _addresses(
     return {host: nodes[host].address if host in nodes else readers[host].address() for host in (*inside, *others)}
 
 
-def _settings(readers: Readers, outside: dict[str, ExternalNode]) -> Settings:
+def _settings(readers: Readers, nodes: dict[str, Node], outside: dict[str, ExternalNode]) -> Settings:
     def read(host: str, variable: str) -> Any:
+        if variable == FOUND_LISTENERS:
+            return {name: {"port": port} for name, port in read_ports(nodes[host].found_properties).items()}
         if variable == "mtail_enabled" and host in outside:
             return bool(outside[host].log_files)
         return readers[host].get(variable)
@@ -174,7 +183,10 @@ def _nodes(readers: Readers, members: dict[str, list[str]], findings: Findings) 
         for host in members[group]:
             roles.setdefault(host, []).append(role)
     ordered = [*members["kafka_controllers"], *members["kafka_brokers"]]
-    nodes = {host: _node(readers[host], roles[host]) for host in dict.fromkeys(ordered)}
+    nodes = {
+        host: found_clusters.complete_node(_node(readers[host], roles[host]), readers[host])
+        for host in dict.fromkeys(ordered)
+    }
     named = {node.cluster for node in nodes.values() if node.cluster}
     # A node without a cluster name belongs to the only cluster, if there is just one, so that the quorum check includes it.
     only = named.pop() if len(named) == 1 else ""
@@ -253,7 +265,7 @@ def _node(reader: HostReader, roles: list[str]) -> Node:
 
 def _find_names(reader: HostReader) -> list[str]:
     """Return the names and addresses that a node's certificate must cover; its own address first."""
-    named = (listener["address"] for listener in reader.get("kafka_listeners").values())
+    named = (item["address"] for item in reader.get("kafka_listeners").values() if not item.get("certificate"))
     return list(dict.fromkeys(filter(None, [reader.address(), *named, *reader.get("kafka_tls_names")])))
 
 
@@ -262,10 +274,12 @@ def _properties(reader: HostReader, roles: list[str]) -> dict[str, str]:
     merged = reader.properties("kafka_properties", version)
     for_role = {role: reader.properties(f"kafka_{role}_properties", version) for role in roles}
     _check_both(reader, for_role, "properties")
-    nearer = {key: value for values in for_role.values() for key, value in values.items()}
-    # If a role sets log.retention.hours, drop the log.retention.ms that is set for all nodes, because Kafka would prefer it.
-    replaced = {head_of(key) for key in nearer}
-    return {key: value for key, value in merged.items() if head_of(key) not in replaced} | nearer
+    of_roles = {key: value for values in for_role.values() for key, value in values.items()}
+    for nearer in (of_roles, reader.properties("kafka_host_properties", version)):
+        # If a role sets log.retention.hours, drop the log.retention.ms that is set for all nodes, because Kafka would prefer it.
+        replaced = {head_of(key) for key in nearer}
+        merged = {key: value for key, value in merged.items() if head_of(key) not in replaced} | nearer
+    return merged
 
 
 def _log_levels(reader: HostReader, roles: list[str]) -> dict[str, str]:
@@ -361,7 +375,7 @@ def _cluster(inside: list[Node], readers: Readers, exporter_port: int, findings:
         findings.warning((name, "kafka_version"), common["kafka_version"], why, fix)
     controllers = [node for node in inside if node.is_controller]
     brokers = [node for node in inside if node.is_broker]
-    return Cluster(
+    cluster = Cluster(
         name=name,
         version=common["kafka_version"],
         security=common["kafka_security"],
@@ -381,7 +395,10 @@ def _cluster(inside: list[Node], readers: Readers, exporter_port: int, findings:
         listener_names=common["kafka_listener_names"],
         quorum_voters=common["kafka_quorum_voters"],
         canary=common["kafka_canary_enabled"],
+        mechanisms=common["kafka_sasl_mechanisms"],
+        oauth=common["kafka_oauth"],
     )
+    return found_clusters.complete_cluster(cluster, inside, readers)
 
 
 def _find_folder(cluster: str, reader: HostReader) -> str:

@@ -7,18 +7,20 @@ from __future__ import annotations
 from collections.abc import Container, Iterator, Mapping
 from typing import Any, Optional
 
-from .._access.declared import ABSENT, ALLOW, CLUSTER_NAME, DENY, Access, find_problems, parse_access
+from .._access.declared import ABSENT, ALLOW, CLUSTER_NAME, DENY, Access, find_problems, has_token, parse_access
 from .._admin.access import DEFAULT
+from .._base.mechanisms import OAUTH, SCRAM, WITH_PASSWORD
 from .._base.problems import Findings, list_hosts
 from .._base.subjects import is_subject
 from .._base.text import shorten_names
-from .._config.listeners import find_client_ports, target_step
+from .._config.listeners import list_for_clients
 from .._config.security import ANONYMOUS, find_super_users
 from .._model.model import Cluster, Model, Node
 from .principals import check_own_names, find_renamed
 from .reader import HostReader
 
 VARIABLES = USERS, ACLS, QUOTAS = "kafka_users", "kafka_acls", "kafka_quotas"
+CERTIFICATES, PASSWORDS, TOKENS = "certificates", "passwords", "tokens"
 Finding = tuple[str, str, str]
 """Variable, why, and what to do."""
 
@@ -37,7 +39,7 @@ class Declaration:
         present = [
             str(name) for name, item in lists[0].items() if not isinstance(item, Mapping) or item.get("state") != ABSENT
         ]
-        self.examples = {is_subject(name): name for name in reversed(present)}
+        self.examples = {_name_login(name, lists[0].get(name)): name for name in reversed(present)}
         names = (principal.removeprefix("User:") for principal in (self.access.principals if self.access else ()))
         self.subjects = sorted(set(filter(is_subject, names)) - {cluster.monitor_principal})
 
@@ -52,7 +54,7 @@ def check_users(
         for node in model.nodes_of(cluster.name):
             host, reader = node.name, readers[node.name]
             given = {name: value for name in VARIABLES if (host, name) not in refused and (value := reader.given(name))}
-            if not target_step(cluster):
+            if cluster.security == "plaintext":
                 why = "has no effect with kafka_security: plaintext, where every client has full access"
                 for name in list(given)[:1]:
                     findings.problem((host, name), None, why, "Set kafka_security: tls+scram, or remove it")
@@ -67,13 +69,19 @@ def check_users(
 
 
 def _report(cluster: Cluster, node: Node, declaration: Declaration, findings: Findings) -> None:
-    check_own_names(cluster, node, findings)
+    if not cluster.is_found:
+        check_own_names(cluster, node, findings)
     if node.is_broker:
         _check_listeners(cluster, node, declaration, findings)
     for variable, why, fix in declaration.problems:
         findings.problem((node.name, variable), None, why, fix)
     for variable, why, fix in declaration.warnings:
         findings.warning((node.name, variable), None, why, fix)
+
+
+def _name_login(name: str, item: Any) -> str:
+    """Return what a declared user logs in with."""
+    return TOKENS if has_token(item) else CERTIFICATES if is_subject(name) else PASSWORDS
 
 
 def _split_problem(problem: str) -> Finding:
@@ -94,6 +102,11 @@ def _check_agreement(brokers: Mapping[Declaration, list[str]], findings: Finding
 
 def _find_ineffective(cluster: Cluster, access: Access) -> Iterator[Finding]:
     """Yield deny rules and absent users that conflict with permissions that the inventory grants elsewhere."""
+    if access.acls and not cluster.acl_default:
+        why = (
+            "permissions would have no effect, because this cluster has no authorizer, so every user may do everything"
+        )
+        yield ACLS, why, f"Remove them from {USERS} and {ACLS}"
     super_users = {f"User:{name}" for name in find_super_users(cluster)}
     for acl in sorted(acl for acl in access.acls if acl.permission == DENY and acl.principal in super_users):
         yield ACLS, f"'{acl}' would have no effect, because it names a super user", "Remove the ACL or the super user"
@@ -102,7 +115,11 @@ def _find_ineffective(cluster: Cluster, access: Access) -> Iterator[Finding]:
         if (acl.operation, acl.host) == ("describe", "*") and acl.name in ("*", CLUSTER_NAME):
             yield ACLS, f"'{acl}', but the lag exporter needs that permission", "Remove the ACL"
     # The default principal contains the cluster's name, which is empty if the name was rejected.
-    needed = [{"principal": monitor, "operation": "describe", "cluster": True}] if cluster.name else []
+    needed = (
+        [{"principal": monitor, "operation": "describe", "cluster": True}]
+        if cluster.name and cluster.monitor_principal
+        else []
+    )
     for problem in find_problems({}, needed):
         yield "kafka_monitor_principal", *_split_problem(problem.partition(": ")[2])[1:]
     for name in (user.name for user in access.users if user.state == ABSENT):
@@ -120,24 +137,35 @@ def _find_undeclared(cluster: Cluster, access: Access) -> Iterator[Finding]:
         QUOTAS: {entity.user for entity, quotas in access.quotas.items() if quotas},
     }
     for variable, names in named.items():
-        if names - known:
+        if names - known and not cluster.is_found:  # a found cluster has users of its own
             why = f"names {shorten_names(sorted(names - known))}, which {USERS} does not declare"
             yield variable, why, "Check the spelling: Kafka accepts any name, but only an exact match applies"
     denied = {acl.principal for acl in access.acls if acl.permission == DENY}
-    absent = [user.name for user in access.users if user.state == ABSENT and user.has_certificate]
+    absent = [user.name for user in access.users if user.state == ABSENT and not user.has_password]
     left = [name for name in absent if f"User:{name}" not in denied]
     if left and any(acl.principal == "User:*" and acl.permission == ALLOW for acl in access.acls):
-        why = f"{shorten_names(left)}: has state: absent, but its certificate still has the permissions of *"
+        why = f"{shorten_names(left)}: has state: absent, but its certificate or token still has the permissions of *"
         yield USERS, why, f"Add a deny rule to {ACLS}"
 
 
 def _check_listeners(cluster: Cluster, broker: Node, declaration: Declaration, findings: Findings) -> None:
     """Check that a broker has a listener on which each kind of user can log in, under the declared name."""
-    for protocol, what, by_subject in (("SSL", "certificates", True), ("SASL_SSL", "passwords", False)):
-        name = declaration.examples.get(by_subject)
-        if name and not find_client_ports(cluster, broker, protocol):
-            fix = f"Add one: kafka_listeners: {{partners: {{port: 9097, protocol: {protocol}}}}}"
-            findings.problem((broker.name, USERS), None, f"{name}: no listener accepts client {what}", fix)
+    listeners = list_for_clients(cluster, broker)
+    mechanisms = {mechanism for listener in listeners for mechanism in listener.mechanisms}
+    accepted = {
+        CERTIFICATES: (any(listener.protocol == "SSL" for listener in listeners), "protocol: SSL"),
+        # In a found cluster, the passwords of PLAIN are in the nodes' own JAAS settings.
+        PASSWORDS: (bool(mechanisms & {*(SCRAM if cluster.is_found else WITH_PASSWORD)}), "protocol: SASL_SSL"),
+        TOKENS: (OAUTH in mechanisms, f"mechanisms: [{OAUTH}]"),
+    }
+    for what, (is_accepted, setting) in accepted.items():
+        if what in declaration.examples and not is_accepted:
+            why = f"{declaration.examples[what]}: no listener accepts client {what}"
+            fix = f"Add one: kafka_listeners: {{partners: {{port: 9097, {setting}}}}}"
+            if cluster.is_found:
+                why += " with SCRAM" * (what == PASSWORDS)
+                fix = f"Leave the login to the nodes' own settings, and declare only the permissions, in {ACLS}"
+            findings.problem((broker.name, USERS), None, why, fix)
     for subject, name in list(find_renamed(cluster, broker, declaration.subjects).items())[:1]:
         why = f"ssl.principal.mapping.rules turn {subject} into {name}, so its permissions and denials would not apply"
         findings.problem((broker.name, USERS), None, why, f"Use that name in {ACLS}, or change the rules")

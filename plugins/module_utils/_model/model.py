@@ -10,10 +10,13 @@ from dataclasses import asdict, dataclass, field
 from functools import lru_cache
 from typing import Any
 
+from .._base.mechanisms import SCRAM_512
 from .external import ExternalCluster, ExternalNode
 from .service import Service
 
 UNKNOWN_ID = -1
+# The value of kafka_security for a cluster that keeps the listeners and the security of another installation.
+FOUND = "found"
 
 
 @dataclass(frozen=True)
@@ -30,7 +33,7 @@ class Node:
     ports: dict[str, int]
     """The port of each listener that the node may open, by the listener's name."""
     listeners: dict[str, dict[str, Any]]
-    """The `port` and `address` of each further listener for clients, by its name."""
+    """The entries of kafka_listeners by their name in Kafka; _config/listeners.py turns them into records."""
     jmx_exporter_port: int
     log_dirs: list[str]
     metadata_log_dir: str
@@ -58,6 +61,14 @@ class Node:
     """Names and addresses in its certificate; its own address is the first."""
     has_own_address: bool = True
     """Whether `address` is its kafka_address, and not just the one by which Ansible reaches it."""
+    logins: list[dict[str, Any]] = field(default_factory=list)
+    """Where this broker's own host can try the SCRAM passwords that `login_servers` do not cover: `mechanism`, `address` and `tls`."""
+    plain_logins: dict[str, str] = field(default_factory=dict)
+    """The JAAS property of each listener with the mechanism PLAIN, with a reference in place of its value."""
+    found_properties: dict[str, str] = field(default_factory=dict)
+    """In a found cluster, those of its properties that are about listeners and security, without any secret."""
+    jaas_file: str = ""
+    """In a found cluster, the JAAS file that its JVM options name."""
 
     @property
     def is_broker(self) -> bool:
@@ -116,6 +127,19 @@ class Cluster:
     """Of the listener CLIENT_TLS: SASL_SSL if clients have passwords, SSL if they have certificates."""
     canary: bool = False
     """Whether the canary probes it, from the first monitoring host."""
+    mechanisms: list[str] = field(default_factory=lambda: [SCRAM_512])
+    """The SASL mechanisms of the listener CLIENT_TLS."""
+    oauth: dict[str, Any] = field(default_factory=dict)
+    """The settings of OAUTHBEARER for listeners that have none of their own."""
+    has_users: bool = False
+    """Whether users, ACLs and quotas are managed."""
+    acl_default: str = "deny"
+    """What applies to a resource without ACLs: deny or allow. It is empty if a found cluster has no authorizer."""
+
+    @property
+    def is_found(self) -> bool:
+        """Whether the cluster keeps the listeners and the security of another installation."""
+        return self.security == FOUND
 
 
 @dataclass(frozen=True)
@@ -180,6 +204,8 @@ class Model:
     """By host, whether its ports are to be opened (`enabled`), and the declared networks; only what the inventory sets."""
     consumer_policies: dict[str, list[dict[str, Any]]] = field(default_factory=dict)
     """By cluster, the entries of kafka_consumer_policies; only for clusters that have any."""
+    found_exporters: dict[str, ExternalCluster] = field(default_factory=dict)
+    """How the lag exporter connects to each found cluster that has one."""
 
     @property
     def monitored_clusters(self) -> dict[str, Cluster | ExternalCluster]:
@@ -216,6 +242,8 @@ _ONLY_FOR_PYTHON = {
     "log_levels",
     "listeners",
     "ports",
+    "found_properties",
+    "oauth",
 }
 
 
@@ -227,7 +255,11 @@ def to_plain(model: Model) -> dict[str, Any]:
     whole = asdict(model)
     nodes = {name: {key: node[key] for key in node.keys() - _ONLY_FOR_PYTHON} for name, node in whole["nodes"].items()}
     others = {name: value for name, value in whole.items() if name not in _ONLY_FOR_PYTHON}
-    return {**others, "nodes": nodes, "text": _OPENING.sub(r"\\u007b", json.dumps(whole))}
+    clusters = {
+        name: {key: cluster[key] for key in cluster.keys() - _ONLY_FOR_PYTHON}
+        for name, cluster in whole["clusters"].items()
+    }
+    return {**others, "nodes": nodes, "clusters": clusters, "text": _OPENING.sub(r"\\u007b", json.dumps(whole))}
 
 
 def read_plain(data: Mapping[str, Any]) -> dict[str, Any]:
@@ -256,6 +288,7 @@ def read_tree(tree: Mapping[str, Any]) -> Model:
         "monitoring_nodes": {name: MonitoringNode(**found) for name, found in tree["monitoring_nodes"].items()},
         "services": {host: [Service(**found) for found in listed] for host, listed in tree["services"].items()},
         "external_clusters": {name: ExternalCluster(**found) for name, found in tree["external_clusters"].items()},
+        "found_exporters": {name: ExternalCluster(**found) for name, found in tree["found_exporters"].items()},
         "external_nodes": {name: ExternalNode(**found) for name, found in tree["external_nodes"].items()},
         "monitoring_tls": MonitoringTls(**tls) if tls else None,
     }

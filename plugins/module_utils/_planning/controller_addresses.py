@@ -27,10 +27,10 @@ TOGETHER = "the quorum would be lost if several controllers changed their addres
 def find_moved(model: Model, name: str, results: RunResults) -> dict[str, str]:
     """Return the recorded address of each controller of this run whose address in the inventory differs, as `host:port`.
 
-    A static quorum records none.
+    A static quorum records none, and the controllers of a found cluster keep their addresses.
     """
     cluster = model.clusters[name]
-    if cluster.quorum_voters:
+    if cluster.quorum_voters or cluster.is_found:
         return {}
     recorded = _read_recorded(cluster, results)
     found = {}

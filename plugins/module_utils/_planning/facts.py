@@ -7,7 +7,7 @@ from __future__ import annotations
 import hashlib
 from typing import Any
 
-from .._base.identity import NODE_FILE, TRUST_FILE
+from .._base.identity import LISTENER_FILES, NODE_FILE, TRUST_FILE
 from .._base.secrets import digest_secret, reference_of
 from .._host.comments import is_significant
 from .._host.installation import find_predecessor
@@ -53,10 +53,11 @@ def find_files(results: HostResults) -> Facts:
 
 
 def find_renewed(results: HostResults) -> list[str]:
-    """Return the node's certificate and trusted authorities if the run replaces them: a process uses those it was started with."""
+    """Return the node's certificates and trusted authorities if the run replaces them: a process uses those it was started with."""
     steps = results.compared["components"].get("kafka_tls", {}).get("steps", {})
     found = steps.get("kafka_certificates", {})
-    return [NODE_FILE] * (NODE_FILE in found.get("reasons", {})) + [TRUST_FILE] * bool(found.get("trusted"))
+    own = [path for path in steps.get("config_files", {}).get("changed_files", []) if path.startswith(LISTENER_FILES)]
+    return [NODE_FILE] * (NODE_FILE in found.get("reasons", {})) + [TRUST_FILE] * bool(found.get("trusted")) + own
 
 
 def differing_files(files: Facts, running: bool) -> set[str]:

@@ -171,7 +171,7 @@ def _find_obstacle(
         (waiting, f"{list_hosts(waiting)} must join the quorum first", first),
         (unaware, f"Kafka on {list_hosts(unaware)} was started without the address of any remaining controller", first),
         (
-            any(before not in (None, after) for before, after in steps),
+            not cluster.is_found and any(before not in (None, after) for before, after in steps),
             "roles cannot change in the same run as the listeners of the controllers",
             NextStep("Change the roles first, and run security.yml afterwards", "site"),
         ),

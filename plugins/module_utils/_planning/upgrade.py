@@ -169,7 +169,8 @@ def _describe_upgrade(model: Model, name: str, before: list[str], found: Mapping
         f"{name}: to roll back, run upgrade.yml with the old kafka_version. That works until finalize.yml has been run.",
     ]
     # Old librdkafka sends its nonce twice (its pull request 4895), which Kafka 3.9 accepts and does not count.
-    if model.clusters[name].login_servers and minor_of(before[0])[0] < 4 <= minor_of(version)[0]:
+    has_scram = model.clusters[name].login_servers or any(node.logins for node in model.nodes_of(name))
+    if has_scram and minor_of(before[0])[0] < 4 <= minor_of(version)[0]:
         lines.append(f"{name}: check your clients: librdkafka before 2.6.1 cannot log in to Kafka 4 with a password.")
     known = {node.node_id for node in model.nodes_of(name)}
     ghosts = sorted(set(found.get("registered", {}).get("controllers", [])) - known)

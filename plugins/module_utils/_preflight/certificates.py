@@ -9,14 +9,18 @@ from typing import Any
 from .._base.identity import find_certificates
 from .._base.problems import Problem
 from .._config.listeners import find_step
+from .._model.model import FOUND
 
 Report = dict[str, Any]
 
 
 def check_certificates(cluster: dict[str, Any], reports: dict[str, Report]) -> list[Problem]:
     """Return the problems of one cluster. A report has C(trust) from the host and C(authority) from the control node."""
-    problems = []
+    problems: list[Problem] = []
+    if cluster["security"] == FOUND:
+        return problems
     for name, report in reports.items():
+        problems += [Problem(name, path, "", why, fix) for path, why, fix in report.get("listener_findings", ())]
         # On the way back to plaintext, a cluster still needs its certificates.
         if cluster["security"] == "plaintext" and not find_step(report.get("network") or {}, cluster["listener_names"]):
             continue

@@ -11,10 +11,11 @@ from typing import Any
 from .._base.next_step import NextStep
 from .._base.problems import Obstacle, Problem
 from .._base.text import shorten_names
-from .._config.listeners import listener_ports, parse_ports
+from .._config.listener import read_ports
+from .._config.listeners import listener_ports
 from .._firewall.openings import ROLE, Opening, find_openings, is_managed
 from .._firewall.rules import Firewall, is_open, place_rule, read_firewall, with_own
-from .._model.model import Model, Node
+from .._model.model import Model
 
 Report = dict[str, Any]
 
@@ -87,17 +88,21 @@ def check_firewalls(
     warnings: list[Problem] = []
     for host, report in {**monitors, **nodes}.items():
         roles = [*report.get("roles", ()), *monitors.get(host, {}).get("roles", ())]
-        moving = find_new_ports(model.nodes[host], report) if host in nodes and host not in outside else ()
+        moving = find_new_ports(model, host, report) if host in nodes and host not in outside else ()
         found, warned = check_firewall(model, host, {**report, "roles": roles}, joining, moving)
         problems, warnings = problems + found, warnings + warned
     return problems, warnings
 
 
-def find_new_ports(node: Node, report: Report) -> set[int]:
+def find_new_ports(model: Model, host: str, report: Report) -> set[int]:
     """Return the ports that a node, which has been set up, gets with its next restart."""
-    network = report.get("network") or {}
-    present = {port for with_tls in (True, False) for port in parse_ports(network, with_tls=with_tls).values()}
-    return set(listener_ports(node).values()) - present if present else set()
+    present = set(read_ports(report.get("network") or {}).values())
+    return _list_ports(model, host) - present if present else set()
+
+
+def _list_ports(model: Model, host: str) -> set[int]:
+    node = model.nodes[host]
+    return set(listener_ports(model.clusters[node.cluster], node).values())
 
 
 def check_firewall(
@@ -112,7 +117,7 @@ def check_firewall(
     if "running" not in found:
         return _check_silent(host, found.get("error", ""), opens)
     openings = find_openings(model, host)
-    kafka = listener_ports(model.nodes[host]).values() if host in model.nodes else ()
+    kafka = _list_ports(model, host) if host in model.nodes else set()
     problems: list[Problem] = []
     warnings = list(_warn_unresolved(host, found["sources"])) if managed else []
     for plain in found["running"]:

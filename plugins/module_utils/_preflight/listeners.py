@@ -7,6 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 from .._base.problems import Problem
+from .._config.listener import read_ports
 from .._config.listeners import PORTS
 
 FIX = (
@@ -17,9 +18,9 @@ FIX = (
 
 def check_listeners(node: dict[str, Any], report: dict[str, Any]) -> list[Problem]:
     """Return a problem for each listener of a running node that has another port in the inventory."""
-    if not report["kafka_active"]:
+    if not report["kafka_active"] or node.get("found_properties"):  # found.py checks the latter
         return []
-    opened = _read_ports((report.get("network") or {}).get("listeners", ""))
+    opened = read_ports(report.get("network") or {})
     variables = {name: variable for role in node["roles"] for name, variable in PORTS[role].items()}
     problems = []
     for name, port in node["ports"].items():
@@ -28,14 +29,3 @@ def check_listeners(node: dict[str, Any], report: dict[str, Any]) -> list[Proble
             fix = FIX.format(port=opened[name], host=node["name"])
             problems.append(Problem(node["name"], variables[name], str(port), why, fix))
     return problems
-
-
-def _read_ports(listeners: str) -> dict[str, int]:
-    """Return the port of each listener in a property such as `CLIENT://:9092,CONTROLLER://[::1]:9093`."""
-    found = {}
-    for item in listeners.split(","):
-        name, _separator, place = item.strip().partition("://")
-        port = place.rpartition(":")[2]
-        if port.isdecimal():
-            found[name] = int(port)
-    return found

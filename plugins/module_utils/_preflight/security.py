@@ -14,6 +14,7 @@ from typing import Any
 from .._base.confirmations import split_items
 from .._base.next_step import AGAIN, NO_LIMIT, NextStep, advise_start
 from .._base.problems import Obstacle, Problem, list_hosts
+from .._config.found import MARK
 from .._config.listeners import (
     CLIENT,
     CLIENT_PROTOCOLS,
@@ -80,7 +81,13 @@ class Course:
 
 def plan_course(cluster: Cluster, reports: Mapping[str, Report], advance: bool) -> Course:
     """Return the course of a cluster; `advance` is whether this run takes the next step."""
-    started = {host: report["network"] for host, report in reports.items() if _has_started(report)}
+    # The listeners of a found node may have the same names as the collection's own. found.py checks such nodes.
+    own = {
+        host: report
+        for host, report in reports.items()
+        if not cluster.is_found and MARK not in (report.get("network") or {})
+    }
+    started = {host: report["network"] for host, report in own.items() if _has_started(report)}
     found = {host: find_step(network, cluster.listener_names) for host, network in started.items()}
     before, target = {host: step for host, step in found.items() if step is not None}, target_step(cluster)
     if not before:

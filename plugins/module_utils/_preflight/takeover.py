@@ -14,7 +14,8 @@ from typing import Any
 from .._base.addresses import normalize_host
 from .._base.next_step import AGAIN, NO_LIMIT, NextStep
 from .._base.problems import Obstacle, Problem
-from .._config.foreign_listeners import find_advertised_hosts, find_losses, read_bound
+from .._config.foreign_listeners import find_advertised_hosts, find_losses
+from .._config.listener import read_listeners
 from .._config.listeners import CLIENT, CONTROLLER, name_listener
 from .._host.installation import find_predecessor
 from .._model.model import Cluster, Node
@@ -46,7 +47,7 @@ def check_takeover(cluster: Cluster, node: Node, report: Report, allowed: bool, 
     if process is None:
         return []
     name = process["unit"] or f"process {process['pid']}"
-    problems = [Problem(node.name, *loss) for loss in find_losses(process["network"])]
+    problems = [] if cluster.is_found else [Problem(node.name, *loss) for loss in find_losses(process["network"])]
     if not allowed:
         why = "runs the node, and this collection has not taken it over yet"
         step = NextStep("Take the nodes over first, which restarts them one at a time", "site")
@@ -79,12 +80,17 @@ def _find_obstacles(cluster: Cluster, node: Node, process: Process) -> Iterable[
             f"has its metadata log in {process['metadata_log_dir']}",
             "Set kafka_metadata_log_dir to the same directory",
         )
+    if not cluster.is_found:  # found.py compares all properties of the listeners
+        yield from _compare_listeners(cluster, node, process)
+
+
+def _compare_listeners(cluster: Cluster, node: Node, process: Process) -> Iterable[tuple[str, str]]:
     advertised = find_advertised_hosts(process["network"], process.get("host_name", ""), bool(cluster.quorum_voters))
     for host in dict.fromkeys(
         host for host in advertised.values() if normalize_host(host) != normalize_host(node.address)
     ):
         yield f"advertises {host}, but the node would advertise {node.address}", f"Set kafka_address: {host}"
-    found = {listener.name: listener.port for listener in read_bound(process["network"])}
+    found = {listener.name: listener.bound.port for listener in read_listeners(process["network"])}
     wanted = list_listeners(cluster, node)
     if found != wanted:
         why = f"listens as {describe_listeners(found)}, but the inventory says {describe_listeners(wanted)}"

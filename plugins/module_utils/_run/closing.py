@@ -16,7 +16,7 @@ from .._model.model import Cluster, Model
 from .._model.results import RunResults, find_decision
 from .change_report import CHANGED, RESTARTED, STARTED, read_result
 
-LOGINS = {"SASL_SSL": "SASL_SSL, with the mechanism SCRAM-SHA-512", "SSL": "SSL, with a certificate for each client"}
+LOGINS = {"SASL_SSL": "SASL_SSL, with the mechanism {}", "SSL": "SSL, with a certificate for each client"}
 
 
 def describe_run(model: Model, report: Mapping[str, Any], results: RunResults) -> list[str]:
@@ -95,7 +95,7 @@ def describe_access(cluster: Cluster, results: RunResults) -> list[str]:
     """Return what an application needs to use a new cluster."""
     rows = {"bootstrap servers": ",".join(cluster.client_servers)}
     if cluster.secured:
-        rows["protocol"] = LOGINS[cluster.client_protocol]
+        rows["protocol"] = LOGINS[cluster.client_protocol].format(" or ".join(cluster.mechanisms))
         rows["CA certificate"] = f"{os.path.join(cluster.tls_dir, 'ca.crt')} (give it to clients)"
         if cluster.tls_mode == "own":
             rows["CA key"] = (

@@ -13,8 +13,9 @@ import shlex
 from dataclasses import dataclass
 from typing import Any
 
-from .._base.endpoint import join_servers
-from .._base.identity import CLIENT_FILE
+from .._base.endpoint import AS_BROKER, AS_CONTROLLER, join_servers
+from .._base.identity import CLIENT_FILE, name_client_file
+from .._model.model import FOUND
 
 Version = tuple[int, int]
 
@@ -115,7 +116,7 @@ for argument in "$@"; do
   esac
 done
 if [ -n "$config" ] && ! [ -r {client_file} ]; then
-  echo '{name}: only administrators of this cluster may use this. Run it with sudo, or as a member of the group kafka-admins.' >&2
+  echo '{name}: {unreadable}' >&2
   exit 1
 fi
 # Compression libraries are unpacked in java.io.tmpdir and loaded from there: not /tmp, which is often mounted noexec, but a
@@ -135,6 +136,12 @@ exec {java} {options} ${{libraries:+"$libraries"}} {log_option} \\
   -cp '{class_path}' {java_class} {arguments}
 """
 
+# Why the file with the login cannot be read.
+NOT_ADMIN = (
+    "only administrators of this cluster may use this. Run it with sudo, or as a member of the group kafka-admins."
+)
+NOT_ROOT = "this logs in as the node does. Run it with sudo."
+NOT_BROKER = "a controller has no login for the brokers. Run it on a broker."
 ARGUMENTS = {"before": '$connection $config "$@"', "after": '"$@" $connection $config', "none": '"$@"'}
 
 LOG4J2 = """\
@@ -187,22 +194,35 @@ def connection_of(item: Tool, node: dict[str, Any], cluster: dict[str, Any]) -> 
     return "--bootstrap-server " + join_servers(cluster["bootstrap"])
 
 
+def find_login(item: Tool, node: dict[str, Any], cluster: dict[str, Any]) -> tuple[str, str]:
+    """Return the file with which a tool logs in, and what to say if the caller cannot read it."""
+    if cluster.get("security") != FOUND:
+        return CLIENT_FILE, NOT_ADMIN
+    if node["role"] != "controller":
+        return name_client_file(AS_BROKER), NOT_ROOT
+    if item.to_controllers:
+        return name_client_file(AS_CONTROLLER), NOT_ROOT
+    return name_client_file(AS_BROKER), NOT_BROKER
+
+
 def tool_files(node: dict[str, Any], cluster: dict[str, Any], java: str) -> list[dict[str, str]]:
     """Return the files to write on a node, with path, content and mode."""
     major, minor = (int(part) for part in cluster["version"].split(".")[:2])
-    log, secured = log_file((major, minor)), cluster["secured"]
+    log = log_file((major, minor))
     files = [{"path": log["path"], "content": log["content"], "mode": "0644"}]
     for item in list_tools(cluster["version"]):
-        option = item.config_option((major, minor))
+        option, (client_file, unreadable) = item.config_option((major, minor)), find_login(item, node, cluster)
+        has_login = cluster["secured"] or cluster.get("security") == FOUND
         script = SCRIPT.format(
             name=item.name,
             mark=MARK,
             version=cluster["version"],
             cluster=cluster["name"],
             connection=connection_of(item, node, cluster),
-            config=f"{option} {CLIENT_FILE}" if secured and item.connection != "none" else "",
+            config=f"{option} {client_file}" if has_login and item.connection != "none" else "",
             option=option,
-            client_file=CLIENT_FILE,
+            client_file=client_file,
+            unreadable=unreadable,
             umask=UMASK,
             locale=LOCALE,
             cache=SERVER_CACHE,

@@ -12,6 +12,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from .._artifact.install import InstallError
+from .._base.errors import InputError
 from .._base.text import shorten_names
 from . import (
     artifact_install,
@@ -19,6 +20,7 @@ from . import (
     config_files,
     file_contexts,
     firewall_rules,
+    found_secrets,
     grafana_data_source,
     grafana_password,
     grafana_secret_key,
@@ -160,6 +162,11 @@ KINDS = {
             or ["correct the access to certificates"]
         ),
     ),
+    "kafka_found_secrets": Kind(
+        found_secrets.ARGUMENTS,
+        found_secrets.keep_secrets,
+        lambda _arguments, result: [f"write {path}" for path in result["changed_files"]],
+    ),
     "kafka_storage": Kind(kafka_storage.ARGUMENTS, kafka_storage.reach_stage, describe_storage),
     "packages": Kind(
         system.PACKAGES,
@@ -227,7 +234,7 @@ def compare_step(module: AnsibleModule, name: str, arguments: Mapping[str, Any])
         raise StepError(f"{name}: {'; '.join(checked.error_messages)}")
     try:
         return KINDS[name].compare(ComparedStep(module, checked.validated_parameters))
-    except InstallError as problem:
+    except (InputError, InstallError) as problem:
         raise StepError(str(problem)) from problem
     except OSError as problem:
         raise StepError(describe_error(problem)) from problem

@@ -11,7 +11,14 @@ kafka_version: "4.3.2"
 # tls+scram: certificates for nodes, users with passwords and ACLs for clients (docs/security.md).
 # tls: the same, but clients have certificates too. plaintext: no protection; use it only
 # inside a trusted network. A running cluster changes only with security.yml.
+# found: the listeners and the security that adopt.yml has found, described by the properties (docs/adopt.md).
 kafka_security: tls+scram
+
+# How clients log in to the main listener: SCRAM-SHA-512, SCRAM-SHA-256, PLAIN or OAUTHBEARER (docs/logins.md).
+kafka_sasl_mechanisms: [SCRAM-SHA-512]
+
+# The tokens that OAUTHBEARER accepts: issuer, audience, and jwks_url or jwks_file; optionally ca_file and user_claim.
+kafka_oauth: {}
 
 # Replicas of every partition, including Kafka's internal topics.
 kafka_replication_factor: 3
@@ -43,6 +50,7 @@ kafka_controller_tls_port: 9095
 
 # More listeners for clients, with TLS: {external: {port: 9097, address: kafka-1.example.com}}, for example for clients outside.
 # All brokers need the same names. Default address: kafka_address. With protocol: SSL, clients log in with certificates instead of passwords.
+# An entry may also have advertised_port, bind_address, mechanisms, oauth, certificate and key (docs/logins.md).
 kafka_listeners: {}
 
 # For clusters that adopt.yml has found: the names of their listeners without TLS, such as {client: PLAINTEXT}, and the controllers of a static
@@ -68,6 +76,8 @@ kafka_heap: 1g
 kafka_properties: {}
 kafka_controller_properties: {}
 kafka_broker_properties: {}
+# For one host. They take precedence over all others.
+kafka_host_properties: {}
 
 # Names of properties that belong to a plug-in, such as a metrics reporter; * matches any characters.
 kafka_extra_properties_allowed: []

@@ -33,13 +33,25 @@ argument_specs:
       kafka_security:
         description: 'tls+scram: certificates for nodes, users with passwords and ACLs for clients (docs/security.md). tls: the same, but
           clients have certificates too. plaintext: no protection;
-          use it only inside a trusted network. A running cluster changes only with security.yml.'
+          use it only inside a trusted network. A running cluster changes only with security.yml. found: the listeners and the security
+          that adopt.yml has found, described by the properties (docs/adopt.md).'
         type: str
         default: tls+scram
         choices:
           - plaintext
           - tls
           - tls+scram
+          - found
+      kafka_sasl_mechanisms:
+        description: 'How clients log in to the main listener: SCRAM-SHA-512, SCRAM-SHA-256, PLAIN or OAUTHBEARER (docs/logins.md).'
+        type: list
+        elements: str
+        default:
+          - SCRAM-SHA-512
+      kafka_oauth:
+        description: 'The tokens that OAUTHBEARER accepts: issuer, audience, and jwks_url or jwks_file; optionally ca_file and user_claim.'
+        type: dict
+        default: {}
       kafka_replication_factor:
         description: Replicas of every partition, including Kafka's internal topics.
         type: int
@@ -85,7 +97,7 @@ argument_specs:
       kafka_listeners:
         description: 'More listeners for clients, with TLS: {external: {port: 9097, address: kafka-1.example.com}}, for example for clients
           outside. All brokers need the same names. Default address: kafka_address. With protocol: SSL, clients log in with certificates instead
-          of passwords.'
+          of passwords. An entry may also have advertised_port, bind_address, mechanisms, oauth, certificate and key (docs/logins.md).'
         type: dict
         default: {}
       kafka_listener_names:
@@ -127,6 +139,10 @@ argument_specs:
         default: {}
       kafka_broker_properties:
         description: Kafka's properties for brokers only. They take precedence over O(kafka_properties).
+        type: dict
+        default: {}
+      kafka_host_properties:
+        description: Kafka's properties for one host. They take precedence over all others.
         type: dict
         default: {}
       kafka_extra_properties_allowed:

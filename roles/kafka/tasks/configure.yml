@@ -15,7 +15,7 @@
 - name: Configure | Write the files
   kraftops.kafka.component:
     role: kafka
-    stage: [files, commands]
+    stage: [files, secrets, commands]
   register: __kafka_configured
 
 - name: Configure | Write the manifest

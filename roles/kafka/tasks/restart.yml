@@ -8,6 +8,12 @@
     keep_for: "{{ __kafka_restart.ended | default(__kafka_rebooted.elapsed) | default(__kafka_loaded.state.invocation) | default('') }}"
   register: __kafka_turn
 
+- name: Restart | Derive the logins of the tools from these files
+  kraftops.kafka.component:
+    role: kafka
+    stage: secrets
+  when: __kafka_cluster.security == 'found' and not __kafka_predecessor
+
 - name: Change the directories
   when: (__kafka_disks | length > 0 or __kafka_is_short | bool) and not ansible_check_mode
   block:

@@ -6,6 +6,12 @@
     files: "{{ __kafka_turn.previous | default([]) }}"
   register: __kafka_turn_failed
 
+- name: Rollback | Derive the logins of the tools from these files
+  kraftops.kafka.component:
+    role: kafka
+    stage: secrets
+  when: __kafka_cluster.security == 'found' and not __kafka_predecessor
+
 - name: Move the metadata log back
   when: __kafka_disks.moves_metadata | default(false) and not ansible_check_mode
   block:

@@ -27,6 +27,8 @@ __kafka_secret_variables:
   kafka_properties: "{{ kafka_properties }}"
   kafka_broker_properties: "{{ kafka_broker_properties }}"
   kafka_controller_properties: "{{ kafka_controller_properties }}"
+  kafka_host_properties: "{{ kafka_host_properties }}"
+  kafka_users: "{{ kafka_users | default({}) if __kafka_node.plain_logins else {} }}"
 __kafka_loaded_script: /usr/local/lib/kafka-loaded
 
 __kafka_held: "{{ inventory_hostname in __kafka_plan.held | default([]) }}"

@@ -15,6 +15,7 @@
     principal: "{{ __kafka_canary_principals[__kafka_canary_cluster.client_protocol] if __kafka_canary_cluster.secured else '' }}"
     password: "{{ hostvars[__kafka_model.monitoring | first].__canary_passwords.passwords[__kafka_canary_cluster.name] | default('') }}"
     clients: "{{ __kafka_canary_cluster.login_servers }}"
+    logins: "{{ __kafka_model.nodes[inventory_hostname].logins }}"
   register: __canary_prepared
   when:
     - inventory_hostname in __kafka_canary_hosts.brokers

@@ -19,6 +19,7 @@ __kafka_properties: "{{ (__kafka_model | kraftops.kafka.server_properties(invent
 __kafka_secret_names: "{{ (__kafka_model | kraftops.kafka.server_properties(inventory_hostname)).secrets }}"
 # This key stays the same for the whole run. It is a secret itself, so use it only where digests are computed.
 __kafka_digest_key: "{{ lookup('kraftops.kafka.digest_key') }}"
+__kafka_oauth: "{{ __kafka_model | kraftops.kafka.oauth_needs(inventory_hostname, kafka_java_options | default([])) }}"
 __kafka_log_config: "{{ __kafka_model | kraftops.kafka.log_config(inventory_hostname) }}"
 # The node that reads the state of the whole cluster: the first one that answered and is believed to be running, preferably a broker.
 __kafka_observer: >-

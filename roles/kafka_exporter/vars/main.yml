@@ -13,7 +13,9 @@ __kafka_exporter_programs:
     packages: [curl, openssl, libsasl2-2, zlib1g]
     ready: /  # it keeps running without a broker
 __kafka_exporter_program: "{{ __kafka_exporter_programs[kafka_exporter_implementation] }}"
-__kafka_exporter_clusters: "{{ __kafka_model.clusters.values() | list + __kafka_model.external_clusters.values() | list }}"
+# For these clusters, the inventory supplies the exporter's login.
+__kafka_exporter_logins: "{{ __kafka_model.found_exporters.values() | list + __kafka_model.external_clusters.values() | list }}"
+__kafka_exporter_clusters: "{{ __kafka_model.clusters.values() | rejectattr('security', 'eq', 'found') | list + __kafka_exporter_logins }}"
 __kafka_exporter_everywhere: "{{ '::' if ':' in __kafka_model.monitoring_nodes[inventory_hostname].address else '0.0.0.0' }}"
 __kafka_exporter_address: "{{ '127.0.0.1' if __kafka_model.lag_exporter_local else kafka_exporter_bind_address }}"
 __kafka_exporter_bound: >-

@@ -9,6 +9,7 @@
     users: "{{ __preflight.users }}"
     tls_dir: "{{ __preflight.tls_dir }}"
     certificates: "{{ __preflight.certificates }}"
+    listener_certificates: "{{ __preflight.listener_certificates }}"
     system: "{{ __preflight.system }}"
     sources: "{{ __preflight.sources }}"
     roles: "{{ 'kafka' | kraftops.kafka.tagged_components(ansible_run_tags, ansible_skip_tags) if __kafka_take_over | default(false) else [] }}"

@@ -22,6 +22,11 @@
   delegate_to: "{{ __kafka_gate_host }}"
   register: __kafka_gate_before
 
+- name: Gate | Load the keys of the token issuer, as the node will at its start
+  kraftops.kafka.kafka_oauth_check:
+    sources: "{{ __kafka_oauth.sources }}"
+  when: not ansible_check_mode and __kafka_oauth.sources | length > 0 # in check mode, their files may not have been written
+
 # An election interrupts the whole cluster briefly. A controller that leads at its turn became active after the order was planned.
 - name: Gate | Defer a controller that has become the active one
   ansible.builtin.add_host:

@@ -3,6 +3,7 @@
 __kafka_silence_host: "{{ (__kafka_model.monitoring + [inventory_hostname]) | first }}"
 __kafka_silencers: "{{ __kafka_model.alertmanagers if kafka_roll_silenced_alerts else [] }}"
 # A broker's health gate runs on another broker, if there is one; the gate for a dedicated controller runs on its own host.
+# In a found cluster, a dedicated controller has no login for the brokers, so its gate runs on a broker too.
 __kafka_gate_host: >-
   {{ (__kafka_cluster.brokers | difference([inventory_hostname] + __kafka_absent) + [inventory_hostname]) | first
-     if 'broker' in __kafka_node.roles else inventory_hostname }}
+     if 'broker' in __kafka_node.roles or __kafka_cluster.security == 'found' else inventory_hostname }}

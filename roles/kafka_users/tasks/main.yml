@@ -18,14 +18,17 @@
 
 - name: Manage the users
   ansible.builtin.import_tasks: manage.yml
-  when: __kafka_cluster.secured and inventory_hostname == __kafka_observer
+  when: __kafka_cluster.has_users and inventory_hostname == __kafka_observer
 
 - name: Users | Name the clusters without users
   kraftops.kafka.show_text:
     lines: "{{ __kafka_cluster.name }}: has no TLS, so it has no users; nothing was changed."
-  when: not __kafka_cluster.secured and inventory_hostname == __kafka_observer
+  when: not __kafka_cluster.has_users and inventory_hostname == __kafka_observer
 
 - name: Release the locks
   ansible.builtin.import_role:
     name: kraftops.kafka.kafka_lock
     tasks_from: release.yml
+
+- name: Check the passwords of the mechanism PLAIN
+  ansible.builtin.import_tasks: check_plain.yml

@@ -11,7 +11,7 @@ import pytest
 from cryptography import x509
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._access.declared import find_problems, parse_acl
-from ansible_collections.kraftops.kafka.plugins.module_utils._access.mapping_rules import map_subject
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.mapping_rules import map_subject
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._chain import format_subject
 from tests.lab.java_properties import JAVA, SOURCE
 from tests.unit.plugins.staged import CACHE

@@ -1,0 +1,59 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The logins with which the tools connect to a found cluster: those of this host's node, as _steps/found_secrets.py has stored them."""
+
+from __future__ import annotations
+
+import json
+import ssl
+from dataclasses import dataclass, field
+from functools import cache
+from typing import Any
+
+from .._base.identity import LOGINS_FILE
+
+# X509_V_FLAG_PARTIAL_CHAIN, which Python names only from 3.10 on. Java trusts any certificate in a store, not only a root.
+PARTIAL_CHAIN = 0x80000
+
+
+@dataclass(frozen=True)
+class Login:
+    """How the node connects to brokers or to controllers."""
+
+    mechanism: str = ""
+    user: str = ""
+    password: str = field(default="", repr=False)
+    trust: str = ""
+    """The file with the trusted certificates; empty without TLS."""
+    identity: str = ""
+    """The file with the node's key and certificate; empty if it has none."""
+    checks_names: bool = True
+
+    def make_context(self) -> ssl.SSLContext:
+        """Return the context for TLS; raise OSError if a file cannot be used."""
+        return _make_context(self)
+
+
+@cache
+def _make_context(login: Login) -> ssl.SSLContext:
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.minimum_version, context.check_hostname = ssl.TLSVersion.TLSv1_2, login.checks_names
+    context.verify_flags |= PARTIAL_CHAIN
+    context.load_verify_locations(login.trust)
+    if login.identity:
+        context.load_cert_chain(login.identity)
+    return context
+
+
+def read_stored() -> dict[str, Any]:
+    """Return the content of LOGINS_FILE; nothing if this host has none, or if this process may not read it."""
+    try:
+        with open(LOGINS_FILE, encoding="utf-8") as stream:
+            return dict(json.load(stream))
+    except (OSError, ValueError):
+        return {}
+
+
+def read_logins() -> dict[str, Login]:
+    """Return the logins of this host's node by the role that they are for."""
+    return {role: Login(**login) for role, login in read_stored().get("logins", {}).items()}

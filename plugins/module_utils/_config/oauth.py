@@ -1,0 +1,92 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""What a broker needs to verify OAuth tokens with Kafka's own classes: properties, JVM options and files."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from .._base.mechanisms import LOGIN_MODULES, OAUTH
+from .._base.versions import minor_of
+from .jaas import PROPERTY as JAAS
+from .jaas import format_entry
+from .listener import find_setting, format_prefix, read_listeners
+from .property_types import split_list
+
+FOLDER = "/etc/kafka/oauth"
+PACKAGE = "org.apache.kafka.common.security.oauthbearer"
+HANDLER_KEY, KEYS_URL = "sasl.server.callback.handler.class", "sasl.oauthbearer.jwks.endpoint.url"
+VALIDATOR_KEY = "sasl.oauthbearer.jwt.validator.class"
+ISSUER, AUDIENCE = "sasl.oauthbearer.expected.issuer", "sasl.oauthbearer.expected.audience"
+# Kafka's default handler accepts unsigned tokens.
+HANDLER = f"{PACKAGE}.OAuthBearerValidatorCallbackHandler"
+# The default validator of Kafka 4.1.0 and 4.1.1 checks no signature (CVE-2026-33557).
+VALIDATOR, VALIDATOR_SINCE = f"{PACKAGE}.BrokerJwtValidator", (4, 1)
+ALLOWED_URLS = "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls="
+
+Settings = Mapping[str, Any]
+"""The value of kafka_oauth, as _inventory/listener_variables.py has parsed it."""
+
+
+def build_properties(listener: str, settings: Settings, version: str) -> dict[str, str]:
+    """Return the properties of the mechanism OAUTHBEARER on one listener."""
+    options = {}
+    if settings["ca_path"]:
+        # With any option, the broker's own login builds a token, and fails without a subject. That token is never sent.
+        options = {
+            "ssl.truststore.location": settings["ca_path"],
+            "ssl.truststore.type": "PEM",
+            "unsecuredLoginStringClaim_sub": "unused",
+        }
+    own = {
+        JAAS: format_entry(LOGIN_MODULES[OAUTH], options),
+        HANDLER_KEY: HANDLER,
+        KEYS_URL: name_keys_url(settings),
+        ISSUER: settings["issuer"],
+        AUDIENCE: ",".join(settings["audience"]),
+        "sasl.oauthbearer.sub.claim.name": settings["user_claim"],
+        **({VALIDATOR_KEY: VALIDATOR} if minor_of(version) >= VALIDATOR_SINCE else {}),
+    }
+    return {format_prefix(listener, OAUTH) + key: value for key, value in own.items()}
+
+
+def name_keys_url(settings: Settings) -> str:
+    """Return the URL from which a broker loads the issuer's keys."""
+    return str(settings["jwks_url"] or f"file:{settings['jwks_path']}")
+
+
+def name_oauth_listeners(properties: Mapping[str, str]) -> list[str]:
+    """Return the listeners of a node that accept tokens."""
+    return [listener.name for listener in read_listeners(properties) if OAUTH in listener.mechanisms]
+
+
+def add_validators(properties: Mapping[str, str], version: str) -> dict[str, str]:
+    """Return the validator for each listener of a found cluster that relies on Kafka's default."""
+    names = name_oauth_listeners(properties) if minor_of(version) >= VALIDATOR_SINCE else []
+    missing = (name for name in names if find_setting(properties, VALIDATOR_KEY, name, OAUTH) is None)
+    return {format_prefix(name, OAUTH) + VALIDATOR_KEY: VALIDATOR for name in missing}
+
+
+def list_key_urls(properties: Mapping[str, str]) -> list[str]:
+    """Return the URLs from which a node loads the keys of token issuers when it starts."""
+    urls = (find_setting(properties, KEYS_URL, name, OAUTH) for name in name_oauth_listeners(properties))
+    return list(dict.fromkeys(filter(None, urls)))
+
+
+def allow_urls(options: Sequence[str], urls: Sequence[str]) -> list[str]:
+    """Return JVM options that also allow these URLs. From Kafka 4.0 on, a node does not start with a URL that is not allowed."""
+    if not urls:
+        return list(options)
+    own = [option.removeprefix(ALLOWED_URLS) for option in options if option.startswith(ALLOWED_URLS)]
+    allowed = dict.fromkeys([*split_list("".join(own[-1:])), *urls])
+    return [*(option for option in options if not option.startswith(ALLOWED_URLS)), ALLOWED_URLS + ",".join(allowed)]
+
+
+def list_files(settings: Settings) -> Iterator[tuple[str, str]]:
+    """Yield the path on the host and the path on the control node of each file.
+
+    A file is named after the digest of its content. New content therefore changes a property, and is rolled out and back like one.
+    """
+    pairs = ((settings[f"{kind}_path"], settings[f"{kind}_file"]) for kind in ("jwks", "ca"))
+    return (pair for pair in pairs if pair[0])
