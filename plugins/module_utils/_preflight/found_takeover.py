@@ -76,7 +76,9 @@ def check_rights(nodes: Mapping[str, Security], brokers: Collection[str]) -> lis
         if missing and security["properties"].get(AUTHORIZER):
             why = f"lacks {list_hosts(f'User:{name}' for name in missing)}, as which brokers and the collection's tools connect to brokers"
             fix = f"Add that, and {RESTART}"
-            if ANONYMOUS in missing:
+            if ",User:" in security["properties"].get(SUPER_USERS, "").replace(" ", ""):
+                fix = f"Separate the users with semicolons, not with commas, and {RESTART}"
+            elif ANONYMOUS in missing:
                 fix = "Let the brokers log in to each other with a password or a certificate, and list that user here"
             why += ", so the safety checks might not see all topics"
             problems.append(Problem(host, SUPER_USERS, security["properties"].get(SUPER_USERS, ""), why, fix))

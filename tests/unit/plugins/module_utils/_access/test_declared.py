@@ -85,7 +85,7 @@ REFUSED: list[tuple[Any, str]] = [
     ),
     (
         {"shop": {"password": PASSWORD, "produces": []}},
-        "shop: unknown key produces. Use password, state, produce, consume, transactional, quota",
+        "shop: unknown key produces. Use password, oauth, state, produce, consume, transactional, quota",
     ),
     (
         {"shop": {"password": PASSWORD, "produce": "orders"}},

@@ -3,8 +3,19 @@
 from __future__ import annotations
 
 import copy
+import os
+import shutil
+import time
 from typing import Any
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._host.found_settings import (
+    describe_settings,
+    read_settings,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._host.process_state import without_secrets
+
+KEYTOOL = shutil.which("keytool")
+JAVA_HOME = os.path.dirname(os.path.dirname(os.path.realpath(KEYTOOL or "/")))
 CLUSTER_ID = "q1Sh-9_ISia_zwGINzRvyQ"
 HIDDEN = "digest 0123456789abcdef"
 OPTIONS = [
@@ -89,3 +100,15 @@ def change(found: dict[str, Process], host: str, **values: Any) -> dict[str, Pro
     changed = copy.deepcopy(found)
     changed[host].update(values)
     return changed
+
+
+def read_security(process: Process, environment: dict[str, str] | None = None) -> Process:
+    """Return a process with what the host's own code reports about its security. Its files must exist."""
+    settings = read_settings(process["properties"], process["jvm_options"], JAVA_HOME, environment or {}, "/")
+    security = {**describe_settings(settings), "has_jaas_file": os.path.isfile(settings.jaas_file), "newer": []}
+    return {"security": security, "time": time.time(), **process}
+
+
+def hide_secrets(process: Process) -> Process:
+    """Return a process with digests in place of its secrets, as a host reports it."""
+    return {**process, "properties": without_secrets(process["properties"])}

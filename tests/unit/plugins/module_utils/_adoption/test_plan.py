@@ -17,6 +17,7 @@ from tests.unit.plugins.module_utils._adoption.found import (
     make_combined,
     make_dedicated,
     make_process,
+    read_security,
 )
 
 GROUPS = ("kafka", "kafka_controllers", "kafka_brokers")
@@ -24,7 +25,7 @@ GROUPS = ("kafka", "kafka_controllers", "kafka_brokers")
 
 def adopt(found: dict[str, Process], name: str = "payments", **connection: Any) -> Adoption:
     """Return the plan for these hosts."""
-    answers = {host: {"processes": [process]} for host, process in found.items()}
+    answers = {host: {"processes": [read_security(process)]} for host, process in found.items()}
     return plan_adoption(name, answers, dict.fromkeys(found, connection), check_inventory)
 
 
@@ -186,7 +187,7 @@ def test_all_problems_at_once() -> None:
         "a": {"unreachable": True, "msg": "Connection timed out"},
         "b": {"processes": []},
         "c": {"processes": two},
-        "d": {"processes": [make_combined()["bus-1"]]},
+        "d": {"processes": [read_security(make_combined()["bus-1"])]},
     }
     problems = plan_adoption("no name", answers, {host: {} for host in answers}, check_inventory).problems
     assert [problem.split(":")[0] for problem in problems] == [
@@ -222,32 +223,6 @@ PROTOCOLS = "listener.security.protocol.map"
 @pytest.mark.parametrize(
     ("found", "expected"),
     [
-        (
-            with_properties({PROTOCOLS: "PLAINTEXT:sasl_ssl,CONTROLLER:PLAINTEXT"}),
-            "= PLAINTEXT:SASL_SSL: a takeover would remove TLS",
-        ),
-        (
-            with_properties({PROTOCOLS: "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL"}),
-            "= CONTROLLER:SSL: a takeover would remove TLS",
-        ),
-        (
-            with_properties({"authorizer.class.name": "acme.Guard"}),
-            "= acme.Guard: a takeover would switch all ACLs off",
-        ),
-        (
-            with_properties({"listeners": "PLAINTEXT://:9092,OUT://:9094,CONTROLLER://:9093"}),
-            "= PLAINTEXT,OUT: a takeover keeps only one",
-        ),
-        (
-            with_properties({"advertised.listeners": "PLAINTEXT://HOST:19092"}),
-            "bus-1:19092: a takeover would advertise port 9092",
-        ),
-        (
-            with_properties(
-                {"advertised.listeners": "PLAINTEXT://HOST:9092,CONTROLLER://HOST.inner:9093"}, static_quorum=False
-            ),
-            "CONTROLLER at bus-1.inner: a takeover advertises one address",
-        ),
         (with_properties({}, unit=""), "runs the node without a service"),
         (with_properties({}, log_dirs=["/srv/my data"]), "= /srv/my data: a path with characters"),
     ],
@@ -256,6 +231,31 @@ def test_what_a_takeover_cannot_keep(found: dict[str, Process], expected: str) -
     plan = adopt(found)
     assert expected in " ".join(plan.problems)
     assert plan.files == {}
+
+
+@pytest.mark.parametrize(
+    "found",
+    [
+        with_properties({PROTOCOLS: "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL"}),
+        with_properties(
+            {
+                PROTOCOLS: "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,OUT:PLAINTEXT",
+                "listeners": "PLAINTEXT://:9092,OUT://10.0.0.1:9094,CONTROLLER://:9093",
+            }
+        ),
+        with_properties({"advertised.listeners": "PLAINTEXT://HOST:19092"}),
+        with_properties(
+            {"advertised.listeners": "PLAINTEXT://HOST:9092,CONTROLLER://HOST.inner:9093"}, static_quorum=False
+        ),
+    ],
+    ids=["TLS", "two listeners for clients", "another advertised port", "two advertised hosts"],
+)
+def test_listeners_that_the_collection_has_no_preset_for_stay_as_they_are(found: dict[str, Process]) -> None:
+    plan = adopt(found)
+    assert plan.files["group_vars/kafka.yml"]["kafka_security"] == "found"
+    keys = ("listeners", "advertised.listeners", PROTOCOLS, "controller.listener.names", "inter.broker.listener.name")
+    for host, rendered in render(plan.files).items():
+        assert [rendered.get(key) for key in keys] == [found[host]["properties"].get(key) for key in keys]
 
 
 SAMPLE = {"offsets.topic.replication.factor": "1", "default.replication.factor": "1", "min.insync.replicas": "1"}
