@@ -39,6 +39,8 @@ clusters:
   K22: {hosts: "`molecule/canary/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
   K24: {hosts: "`molecule/disks/inventory`, Debian 13, with TLS, logins and ACLs"}
   K25: {hosts: "`molecule/applications/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K26: {hosts: "`molecule/logins/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K27: {hosts: "`molecule/found/old`, Debian 13, secured without this collection"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
 claims:
@@ -226,6 +228,30 @@ claims:
       the plan changes nothing; a node that does not start returns to its old unit; a killed run and the next one take over all nodes while
       messages flow, and none is lost; the next run changes nothing; after an upgrade to 4.x, the static quorum becomes dynamic, and no message
       is lost; one combined node of Kafka 4.x with a dynamic quorum, and a dedicated controller and broker of 3.9.2, are taken over too
+  found:
+    cluster: K27
+    minutes: 22
+    limit: 60
+    fresh: true
+    affected_by:
+      [plugins/module_utils/_adoption/*, plugins/module_utils/*/found*.py, plugins/module_utils/_config/links.py,
+       plugins/module_utils/_host/key_stores.py, plugins/modules/kafka_rights_info.py, tests/lab/old_clusters.py]
+    shows: >-
+      three secured clusters, with JKS, PKCS#12 and PEM stores, PLAIN, SCRAM and client certificates, are taken over as they are, while
+      librdkafka, Java and Python send and lose nothing; a node returns to its old unit, and a killed run is finished; what was forbidden stays
+      forbidden, and what was open stays open; the daily playbooks, an upgrade and the lag exporter work; no secret leaves its host
+  logins:
+    cluster: K26
+    minutes: 15
+    limit: 45
+    fresh: true
+    affected_by:
+      [plugins/module_utils/_config/oauth*.py, plugins/module_utils/_config/security.py, plugins/module_utils/_access/*,
+       plugins/module_utils/_inventory/logins.py, plugins/modules/kafka_certificate_reload.py, roles/kafka_users/*, tests/lab/issuer.py]
+    shows: >-
+      a running cluster gets both SCRAMs, PLAIN and OAuth; on Kafka 3.9 and 4, only signed tokens for this cluster are accepted; a removed user
+      loses all logins; no node stops while the issuer is down; a listener has its own address and certificate, which is renewed without a
+      restart; librdkafka, Java and Python lose nothing in a roll and an upgrade
   alone:
     cluster: K17
     minutes: 12

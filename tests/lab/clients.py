@@ -20,9 +20,9 @@ AUTHORITY = "/root/ca.crt"
 GIVE_UP_MS = 5000
 
 
-def write(live: Live, path: str, text: str, host: str = "") -> None:
+def write(live: Live, path: str, text: str | bytes, host: str = "") -> None:
     """Write a file on the monitoring host, or another; nothing in it is special to a shell."""
-    code = base64.b64encode(text.encode()).decode()
+    code = base64.b64encode(text if isinstance(text, bytes) else text.encode()).decode()
     live.run(host or live.monitors[0], f"sh -c 'umask 077; echo {code} | base64 -d > {path}'")
 
 
@@ -66,9 +66,9 @@ class Client:
         return self.live.run(self.live.monitors[0], f"sh -c {shlex.quote(command)}").splitlines()
 
 
-def log_in(live: Live, user: str, password: str) -> Client:
+def log_in(live: Live, user: str, password: str, mechanism: str = "SCRAM-SHA-512") -> Client:
     """Return a client with a user and a password."""
-    login = {"sasl.mechanism": "SCRAM-SHA-512", "sasl.username": user, "sasl.password": password}
+    login = {"sasl.mechanism": mechanism, "sasl.username": user, "sasl.password": password}
     return Client(live, settings={"security.protocol": "SASL_SSL", **login})
 
 

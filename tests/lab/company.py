@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from contextlib import contextmanager
 
-from tests.lab.applications import PROGRAMS, describe_connection
+from tests.lab.applications import PROGRAMS, describe_java
 from tests.lab.clients import AUTHORITY, log_in, write
 from tests.lab.live import ROOT, wait_for
 from tests.lab.metrics import Prometheus
@@ -43,7 +43,7 @@ class Company:
         self.run(f"kafka-configs --alter --topic=profiles --add-config={COMPACTED}")
         password = (SECRETS / "shop.password").read_text(encoding="utf-8").split()[0]
         files = {
-            **describe_connection(log_in(self.live, "shop", password), UNIT),
+            f"/root/{UNIT}.properties": describe_java(log_in(self.live, "shop", password)),
             AUTHORITY: (SECRETS / "orders/ca.crt").read_text(encoding="utf-8"),
             "/root/Applications.java": (PROGRAMS / "Applications.java").read_text(encoding="utf-8"),
         }

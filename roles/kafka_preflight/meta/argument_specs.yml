@@ -11,7 +11,7 @@ argument_specs:
         type: raw
         default: []
       kafka_confirm_security:
-        description: Name of the cluster for which playbooks/security.yml may turn security off, or cut off clients without TLS. For
+        description: Name of the cluster for which a run may turn security off, or cut off clients that have no TLS or no ACL. For
           use on the command line (-e).
         type: str
         default: ''

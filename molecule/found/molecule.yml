@@ -1,0 +1,19 @@
+---
+# Secured clusters that this collection has not set up.
+shared_state: false
+ansible:
+  executor:
+    args:
+      ansible_playbook:
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/found/old
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/found/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
+  env:
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/found/old,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/found/connection.yml"
+scenario:
+  test_sequence:
+    - create
+    - converge
+    - verify
+    - destroy

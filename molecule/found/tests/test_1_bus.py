@@ -1,0 +1,100 @@
+"""Kafka 3.9 on combined nodes, with JKS stores and a JAAS file in a home folder, and clients behind a port forwarder."""
+
+from __future__ import annotations
+
+import re
+
+from tests.lab.applications import run_applications
+from tests.lab.certificates import probe_metric
+from tests.lab.change import Background, words
+from tests.lab.old_clusters import CLIENTS, HOME, OF_APP, UNIT, Bus
+
+CLUSTER = Bus
+KAFKA = ("--tags", "host,exporters,kafka")
+DYNAMIC = "listener.name.external.ssl.keystore.location"
+
+
+def test_a_store_that_is_newer_than_its_process_is_refused_until_a_restart(takeover):
+    old = takeover.old
+    takeover.create_topics()
+    old.use_tool("kafka-acls", "--add --allow-principal User:payroll --operation all --topic salaries")
+    old.run("bus-2", f"touch {HOME}/trust.jks")
+    refused = takeover.adopt()
+    assert (refused.code, takeover.folder.exists()) == (2, False)
+    assert f"bus-2: {HOME}/trust.jks: has changed since Kafka was started" in words(refused.output)
+    old.run("bus-2", f"systemctl restart {UNIT}")
+    old.wait_until_whole()
+    written = takeover.adopt()
+    assert written.code == 0, written.output
+    assert "listener EXTERNAL on port 9094: SASL_SSL with PLAIN" in words(written.output)
+
+
+def test_the_plan_and_check_mode_change_nothing(takeover):
+    before = takeover.old.list_processes()
+    assert "bus: 3 nodes to restart, one at a time" in words(takeover.run("plan").output)
+    takeover.run("site", *KAFKA, "--check", "--diff")
+    assert takeover.old.list_processes() == before
+    assert set(takeover.old.everywhere("ls /etc/kafka 2>/dev/null || true").values()) == {""}
+
+
+def test_an_inventory_that_would_remove_the_security_is_refused(takeover):
+    assert "a takeover would remove TLS and logins" in takeover.refuse(
+        "plan", kafka_security="plaintext", kafka_properties={}, kafka_host_properties={}
+    )
+
+
+def test_a_dynamic_store_is_refused_before_any_stop(takeover):
+    entity = "--alter --entity-type brokers --entity-name 3"
+    takeover.old.use_tool("kafka-configs", f"{entity} --add-config {DYNAMIC}={HOME}/bus-3.jks")
+    assert f"bus-3: {DYNAMIC}: has a dynamic value" in takeover.refuse("site", *KAFKA, "-vvv", "--diff")
+    takeover.old.use_tool("kafka-configs", f"{entity} --delete-config {DYNAMIC}")
+
+
+def test_nodes_are_taken_over_and_upgraded_while_messages_flow(takeover):
+    old = takeover.old
+    with run_applications(old.app, "app", place=CLIENTS):
+        broken = takeover.run("site", *KAFKA, code=2, kafka_gc_options=["-XX:+NoSuchOption"])
+        assert re.search(r"Rolled back \S+ to its previous files; the node is serving again.", words(broken.output))
+        assert {process.split()[1] for process in old.list_processes().values()} == {"bus"}
+        old.wait_until_whole()
+
+        killed = Background(tags=KAFKA[1], env=takeover.inventory)
+        killed.until("Restart | Wait until the node is ready")
+        killed.kill()
+        assert sorted(process.split()[1] for process in old.list_processes().values()) == ["bus", "bus", "kafka"]
+        takeover.run("site", *KAFKA)
+        assert {process.split()[1] for process in old.list_processes().values()} == {"kafka"}
+
+        old.everywhere(f"rm -r {HOME}")
+        takeover.run("upgrade", "--tags", "kafka", kafka_version="4.3.2")
+        path = takeover.folder / "group_vars/kafka.yml"
+        path.write_text(path.read_text(encoding="utf-8").replace("3.9.2", "4.3.2"), encoding="utf-8")
+        old.wait_until_whole()
+    assert "authorization failed" in old.app.produce("salaries")
+    assert set(old.everywhere("ps -e -o args= | grep -c 'planted-passw[0]rd' || true").values()) == {"0\n"}
+    assert set(old.everywhere("find /etc/kafka/found -perm /o=rwx").values()) == {""}
+
+
+def test_the_lag_exporter_gets_no_acl_that_would_close_the_topics(takeover):
+    takeover.monitor(19094, "PLAIN", OF_APP)
+    assert "User:lag" not in takeover.old.run("bus-1", "kafka-acls --list")
+    assert len(probe_metric(takeover.old, "bus-1", "kafka_tls_certificate_expiry_timestamp_seconds")) == 2
+
+
+def test_the_daily_playbooks_work(takeover):
+    takeover.declare(kafka_topics=[{"name": "new", "partitions": 3}], kafka_log_levels={"kafka.server": "WARN"})
+    before = takeover.old.list_processes()
+    for book in ("topics", "log_levels", "status", "doctor", "balance", "certificates", "backup"):
+        takeover.run(book)
+    assert takeover.old.list_processes() == before
+    assert "new" in takeover.old.run("bus-1", "kafka-topics --list").split()
+    assert "kafka.server=WARN" in takeover.old.run("bus-1", "kafka-configs --describe --broker-logger 1")
+    assert "has no steps towards the collection's" in takeover.refuse("security")
+
+
+def test_the_first_acl_on_a_topic_needs_a_confirmation(takeover):
+    takeover.declare(kafka_acls=[{"principal": "payroll", "operation": "write", "topic": "new"}])
+    assert "-e kafka_confirm_security=bus" in takeover.refuse("users")
+    assert takeover.old.app.produce("new") == ""
+    takeover.run("users", "-e", "kafka_confirm_security=bus")
+    assert "authorization failed" in takeover.old.app.produce("new")

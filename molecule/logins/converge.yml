@@ -1,0 +1,3 @@
+---
+- name: Set up the cluster with the default login
+  ansible.builtin.import_playbook: ../../site.yml

@@ -1,0 +1,165 @@
+"""A running cluster of Kafka 3.9 gets all mechanisms, and is upgraded with them. The tests build on each other, in this order."""
+
+from __future__ import annotations
+
+import json
+import time
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.mechanisms import MECHANISMS, WITH_PASSWORD
+from tests.lab.applications import run_applications
+from tests.lab.certificates import probe_metric, read_serials
+from tests.lab.change import SECRET, Processes, tells_the_secret, wait_until_whole, words
+from tests.lab.clients import AUTHORITY, log_in, write
+from tests.lab.issuer import AUDIENCE, NAME, Issuer, accepts_token, make_key
+from tests.lab.live import playbook, wait_for
+from tests.lab.next_steps import read_commands
+from tests.lab.stores import Identity
+
+# With the characters that are special in JAAS and in a properties file.
+PASSWORD, NEW = f'{SECRET}"\\;=', f"{SECRET}-new"
+RIGHTS = {"produce": ["shop-*"], "consume": {"topics": ["shop-*"], "groups": ["shop-*"]}, "transactional": ["shop-*"]}
+MAIN, PUBLIC = 9094, 9097
+PUBLIC_CA = Identity("CN=Public CA")
+
+
+class Operator:
+    """The variables that the tests add to the inventory, and runs with them. No output may have a password."""
+
+    def __init__(self, live, folder):
+        self.live, self.folder, self.issuer = live, folder, Issuer(live, "shop@example.test")
+        (folder / "issuer.crt").write_text(self.issuer.authority.chain, encoding="utf-8")
+        (folder / "keys.json").write_text(self.issuer.key_set, encoding="utf-8")
+        self.renew()
+        tokens = {"issuer": NAME, "audience": AUDIENCE}
+        public = {
+            "port": PUBLIC,
+            "bind_address": "{{ inventory_hostname }}",
+            "certificate": str(folder / "public.crt"),
+            "key": str(folder / "public.key"),
+            "mechanisms": ["OAUTHBEARER"],
+            "oauth": {**tokens, "jwks_file": str(folder / "keys.json")},
+        }
+        self.variables = {
+            "kafka_sasl_mechanisms": list(MECHANISMS),
+            "kafka_oauth": {**tokens, "jwks_url": self.issuer.url, "ca_file": str(folder / "issuer.crt")},
+            "kafka_listeners": {"public": public},
+            "kafka_users": {
+                "shop": {"password": PASSWORD, **RIGHTS},
+                self.issuer.user: {"oauth": True, **RIGHTS},
+                **{name: {"password": PASSWORD, "produce": ["orders"]} for name in ("web", "old")},
+            },
+        }
+
+    def renew(self):
+        self.public = Identity("CN=kafka.example.test", PUBLIC_CA, list(self.live.nodes))
+        (self.folder / "public.crt").write_text(self.public.chain, encoding="utf-8")
+        (self.folder / "public.key").write_text(self.public.format_key(), encoding="utf-8")
+        (self.folder / "public.key").chmod(0o600)
+
+    def run(self, book, *arguments, code=0):
+        (self.folder / "vars.json").write_text(json.dumps(self.variables), encoding="utf-8")
+        play = playbook(f"playbooks/{book}.yml", "-e", f"@{self.folder}/vars.json", *arguments)
+        print(book, *arguments, f"took {play.wall:.0f} s", flush=True)
+        assert play.code == code, play.output[-12000:]
+        assert not tells_the_secret(play.output)
+        assert self.public.format_key().splitlines()[2] not in play.output
+        return play
+
+    def list_mechanisms(self, user, password):
+        """Return the mechanisms with which a login works."""
+        errors = {name: log_in(self.live, user, password, name).produce("orders") for name in WITH_PASSWORD}
+        return [name for name, error in errors.items() if "Authentication failed" not in error]
+
+
+@pytest.fixture(scope="module")
+def operator(live, tmp_path_factory):
+    authority = Path(__file__).parents[1] / "inventory/.kafka_tls/orders/ca.crt"
+    for host in (live.monitors[0], live.brokers[0].name):
+        write(live, AUTHORITY, authority.read_text(encoding="utf-8"), host)
+    found = Operator(live, tmp_path_factory.mktemp("logins"))
+    found.issuer.start()
+    return found
+
+
+def check_tokens(live, issuer):
+    bad = {
+        "expired": issuer.sign(exp=int(time.time()) - 3600),
+        "unsigned": issuer.sign(algorithm="none"),
+        "another key": issuer.sign(key=make_key()),
+        "another issuer": issuer.sign(iss="https://other.example.test"),
+        "another audience": issuer.sign(aud="shop"),
+    }
+    for port in (MAIN, PUBLIC):
+        tokens = {"good": issuer.sign(), **bad}
+        assert [name for name, token in tokens.items() if accepts_token(live.brokers[1].ip, port, token)] == ["good"]
+
+
+def test_a_running_cluster_gets_all_mechanisms(live, operator):
+    operator.run("site", "--tags", "kafka", "--check", "--diff")
+    before = Processes(live)
+    operator.run("site", "-vvv", "--diff")
+    assert before.restarted(Processes(live)) == dict.fromkeys(live.nodes, 1)
+    assert operator.run("site").total("changed") == 0
+    assert operator.list_mechanisms("web", PASSWORD) == list(WITH_PASSWORD)
+    assert operator.list_mechanisms("web", NEW) == []
+    assert log_in(live, "web", PASSWORD, "PLAIN").produce("orders") == ""
+
+
+def test_only_signed_tokens_for_this_cluster_are_accepted(live, operator):
+    check_tokens(live, operator.issuer)
+    assert "authorization failed" in operator.issuer.make_client().produce("orders")
+
+
+def test_a_listener_has_its_own_address_and_certificate(live, operator):
+    assert "refused" in live.run("node-1", f"bash -c '</dev/tcp/127.0.0.1/{PUBLIC}' 2>&1 || true")
+    before, node = Processes(live), read_serials(live, live.nodes, [MAIN])
+    operator.renew()
+    operator.run("certificates", "-vvv", "--diff")
+    assert {int(serial, 16) for serial in read_serials(live, live.nodes, [PUBLIC]).values()} == {operator.public.serial}
+    assert (before.restarted(Processes(live)), read_serials(live, live.nodes, [MAIN])) == ({}, node)
+    [ends] = probe_metric(live, "node-1", 'kafka_tls_listener_expiry_timestamp_seconds{listener="PUBLIC"')
+    assert ends == operator.public.certificate.not_valid_after_utc.timestamp()
+    assert set(probe_metric(live, "node-1", "kafka_tls_listener_outdated")) == {0}
+
+
+def test_no_node_is_stopped_while_the_issuer_is_down(live, operator):
+    before = Processes(live)
+    operator.issuer.stop()
+    try:
+        assert "without the keys of the token issuer" in words(operator.run("rolling_restart", code=2).output)
+    finally:
+        operator.issuer.start()
+    assert before.restarted(Processes(live)) == {}
+
+
+def test_passwords_change_and_the_cluster_is_upgraded_while_messages_flow(live, operator):
+    clients = {"java": operator.issuer.make_client(), "python": log_in(live, "shop", PASSWORD, "SCRAM-SHA-256")}
+    with run_applications(log_in(live, "shop", PASSWORD, "PLAIN"), "shop", **clients):
+        operator.variables["kafka_users"] |= {
+            "web": {"password": NEW, "produce": ["orders"]},
+            "old": {"state": "absent"},
+        }
+        pending = operator.run("users", code=2)
+        assert "kraftops.kafka.site" in read_commands(pending.output)[0]
+        assert operator.list_mechanisms("web", NEW) == ["SCRAM-SHA-512", "SCRAM-SHA-256"]
+        assert operator.list_mechanisms("old", PASSWORD) == ["PLAIN"]
+        operator.run("site", "--tags", "kafka")
+        assert operator.list_mechanisms("web", NEW) == list(WITH_PASSWORD)
+        assert operator.list_mechanisms("web", PASSWORD) == operator.list_mechanisms("old", PASSWORD) == []
+        operator.run("users")
+
+        operator.variables["kafka_version"] = "4.3.2"
+        operator.run("upgrade", "--tags", "kafka")
+        wait_until_whole(live)
+    check_tokens(live, operator.issuer)
+    assert operator.issuer.make_client().produce("shop-kcat") == ""
+    assert operator.run("site", "--tags", "kafka").total("changed") == 0
+
+
+def test_a_new_key_of_the_issuer_needs_no_run(live, operator):
+    operator.issuer.keys["second"] = make_key()
+    operator.issuer.publish()
+    wait_for("the new key", 30, lambda: accepts_token(live.brokers[0].ip, MAIN, operator.issuer.sign("second")))
