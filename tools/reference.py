@@ -14,7 +14,7 @@ sys.path.append(str(ROOT / ".collections"))
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import CONFIRMATIONS
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import SUPPORTED
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.components import COMPONENTS, Component
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.components import COMPONENTS, WITH_TLS, Component
 
 # Who connects to each of Kafka's listeners. For all other ports, that follows from the component's row.
 LISTENERS = {
@@ -24,7 +24,7 @@ LISTENERS = {
     "kafka_port": "clients, Kafka nodes, the first monitoring host",
     "kafka_controller_port": "Kafka nodes",
 }
-ONLY = {None: "", True: "; only with TLS", False: "; only without TLS"}
+ONLY = {(): "", WITH_TLS: "; only with TLS", ("plaintext",): "; only without TLS"}
 PROMISE = (
     "Internal roles and plugins that were added after version 0.1.0 are not an interface, and may change in any release. "
     "Those that version 0.1.0 offered keep working"
@@ -57,7 +57,7 @@ def write_ports(options: Mapping[str, Any]) -> list[str]:
 
 def _name_clients(port: str, owner: Component) -> str:
     if port in LISTENERS:
-        return LISTENERS[port] + ONLY[owner.secured]
+        return LISTENERS[port] + ONLY[owner.security]
     if port == owner.peer_port:
         return "other monitoring hosts; only if there are several"
     clients = ", ".join(name for name, does in (("people", owner.pages), ("monitoring hosts", owner.job)) if does)
