@@ -22,6 +22,7 @@ action_groups:
     - kafka_quorum_voter
     - kafka_registration
     - kafka_restart_gate
+    - kafka_rights_info
     - kafka_state_info
     - kafka_voter_endpoints
 

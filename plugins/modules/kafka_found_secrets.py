@@ -34,7 +34,7 @@ changed_files: {description: The files that were written or corrected., returned
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._steps.found_secrets import ARGUMENTS, keep_secrets
+from ..module_utils._steps.kafka_found_secrets import ARGUMENTS, keep_secrets
 from ..module_utils._steps.step import finish_step
 
 

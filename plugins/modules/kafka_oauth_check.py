@@ -47,7 +47,8 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._base.local_http import send_request
 
-TIMEOUT, OK = 10, 200
+TIMEOUT = 10
+OK = 200
 SOURCE = {
     "url": {"type": "str", "required": True},
     "ca_file": {"type": "str", "default": ""},

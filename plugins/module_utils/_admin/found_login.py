@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The logins with which the tools connect to a found cluster: those of this host's node, as _steps/found_secrets.py has stored them."""
+"""The logins with which the tools connect to a found cluster: those of the node on this host."""
 
 from __future__ import annotations
 

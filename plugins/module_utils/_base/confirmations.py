@@ -39,7 +39,9 @@ CONFIRMATIONS = {
         LIST, "orders:log.retention.ms", "lose messages through a property change, in a topic, or on a host's disk", []
     ),
     "kafka_confirm_old_clients": Confirmation(NAME, "orders", "upgrade even though old clients can no longer connect"),
-    "kafka_confirm_security": Confirmation(NAME, "orders", "turn security off, or cut off clients that have no TLS or no ACL"),
+    "kafka_confirm_security": Confirmation(
+        NAME, "orders", "turn security off, or cut off clients that have no TLS or no ACL"
+    ),
     "kafka_finalize": Confirmation(TEXT, "orders:4.4", "finalize the features of a release", is_task=True),
     "kafka_foreign_overrides": Confirmation(
         CHOICE, "remove", "delete dynamic properties that were set outside the inventory", "report"

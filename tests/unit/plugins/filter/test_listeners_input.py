@@ -17,15 +17,15 @@ BAD = [
     ),
     (
         {"external": {"address": "a"}},
-        "external: needs a port, and may have an address, an advertised_port and a protocol. Write external: {port: 9097, address: ",
+        "external: needs a port. Write external: {port: 9097, address: ",
     ),
     (
         {"external": {"port": 9097, "host": "a"}},
-        "external: needs a port, and may have an address, an advertised_port and a protocol.",
+        "external: unknown key host. Use port, address,",
     ),
     (
         {"external": {"port": 9097, "protocol": "PLAINTEXT"}},
-        "external: PLAINTEXT is not a valid protocol for a client listener.",
+        "external: protocol: PLAINTEXT is not a valid protocol for a client listener",
     ),
 ]
 

@@ -26,6 +26,7 @@ def test_questions(fleet: Any, name: str, ports: list[int]) -> None:
     assert questions == {
         "directories": directories,
         "log_dir": "/var/log/kafka",
+        "listener_certificates": [],
         "plaintext_port": 0 if name == "controller-1" else 9092,
         "ports": ports,
         "names": names,

@@ -202,6 +202,7 @@ DYNAMIC = (
     "Remove it: tools that move partitions set it"
 )
 SECURED = "Set kafka_security: tls+scram instead, which secures all listeners and enables ACLs"
+LOGINS = ", and choose the logins with kafka_sasl_mechanisms and kafka_oauth"
 SECURITY = (
     "super.users",
     "allow.everyone.if.no.acl.found",
@@ -344,7 +345,13 @@ REFUSED: list[tuple[str, str, Any, str, str]] = [
     ("4.3.1", "log.roll.ms", "${env:ROLL}", "${env:ROLL}", f"{WHOLE} of milliseconds, in digits only"),
     ("4.3.1", "metrics.jmx.blacklist", "a", "a", f"{NO_SUCH}. {CORRECT}"),
     *(
-        ("4.3.1", key, "x", "(hidden)" if re.search("password|jaas|token", key) else "x", f"{OWNED}. {SECURED}")
+        (
+            "4.3.1",
+            key,
+            "x",
+            "(hidden)" if re.search("password|jaas|token", key) else "x",
+            f"{OWNED}. {SECURED}" + LOGINS * ("sasl." in key),
+        )
         for key in SECURITY
     ),
     (

@@ -39,6 +39,7 @@ def test_empty_inventory(defaults: Any) -> None:
     found = topology({"all": []}, {}, defaults)
     assert read_plain(found["model"]) == {
         "external_clusters": {},
+        "found_exporters": {},
         "numbered_exporters": [],
         "external_nodes": {},
         "clusters": {},
@@ -139,6 +140,10 @@ CLUSTERS = {
         "listener_names": {},
         "quorum_voters": "",
         "canary": False,
+        "mechanisms": ["SCRAM-SHA-512"],
+        "oauth": {},
+        "has_users": False,
+        "acl_default": "deny",
         "client_protocol": "SASL_SSL",
         "login_servers": [],
     }
@@ -175,6 +180,10 @@ BROKER = {
     "keep_kafka_user": False,
     "tls_names": ["10.0.0.1"],
     "has_own_address": False,
+    "logins": [],
+    "plain_logins": {},
+    "found_properties": {},
+    "jaas_file": "",
 }
 
 

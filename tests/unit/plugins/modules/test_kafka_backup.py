@@ -52,7 +52,7 @@ class Host:
 def host(tmp_path: Path, run_module: Run, monkeypatch: pytest.MonkeyPatch) -> Host:
     host = Host(tmp_path, run_module)
     monkeypatch.setattr(kafka_backup, "CONFIG", str(tmp_path / "etc"))
-    monkeypatch.setattr(kafka_backup, "KEYS", str(tmp_path / "etc/tls"))
+    monkeypatch.setattr(kafka_backup, "KEYS", (str(tmp_path / "etc/tls"),))
     for module in (kafka_metadata_restore, _kafka_storage):
         monkeypatch.setattr(module, "USER", getpass.getuser())
     monkeypatch.setattr(_kafka_storage, "MANIFEST", str(host.manifest))
