@@ -53,3 +53,30 @@ def test_a_renewed_store_restarts_only_its_node(takeover):
     assert [name for name, process in old.list_processes().items() if process != before[name]] == ["ledger-1"]
     [ends] = probe_metric(old, "ledger-1", f'kafka_tls_certificate_expiry_timestamp_seconds{{path="{STORE}"')
     assert ends > time.time() + 399 * 86400
+
+
+def test_a_property_changes_live(takeover):
+    before = takeover.old.list_processes()
+    path = takeover.folder / "group_vars/kafka.yml"
+    path.write_text(
+        path.read_text(encoding="utf-8").replace("kafka_properties:\n", "kafka_properties:\n  max.connections: 5000\n"),
+        encoding="utf-8",
+    )
+    assert "max.connections set live" in takeover.run("site", *KAFKA).output
+    assert takeover.run("site", *KAFKA).total("changed") == 0
+    assert takeover.old.list_processes() == before
+
+
+def test_a_lost_broker_is_replaced_once_its_secrets_are_back(takeover):
+    old = takeover.old
+    kept = old.app.read_numbers("app-kcat")
+    old.run(
+        "ledger-3",
+        "systemctl stop kafka; mv /etc/kafka/found /root; rm -r /etc/kafka /srv/messages/* /root/found/tools",
+    )
+    replace = "-e", "kafka_replace=ledger-3"
+    assert "secrets.properties: has no value for" in takeover.refuse("replace", *replace)
+    old.run("ledger-3", "mkdir /etc/kafka; cp -r /root/found /etc/kafka")
+    takeover.run("replace", *replace)
+    old.wait_until_whole()
+    assert old.app.read_numbers("app-kcat") == kept
