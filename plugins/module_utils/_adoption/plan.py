@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
-from .._base.problems import Problem, format_finding, merge_findings
+from .._base.problems import Problem, format_finding
 from .._base.text import count_things
 from .._base.values import BadValueError, cluster_name
 from .._config.properties import complete_properties
@@ -53,7 +53,7 @@ def plan_adoption(
         nodes = [replace(node, keeps_security=True) for node in nodes]
     problems += [problem for node in nodes for problem in check_node(node)] + check_cluster(nodes)
     if problems or not nodes:
-        return Adoption([format_finding(problem) for problem in merge_findings(map(asdict, problems))])
+        return Adoption([format_finding(asdict(problem)) for problem in problems])
     return _describe(name, sorted(nodes, key=lambda node: node.node_id), check)
 
 
