@@ -27,7 +27,7 @@ def test_every_text_is_read_back():
 
 def test_a_file_with_comments_and_several_modules():
     first, second = jaas.parse_sections(FILE)["KafkaServer"]
-    assert first == {"module": "a.Scram", "options": {}}
+    assert (first, second["module"]) == ({"module": "a.Scram", "options": {}}, "a.Plain")
     assert second["options"] == {"username": "admin", "password": "se//cret;}", "user_a.b": "x"}
 
 
