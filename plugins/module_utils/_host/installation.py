@@ -13,6 +13,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from .._base.identity import FOUND_FOLDER
+from .._base.programs import run_program
 from .._base.secrets import SECRET_NAME, digest_secret
 from .._config.property_types import split_list
 from .._files.java_properties import parse_properties
@@ -68,9 +69,22 @@ def find_user(pid: int) -> str:
         return ""
 
 
+def read_as_owner(pid: int, program: str, entry: str) -> str:
+    """Return what a program prints about an entry in /proc, run as the process's user; empty if that is not possible.
+
+    In a container, root may lack the capability to look into the processes of other users.
+    """
+    try:
+        owner = os.stat(f"/proc/{pid}")
+        return run_program(program, f"/proc/{pid}/{entry}", user=owner.st_uid, group=owner.st_gid).out
+    except OSError:
+        return ""
+
+
 def read_environment(pid: int) -> dict[str, str]:
     """Return the environment of a process; nothing without the permission to read it."""
-    entries = (entry.partition("=") for entry in read_text(f"/proc/{pid}/environ").split("\0"))
+    text = read_text(f"/proc/{pid}/environ") or read_as_owner(pid, "cat", "environ")
+    entries = (entry.partition("=") for entry in text.split("\0"))
     return {name: value for name, equals, value in entries if equals}
 
 
@@ -155,7 +169,7 @@ class Start(NamedTuple):
 def read_start(pid: int, words: Sequence[str]) -> Start:
     """Return what a Kafka process was started with."""
     at, environment = words.index(MAIN_CLASS), read_environment(pid)
-    folder = read_link(f"/proc/{pid}/cwd") or "/"
+    folder = read_link(f"/proc/{pid}/cwd") or read_as_owner(pid, "readlink", "cwd").removesuffix("\n") or "/"
     options = expand_options(words[1:at], environment, folder)
     return Start(environment, folder, options, *read_properties(words[at + 1 :], folder))
 
