@@ -80,6 +80,11 @@ class Node:
         """Whether the node votes in the quorum."""
         return "controller" in self.roles
 
+    @property
+    def reaches_brokers(self) -> bool:
+        """Whether tools on its host can connect to brokers. A dedicated controller of a found cluster has no login for them."""
+        return self.is_broker or not self.found_properties
+
 
 @dataclass(frozen=True)
 class Cluster:

@@ -74,6 +74,9 @@ class Property:
         listener = self.key.startswith("listener.name.")  # Kafka reports these as read-only and still accepts them
         if self.secret or (entry is not None and entry.read_only and not listener):
             return None
+        # A running listener rejects a store with another subject, and the process of another installation may not read our files.
+        if listener and ".ssl." in self.key and self.loaded != self.desired:
+            return None
         return find_scope(self.key, self.node.known_version)
 
     def override(self, source: int) -> Optional[str]:

@@ -98,7 +98,8 @@ class Starts:
         answered = [node for node in self.nodes if node.name in self.reports]
         active = [node for node in answered if self.reports[node.name]["kafka_active"]]
         # A node of another installation lacks our library.
-        askers = [node.name for node in active if not find_predecessor(self.reports[node.name])]
+        own = [node for node in active if not find_predecessor(self.reports[node.name])]
+        askers = [node.name for node in own if node.reaches_brokers]
         asked = active if self.moment == PLAN else answered
         # For the plan, the controllers may not run yet, and then no wait would end.
         is_live = self.moment != PLAN or 2 * sum(node.is_controller for node in active) > sum(
