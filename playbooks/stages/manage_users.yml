@@ -10,4 +10,4 @@
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_users
         tasks_from: manage.yml
-      when: __kafka_running or not ansible_check_mode  # before the first start there is no Kafka to compare with
+      when: __kafka_can_be_asked | bool

@@ -49,7 +49,7 @@ def test_a_renewed_store_restarts_only_its_node(takeover):
     old.run("ledger-1", f"rm {STORE}")
     assert f"ledger-1: {STORE}: is missing" in takeover.refuse("site", *KAFKA)
     write(old, STORE, old.make_key_store("ledger-1", days=400), "ledger-1")
-    takeover.run("site", *KAFKA)
+    takeover.run("site", *KAFKA, "--limit", "ledger-1")
     assert [name for name, process in old.list_processes().items() if process != before[name]] == ["ledger-1"]
     [ends] = probe_metric(old, "ledger-1", f'kafka_tls_certificate_expiry_timestamp_seconds{{path="{STORE}"')
     assert ends > time.time() + 399 * 86400

@@ -8,6 +8,7 @@
     - __kafka_declared_model is not defined and not ansible_check_mode
 
 - name: Take the turn
+  when: not (ansible_check_mode and __kafka_predecessor) # the hosts do not have the library for the safety checks yet
   block:
     - name: Renew the lock
       ansible.builtin.import_role:

@@ -1,7 +1,7 @@
 ---
 - name: Create the missing topics through one broker
   # Before the first start there is no Kafka to compare with.
-  when: inventory_hostname == __kafka_observer and (__kafka_running or not ansible_check_mode)
+  when: inventory_hostname == __kafka_observer and __kafka_can_be_asked | bool
   block:
     - name: Topics | Create the missing topics
       kraftops.kafka.kafka_topics:

@@ -8,6 +8,8 @@ __kafka_decision: "{{ __kafka_preflight.nodes[inventory_hostname] }}"
 __kafka_running: "{{ __kafka_report.report.kafka_active }}"
 # The process of another installation that runs this node until its turn; empty if there is none.
 __kafka_predecessor: "{{ __kafka_preflight.predecessors[inventory_hostname] | default({}) }}"
+# In check mode, Kafka cannot be asked before its first start, nor before a takeover has installed the library for that.
+__kafka_can_be_asked: "{{ not ansible_check_mode or (__kafka_running and not __kafka_predecessor) }}"
 # How the directories of a running node change at its turn; empty if they do not.
 __kafka_disks: "{{ __kafka_plan.disks[inventory_hostname] | default({}) }}"
 __kafka_leaving_dirs: "{{ __kafka_disks.leaving | default([]) | difference(__kafka_node.log_dirs) }}"
@@ -26,8 +28,10 @@ __kafka_observer: >-
   {{ (__kafka_cluster.brokers + __kafka_cluster.controllers) | kraftops.kafka.running_first(hostvars, ansible_play_hosts_all) | first }}
 # The host on which that query runs. With --limit, all running nodes may be outside the run, and another installation's nodes lack our library.
 __kafka_informant: >-
-  {{ inventory_hostname if __kafka_loaded.state.running and not __kafka_predecessor
+  {{ inventory_hostname if __kafka_loaded.state.running and not __kafka_predecessor and __kafka_reaches_brokers | bool
      else __kafka_preflight.informants[__kafka_cluster.name] }}
+# A dedicated controller of a found cluster has no login for the brokers.
+__kafka_reaches_brokers: "{{ 'broker' in __kafka_node.roles or __kafka_cluster.security != 'found' }}"
 # Kafka was stopped for a reboot that did not happen.
 __kafka_not_rebooted: "{{ __kafka_reboot_stopped is defined and not (__kafka_rebooted | default({})).rebooted | default(false) }}"
 __kafka_absent: "{{ __kafka_cluster.nodes | difference(__kafka_preflight.nodes.keys() | list) }}"

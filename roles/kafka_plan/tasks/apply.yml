@@ -19,6 +19,7 @@
     nodes: "{{ __kafka_cluster_nodes }}"
     operations: "{{ __kafka_operations }}"
     secrets: "{{ __kafka_secret_names }}"
+  delegate_to: "{{ inventory_hostname if __kafka_reaches_brokers | bool else __kafka_informant or inventory_hostname }}"
   register: __kafka_live_set
   vars:
     __kafka_operations: "{{ __kafka_plan.clusters[__kafka_cluster.name].phases[0].operations }}"

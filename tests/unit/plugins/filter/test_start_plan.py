@@ -210,3 +210,10 @@ def test_brokers_that_could_all_lead_with_a_short_copy_are_fenced_first(running)
 def test_no_broker_is_fenced_if_one_has_all_messages(running):
     verdict = ask_unfenced(running, "release", {**dict.fromkeys(BROKERS, 50), "broker-2": 100})
     assert (verdict["starting"], verdict["fencing"]) == (["broker-2"], {})
+
+
+def test_in_a_found_cluster_only_a_broker_has_a_login_for_the_brokers(running):
+    running.stop("broker-3")
+    for node in running.model["nodes"].values():
+        node["found_properties"] = {"listeners": "INTERNAL://:9092"}
+    assert ask(running, "partitions")["through"] == "broker-1"

@@ -398,3 +398,12 @@ def test_real_nodes_with_changes(version: str) -> None:
     ]
     assert [one["host"] for one in only_phase(plan)["restart"]] == ["controller-1", "broker-1"]
     assert "planted" not in json.dumps(plan)
+
+
+def test_another_store_of_a_listener_takes_a_restart() -> None:
+    key = "listener.name.client.ssl.keystore.location"
+    nodes = fleet({key: "/etc/kafka/found/node.jks"}, {key: "/home/bus/node.jks"})
+    for one in nodes:
+        one["live"] = describe(one["file"], None, None)
+    phase = only_phase(change_plan(nodes, "orders"))
+    assert (phase["operations"], {line["class"] for line in phase["differences"]}) == ([], {"restart"})
