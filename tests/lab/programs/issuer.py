@@ -21,6 +21,7 @@ class Handler(BaseHTTPRequestHandler):
     def answer(self, name):
         body = (FOLDER / name).read_bytes()
         self.send_response(200)
+        self.send_header("Content-Type", "application/json")
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)
