@@ -24,7 +24,7 @@
 
     - name: Authority | Stop if one cannot be replaced now
       kraftops.kafka.refuse:
-        msg: "{{ 'See above' if __kafka_clusters else 'No cluster of this run is secured' }}. Nothing was changed."
+        msg: "{{ 'See above' if __kafka_clusters else 'No cluster of this run has a certificate authority of this collection' }}. Nothing was changed."
         next_steps: "{{ __kafka_clusters | map(attribute='next_steps') | flatten }}"
       run_once: true
       when: __kafka_clusters | length == 0 or __kafka_clusters | selectattr('refused') | length > 0

@@ -14,7 +14,7 @@ from .._admin.access import AccessNode, AclEntry
 from .._admin.found_login import read_logins
 from .._admin.login import LoginPort, try_login
 from .._admin.module import KafkaModule, Options
-from .._admin.node import AT_ONCE
+from .._admin.node import AT_ONCE, AdminError
 from .._admin.tls import make_context
 from .._base.endpoint import AS_BROKER, Endpoint
 from .._base.mechanisms import SCRAM
@@ -39,10 +39,13 @@ def find_login_ports(module: KafkaModule, asked: Endpoint) -> list[LoginPort]:
     """Return a listener for each SCRAM mechanism. Of the option `clients`, that is the one on the broker that answers."""
     clients = [module.parse_endpoint("clients", text) for text in module.params["clients"]]
     nearest = sorted(clients, key=lambda client: client.host != asked.host)[:1]
-    return [
-        *(LoginPort(endpoint, make_context()) for endpoint in nearest),
-        *(_make_local_port(module, item) for item in module.params["logins"]),
-    ]
+    try:
+        local = [_make_local_port(module, item) for item in module.params["logins"]]
+        return [*(LoginPort(endpoint, make_context()) for endpoint in nearest), *local]
+    except OSError as problem:
+        raise AdminError(
+            f"passwords cannot be tried with this host's certificates: {problem}. Run site.yml"
+        ) from problem
 
 
 def _make_local_port(module: KafkaModule, item: dict[str, Any]) -> LoginPort:

@@ -20,7 +20,7 @@ KafkaServer {
 
 def test_every_text_is_read_back():
     draw = random.Random(39)  # noqa: S311 (must be repeatable)
-    for _ in range(500):
+    for _round in range(500):
         options = {"user_a": "".join(draw.choices("ab01 \\\"';={}/*\n\r$é", k=draw.randrange(12)))}
         assert jaas.parse_entries(jaas.format_entry("a.B", options)) == [{"module": "a.B", "options": options}]
 
