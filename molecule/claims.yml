@@ -230,7 +230,7 @@ claims:
       is lost; one combined node of Kafka 4.x with a dynamic quorum, and a dedicated controller and broker of 3.9.2, are taken over too
   found:
     cluster: K27
-    minutes: 22
+    minutes: 20
     limit: 60
     fresh: true
     affected_by:
@@ -242,7 +242,7 @@ claims:
       forbidden, and what was open stays open; the daily playbooks, an upgrade and the lag exporter work; no secret leaves its host
   logins:
     cluster: K26
-    minutes: 15
+    minutes: 11
     limit: 45
     fresh: true
     affected_by:

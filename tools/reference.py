@@ -14,7 +14,11 @@ sys.path.append(str(ROOT / ".collections"))
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import CONFIRMATIONS
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import SUPPORTED
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.components import COMPONENTS, WITH_TLS, Component
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.components import (
+    COMPONENTS,
+    WITH_TLS,
+    Component,
+)
 
 # Who connects to each of Kafka's listeners. For all other ports, that follows from the component's row.
 LISTENERS = {
