@@ -234,7 +234,7 @@ claims:
     limit: 60
     fresh: true
     affected_by:
-      [plugins/module_utils/_adoption/*, plugins/module_utils/*found*.py, plugins/module_utils/_config/links.py,
+      [plugins/module_utils/_adoption/*, plugins/module_utils/*/*found*.py, plugins/module_utils/_config/links.py,
        plugins/module_utils/_host/key_stores.py, plugins/modules/kafka_rights_info.py, tests/lab/old_clusters.py]
     shows: >-
       three secured clusters, with JKS, PKCS#12 and PEM stores, PLAIN, SCRAM and client certificates, are taken over as they are, while
