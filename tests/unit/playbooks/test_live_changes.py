@@ -38,6 +38,7 @@ def test_what_is_about_to_be_set_is_noted_before_it_is_set(validate: Any, tmp_pa
         facts = {
             "__kafka_model": {"clusters": {"orders": CLUSTER}, "nodes": {}, "monitoring": [], "monitoring_nodes": {}},
             "__kafka_cluster": CLUSTER,
+            "__kafka_node": {"roles": ["broker"]},
             "__kafka_cluster_nodes": [{"name": "broker-1", "node_id": 11, "broker": address}],
             "__kafka_observer": "broker-1",
             "__kafka_running": True,
