@@ -21,7 +21,8 @@ VALIDATOR_KEY = "sasl.oauthbearer.jwt.validator.class"
 ISSUER, AUDIENCE = "sasl.oauthbearer.expected.issuer", "sasl.oauthbearer.expected.audience"
 # Kafka's default handler accepts unsigned tokens.
 HANDLER = f"{PACKAGE}.OAuthBearerValidatorCallbackHandler"
-# The default validator of Kafka 4.1.0 and 4.1.1 checks no signature (CVE-2026-33557).
+# The default validator of Kafka 4.1.0 and 4.1.1 checks no signature (CVE-2026-33557). Kafka ignores this property if its key has the
+# prefix of a mechanism.
 VALIDATOR, VALIDATOR_SINCE = f"{PACKAGE}.BrokerJwtValidator", (4, 1)
 ALLOWED_URLS = "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls="
 
@@ -46,9 +47,14 @@ def build_properties(listener: str, settings: Settings, version: str) -> dict[st
         ISSUER: settings["issuer"],
         AUDIENCE: ",".join(settings["audience"]),
         "sasl.oauthbearer.sub.claim.name": settings["user_claim"],
-        **({VALIDATOR_KEY: VALIDATOR} if minor_of(version) >= VALIDATOR_SINCE else {}),
     }
-    return {format_prefix(listener, OAUTH) + key: value for key, value in own.items()}
+    return {format_prefix(listener, OAUTH) + key: value for key, value in own.items()} | _choose_validator(
+        listener, version
+    )
+
+
+def _choose_validator(listener: str, version: str) -> dict[str, str]:
+    return {format_prefix(listener) + VALIDATOR_KEY: VALIDATOR} if minor_of(version) >= VALIDATOR_SINCE else {}
 
 
 def name_keys_url(settings: Settings) -> str:
@@ -63,9 +69,8 @@ def name_oauth_listeners(properties: Mapping[str, str]) -> list[str]:
 
 def add_validators(properties: Mapping[str, str], version: str) -> dict[str, str]:
     """Return the validator for each listener of a found cluster that relies on Kafka's default."""
-    names = name_oauth_listeners(properties) if minor_of(version) >= VALIDATOR_SINCE else []
-    missing = (name for name in names if find_setting(properties, VALIDATOR_KEY, name, OAUTH) is None)
-    return {format_prefix(name, OAUTH) + VALIDATOR_KEY: VALIDATOR for name in missing}
+    missing = (name for name in name_oauth_listeners(properties) if not find_setting(properties, VALIDATOR_KEY, name))
+    return {key: value for name in missing for key, value in _choose_validator(name, version).items()}
 
 
 def list_key_urls(properties: Mapping[str, str]) -> list[str]:

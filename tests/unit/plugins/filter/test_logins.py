@@ -72,9 +72,9 @@ def test_signatures_are_checked_on_every_version(secured, version, has_validator
     assert properties[f"{TOKENS}server.callback.handler.class"].endswith(
         ".oauthbearer.OAuthBearerValidatorCallbackHandler"
     )
-    assert (
-        properties.get(f"{TOKENS}oauthbearer.jwt.validator.class", "").endswith(".BrokerJwtValidator") == has_validator
-    )
+    # Kafka ignores the validator if its key has the prefix of the mechanism.
+    validator = properties.get(f"{MAIN}sasl.oauthbearer.jwt.validator.class", "")
+    assert validator.endswith(".BrokerJwtValidator") == has_validator
     assert (
         properties[f"{TOKENS}oauthbearer.expected.issuer"],
         properties[f"{TOKENS}oauthbearer.expected.audience"],
