@@ -6,6 +6,9 @@ bus:
 ledger:
   hosts: { ledger-1: {}, ledger-2: {}, ledger-3: {} }
   vars: { old_version: 4.3.2 }
+spare:
+  hosts: { ledger-4: {}, ledger-5: {} }
+  vars: { old_version: 4.3.2 }
 audit:
   hosts: { audit-1: {} }
   vars: { old_version: 4.3.2 }

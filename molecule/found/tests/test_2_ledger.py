@@ -2,16 +2,21 @@
 
 from __future__ import annotations
 
+import json
 import time
+
+import testinfra
 
 from tests.lab.applications import run_applications
 from tests.lab.certificates import probe_metric
 from tests.lab.clients import write
+from tests.lab.live import wait_for
 from tests.lab.old_clusters import CLIENTS, HOME, OF_APP, Ledger
 
 CLUSTER = Ledger
 KAFKA = ("--tags", "host,exporters,kafka")
 STORE = "/etc/kafka/found/key.p12"
+HAS_NEW_LEADER = """grep -E '"leaderId":[45],' /srv/messages/__cluster_metadata-0/quorum-state"""
 
 
 def test_nodes_are_taken_over_while_messages_flow(takeover):
@@ -80,3 +85,31 @@ def test_a_lost_broker_is_replaced_once_its_secrets_are_back(takeover):
     takeover.run("replace", *replace)
     old.wait_until_whole()
     assert old.app.read_numbers("app-kcat") == kept
+
+
+def test_controllers_are_added_with_stores_of_their_own(takeover):
+    old, spare = takeover.old, {"ledger-4": "b", "ledger-5": "c"}
+    hosts = {
+        name: {
+            "kafka_node_id": int(name[-1]),
+            "kafka_rack": rack,
+            "kafka_host_properties": {"listeners": f"CONTROLLER://{name}:9093"},
+        }
+        for name, rack in spare.items()
+    }
+    (takeover.folder / "more.yml").write_text(json.dumps({"kafka_controllers": {"hosts": hosts}}), encoding="utf-8")
+    old.hosts.update({name: testinfra.get_host(f"ansible://{name}") for name in spare})
+    assert f"ledger-5: {STORE}: is missing" in takeover.refuse("site", *KAFKA, kafka_quorum_sizes=[3])
+    secrets = old.run("ledger-1", "cat /etc/kafka/found/secrets.properties")
+    for name in spare:
+        old.run(name, "mkdir -p /etc/kafka/found")
+        write(old, "/etc/kafka/found/secrets.properties", secrets, name)
+        for file, content in old.make_files(name).items():
+            write(old, f"/etc/kafka/found/{file}", content, name)
+    before = old.list_processes()
+    takeover.run("site", *KAFKA, kafka_quorum_sizes=[3])
+    assert old.list_processes() == before
+    old.run("ledger-1", "systemctl stop kafka")
+    wait_for("a new leader", 60, lambda: old.run("ledger-4", f"{HAS_NEW_LEADER} || true"))
+    old.use_tool("kafka-topics", "--create --topic without-the-first")
+    old.everywhere("systemctl stop kafka", spare)

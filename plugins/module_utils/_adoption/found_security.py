@@ -75,5 +75,5 @@ def ask_about_security(nodes: Sequence[FoundNode]) -> Iterator[str]:
         yield f"{', '.join(sorted(clear))}: passwords cross the network unencrypted. The takeover does not change that."
     link = read_links(nodes[0].properties, nodes[0].is_broker).get(AS_CONTROLLER)
     if link and link.mechanism in SCRAM and sum(node.is_controller for node in nodes) > 1:
-        why = "controllers that log in to each other with SCRAM may elect no leader after they have all stopped"
-        yield f"{link.listener}: {why}. Never stop a majority of them."
+        why = "controllers that log in to each other with SCRAM elect no leader after they have all stopped"
+        yield f"{link.listener}: {why}, as in a power failure. Before the takeover, let them use PLAIN or certificates (docs/adopt.md)."

@@ -8,6 +8,7 @@ from ansible_collections.kraftops.kafka.plugins.filter.adoption_plan import chec
 from ansible_collections.kraftops.kafka.plugins.filter.oauth_needs import oauth_needs
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.found import MARK
+from ansible_collections.kraftops.kafka.plugins.module_utils._config.oauth import add_validators
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.found import check_found
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.tools import tool_files
@@ -99,6 +100,26 @@ def test_nothing_is_added_that_clients_would_notice():
         "config.providers.found.param.allowed.paths",
         "metadata.log.dir",
     }
+
+
+@pytest.mark.parametrize("prefix", [None, OAUTH, "listener.name.private.", ""])
+def test_tokens_get_a_validator_that_kafka_reads(prefix):
+    key, validator = "sasl.oauthbearer.jwt.validator.class", f"{KAFKA}.oauthbearer.BrokerJwtValidator"
+    properties = {**SECURED, **WITH_TOKENS, **({} if prefix is None else {prefix + key: validator})}
+    missing = {f"listener.name.private.{key}": validator} if prefix in (None, OAUTH) else {}
+    assert add_validators(properties, "4.1.1") == missing
+
+
+def test_scram_between_controllers_is_accepted_with_a_warning():
+    scram = {
+        "listener.security.protocol.map": "INTERNAL:SASL_PLAINTEXT,PRIVATE:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
+        "sasl.mechanism.controller.protocol": "SCRAM-SHA-512",
+        "listener.name.controller.sasl.enabled.mechanisms": "SCRAM-SHA-512",
+        "listener.name.controller.scram-sha-512.sasl.jaas.config": PLAIN.replace("plain.Plain", "scram.Scram"),
+    }
+    plan = adopt(make_secured(scram))
+    assert not plan.problems
+    assert "elect no leader after they have all stopped" in " ".join(" ".join(plan.lines).split())
 
 
 def test_the_references_of_the_nodes_own_providers_are_resolved(tmp_path):
