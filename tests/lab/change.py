@@ -200,17 +200,21 @@ class Background:
         return "".join(self.said)
 
     def until(self, task: str) -> str:
-        """Read until a task of a node's turn begins; return the node, which every turn names in its first task."""
+        """Read until a task of a node's turn begins; return the node, which every turn names in its first task.
+
+        The turn of a deferred controller does not count: Ansible names its tasks, but skips them.
+        """
         assert self.process.stdout is not None
-        node, looks = "", False
+        node, heading, is_deferred = "", "", False
         for line in self.process.stdout:
             self.said.append(line)
             if line.startswith("TASK "):
-                looks = f"{FIRST_TASK}]" in line
-                if f"{task}]" in line:
+                heading, is_deferred = line, is_deferred and f"{FIRST_TASK}]" not in line
+                if f"{task}]" in line and not is_deferred:
                     return node
-            elif looks and (found := re.match(r"ok: \[([\w-]+)\]", line)):
-                node = found[1]
+            elif found := re.match(r"ok: \[([\w-]+)\]", line):
+                node = found[1] if f"{FIRST_TASK}]" in heading else node
+                is_deferred = is_deferred or "Gate | Defer a controller" in heading
         raise AssertionError(f"it ended before {task}:\n{self.output}")
 
     def end(self) -> int:

@@ -61,7 +61,8 @@ def test_nodes_are_taken_over_and_upgraded_while_messages_flow(takeover):
         killed = Background(tags=KAFKA[1], env=takeover.inventory)
         killed.until("Restart | Wait until the node is ready")
         killed.kill()
-        assert sorted(process.split()[1] for process in old.list_processes().values()) == ["bus", "bus", "kafka"]
+        users = sorted(process.split()[1] for process in old.list_processes().values())
+        assert users == ["bus", "bus", "kafka"], killed.output[-12000:]
         takeover.run("site", *KAFKA)
         assert {process.split()[1] for process in old.list_processes().values()} == {"kafka"}
 
