@@ -128,7 +128,7 @@ def test_users_change_and_no_password_is_shown(live: Live, users: Path, password
     limited, free = time_burst(log_in(live, "bulk", OTHER_PASSWORD)), time_burst(log_in(live, "shop", NEXT_PASSWORD))
     figure(f"1 MB with a quota of 50 kB/s: {limited:.1f} s; without: {free:.1f} s")
     assert limited > 5  # Kafka lets the bytes of ten seconds pass at once; a busy machine only adds to the rest
-    assert "bulk" not in run({"shop": shop, "bulk": bulk}).partition("PLAY [Manage")[2].partition("invocation")[0]
+    assert "users, ACLs and quotas are as declared; nothing was changed" in run({"shop": shop, "bulk": bulk})
     assert "lock out user bulk" in run({"bulk": {"state": "absent"}})
     assert log_in(live, "bulk", OTHER_PASSWORD).produce("orders")
     assert "change the password of shop" in words(playbook("playbooks/users.yml").output)
