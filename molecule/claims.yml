@@ -230,7 +230,7 @@ claims:
       is lost; one combined node of Kafka 4.x with a dynamic quorum, and a dedicated controller and broker of 3.9.2, are taken over too
   found:
     cluster: K27
-    minutes: 20
+    minutes: 29
     limit: 60
     fresh: true
     affected_by:
@@ -239,7 +239,8 @@ claims:
     shows: >-
       three secured clusters, with JKS, PKCS#12 and PEM stores, PLAIN, SCRAM and client certificates, are taken over as they are, while
       librdkafka, Java and Python send and lose nothing; a node returns to its old unit, and a killed run is finished; what was forbidden stays
-      forbidden, and what was open stays open; the daily playbooks, an upgrade and the lag exporter work; no secret leaves its host
+      forbidden, and what was open stays open; the daily playbooks, an upgrade and the lag exporter work; controllers are added;
+      no secret leaves its host
   logins:
     cluster: K26
     minutes: 11

@@ -107,6 +107,16 @@ def test_lag_is_measured_with_a_certificate(live: Live) -> None:
     wait_for("the lag of the group", 60, lambda: int(live.run(live.monitors[0], command)) > 0)
 
 
+@pytest.fixture
+def declared_password(shop: Client) -> Iterator[None]:
+    """Restore the password of `shop` after a test that has failed half-way, because other tests log in with it."""
+    yield
+    if shop.produce("orders"):
+        done = playbook("playbooks/users.yml")
+        assert done.code == 0, done.output
+
+
+@pytest.mark.usefixtures("declared_password")
 def test_users_change_and_no_password_is_shown(live: Live, users: Path, password: str) -> None:
     """Another password, a new user with a quota that binds, then neither of them; the output has every detail that Ansible gives."""
     shop = {"password": NEXT_PASSWORD, "produce": ["orders"]}

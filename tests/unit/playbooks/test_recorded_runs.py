@@ -202,6 +202,11 @@ CASES = {
             Record("kafka_replica_info", ["broker-[13]"], {"ends": {"orders-0": {"epoch": 1, "offset": 5}}}),
         ],
     ),
+    "no authority to replace": Case(
+        "playbooks/replace_authority.yml",
+        2,
+        [f"No cluster of this run has a certificate authority of this collection. {UNTOUCHED}"],
+    ),
     "the plan of a change that needs restarts": Case(
         "playbooks/plan.yml",
         0,
