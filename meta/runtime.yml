@@ -21,6 +21,7 @@ action_groups:
     - kafka_feature_info
     - kafka_quorum_voter
     - kafka_registration
+    - kafka_restart_batches
     - kafka_restart_gate
     - kafka_rights_info
     - kafka_state_info

@@ -108,6 +108,7 @@ internal:
     - kafka_found_secrets
     - kafka_hold
     - kafka_installation_info
+    - kafka_link_info
     - kafka_log_fetch
     - kafka_log_levels
     - kafka_log_merge
@@ -122,6 +123,7 @@ internal:
     - kafka_replica_info
     - kafka_replication_info
     - kafka_restart
+    - kafka_restart_batches
     - kafka_restart_request
     - kafka_retention_info
     - kafka_rights_info
@@ -144,6 +146,8 @@ internal:
     - adoption_plan
     - advertised_address
     - alertmanager_config
+    - batch_question
+    - batch_verdict
     - canary_hosts
     - canary_settings
     - changing_hosts
@@ -202,10 +206,13 @@ internal:
     - skipped_nodes
     - stale_logins
     - start_plan
+    - status_hosts
     - tagged_components
     - tools
+    - unfinished_hosts
     - unsigned_requests
     - web_options
+    - with_batches
     - with_exporter_ports
     - with_log_dirs
     - with_secrets

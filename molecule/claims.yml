@@ -41,6 +41,8 @@ clusters:
   K25: {hosts: "`molecule/applications/inventory`, Debian 13, with TLS, logins and ACLs"}
   K26: {hosts: "`molecule/logins/inventory`, Debian 13, with TLS, logins and ACLs"}
   K27: {hosts: "`molecule/found/old`, Debian 13, secured without this collection"}
+  K28: {hosts: "`molecule/racks/inventory`, Debian 13"}
+  K29: {hosts: "`molecule/tiered/inventory`, Debian 13, with TLS, logins and ACLs"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
 claims:
@@ -389,3 +391,27 @@ claims:
       the preflight names wrong packages, `noexec` and closed ports at once; check mode, a first run and a second one work with dnf and behind
       firewalls; a stranger reaches only the clients' port; a roll moves that port; a node joins, is not cut off when it is forgotten, and takes its
       rules along when it leaves; after an uninstall the firewalls are as they were
+  racks:
+    cluster: K28
+    minutes: 25
+    long_minutes: 6
+    limit: 60
+    affected_by:
+      [playbooks/stages/change.yml, playbooks/stages/tasks/*, roles/kafka_roll/*, plugins/module_utils/_rolling/*, plugins/filter/*batch*.py,
+       plugins/modules/kafka_restart_batches.py]
+    shows: >-
+      nine brokers in three racks restart in four turns while messages flow, and none is lost; a topic inside a rack splits the batch, even if
+      it is created after the plan; a broker that cannot start is rolled back alone, on the oldest and the newest ansible-core; an unreachable
+      one stops the run; a run that is killed inside a batch is finished by the next; *long:* without batches, they take nine turns
+  tiered:
+    cluster: K29
+    minutes: 15
+    limit: 45
+    fresh: true
+    affected_by:
+      [plugins/module_utils/*/tiered_storage.py, plugins/module_utils/_inventory/plugin_variables.py, plugins/module_utils/_artifact/*,
+       plugins/module_utils/_host/java_options.py, templates/rules/tiered_storage.yml, roles/kafka/*]
+    shows: >-
+      a running cluster of Kafka 3.9.2 gets plug-ins and tiered storage; messages that have left the brokers' disks are read back, also after an
+      upgrade to 4.x; a wrong digest and JVM options that Java refuses stop no node; a plug-in that Kafka cannot load is rolled back; when copying
+      fails, the alert fires and the panels show it

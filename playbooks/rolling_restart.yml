@@ -1,5 +1,5 @@
 ---
-# Restart every node, one at a time and with the same gates as for any change, for example after an update of Java. Use --limit to restart
+# Restart every node, with the same gates as for any change, for example after an update of Java. Use --limit to restart
 # only some nodes. Run it again to resume.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml

@@ -5,6 +5,8 @@
 
 - name: Read the hosts
   ansible.builtin.import_playbook: stages/read_hosts.yml
+  vars:
+    __kafka_with_status: true
 
 - name: Select the nodes that answered
   hosts: kafka
@@ -27,7 +29,8 @@
       kraftops.kafka.component_info:
         digest_key: "{{ lookup('kraftops.kafka.digest_key') }}"
         roles: [kafka]
-        stage: [files]
+        # Properties are compared one by one, and Kafka reloads its other files while it runs.
+        files: [/etc/kafka/jvm.options, /etc/systemd/system/kafka.service]
       register: __kafka_compared
 
     - name: Read what the nodes have
@@ -43,11 +46,21 @@
                digest_key=lookup('kraftops.kafka.digest_key'))).waiting }}
       run_once: true
 
+- name: Read the clusters
+  hosts: "{{ (groups['kafka'] | default([]) | kraftops.kafka.status_hosts(hostvars | default({}))).readers }}"
+  gather_facts: false
+  become: true
+  tasks:
+    - name: Read
+      ansible.builtin.import_role:
+        name: kraftops.kafka.kafka_status
+        tasks_from: read_cluster.yml
+
 - name: Show the clusters
   hosts: kafka
   gather_facts: false
-  become: true
   tasks:
     - name: Status
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_status
+        tasks_from: show.yml

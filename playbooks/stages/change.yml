@@ -22,7 +22,14 @@
       ansible.builtin.add_host:
         name: "{{ item }}"
         groups: [kafka_roll_last]
-      loop: "{{ __kafka_turns.last }}"
+      loop: "{{ __kafka_turns.last | reject('in', __kafka_turns.together) | list }}"
+      changed_when: false
+
+    - name: Change | Group the brokers that restart in batches
+      ansible.builtin.add_host:
+        name: "{{ item }}"
+        groups: [kafka_roll_together]
+      loop: "{{ __kafka_turns.together }}"
       changed_when: false
 
 - name: Note a requested restart
@@ -52,6 +59,32 @@
 
 - name: Restart the remaining brokers
   hosts: "{{ groups['kafka_roll_last'] | default([]) }}"
+  become: true
+  gather_facts: false
+  serial: 1
+  any_errors_fatal: true
+  tags: [kafka]
+  tasks:
+    - name: Take the node's turn
+      ansible.builtin.include_tasks: tasks/take_turn.yml
+
+- name: Restart brokers in batches
+  hosts: "{{ groups['kafka_roll_together'] | default([]) }}"
+  become: true
+  gather_facts: false
+  # Ansible repeats the last size, and would take 0 for all remaining hosts.
+  serial: >-
+    {{ (hostvars[groups['kafka_roll_together'][0]].__kafka_turns.batches | map(attribute='hosts') | map('length') | list
+        if 'kafka_roll_together' in groups else []) + [1] }}
+  tags: [kafka]
+  vars:
+    __kafka_batch: "{{ __kafka_turns.batches | map(attribute='hosts') | select('contains', inventory_hostname) | first }}"
+  tasks:
+    - name: Take the batch's turn
+      ansible.builtin.include_tasks: tasks/take_batch.yml
+
+- name: Restart the brokers that had to leave their batch
+  hosts: "{{ groups['kafka_roll_apart'] | default([]) }}"
   become: true
   gather_facts: false
   serial: 1

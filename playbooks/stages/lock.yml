@@ -11,4 +11,5 @@
     - name: Take the locks
       ansible.builtin.include_role:
         name: kraftops.kafka.kafka_lock
+        tasks_from: hold.yml
       run_once: true

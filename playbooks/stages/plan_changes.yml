@@ -23,4 +23,4 @@
     - name: Plan
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_plan
-        tasks_from: main.yml
+        tasks_from: plan.yml

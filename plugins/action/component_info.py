@@ -15,12 +15,15 @@ from ..module_utils._artifact.catalogue import ArtifactError
 from ..module_utils._steps.artifact_install import ARGUMENTS
 from ..module_utils._steps.compare import add_details
 from ..plugin_utils._artifact_plan import plan_artifact
+from ..plugin_utils._preload import preload_steps
 from ..plugin_utils._role_steps import RoleSteps, Step
 from ..plugin_utils._supplied import Read, read_public
 from ..plugin_utils._vault import make_reader
 from ..plugin_utils._yaml import load_yaml
 
 DEFAULTS = {name: option["default"] for name, option in ARGUMENTS.items() if "default" in option}
+
+preload_steps()
 
 
 class ActionModule(ActionBase):
@@ -31,9 +34,9 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         # Plain copies, because templated values may be lazy or tagged.
         arguments: dict[str, Any] = json.loads(json.dumps(self._task.args, default=str))
-        names, stages = (check_type_list(arguments.pop(option, [])) for option in ("roles", "stage"))
+        names, stages, files = (check_type_list(arguments.pop(option, [])) for option in ("roles", "stage", "files"))
         roles = {role: RoleSteps(role, self._loader, self._templar, task_vars or {}) for role in names}
-        unread = {role: steps.read(stages) for role, steps in roles.items()}
+        unread = {role: steps.read(stages, files=files) for role, steps in roles.items()}
         batches = {role: take_batch(steps) for role, steps in unread.items()}
         total = result = self._compare(arguments, batches, task_vars)
         while "components" in result:

@@ -16,12 +16,15 @@ from ..module_utils._files.lasting_folder import find_obstacle
 from ..plugin_utils._authority import read_authority
 from ..plugin_utils._chain import describe_installed
 from ..plugin_utils._listener_certificates import inspect_listener
+from ..plugin_utils._preload import preload_plugins
 from ..plugin_utils._role_steps import list_packages
 from ..plugin_utils._supplied import inspect_certificate
 from ..plugin_utils._vault import make_reader
 
 # The parts of Ansible's error that the preflight uses to find the cause.
 SAID = ("msg", "module_stderr", "module_stdout", "rc")
+
+preload_plugins()
 
 
 class ActionModule(ActionBase):

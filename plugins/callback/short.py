@@ -63,7 +63,7 @@ LOCAL = frozenset(
     ]
 )
 # The groups of playbooks/stages/change.yml, whose plays are one rolling restart.
-ROLL = ("kafka_roll_first", "kafka_roll_last")
+ROLL = ("kafka_roll_first", "kafka_roll_last", "kafka_roll_together")
 # The keys of a failed result that repeat the message, or say nothing about the failure.
 REPEATED = frozenset(
     [
@@ -105,12 +105,14 @@ def unless_verbose(method: Callable[..., None]) -> Callable[..., None]:
 
 
 def find_turns(play: Any) -> list[str]:
-    """Return the nodes that go one at a time in a play, with those of the other plays of the same rolling restart."""
-    if [str(size) for size in play.serial] != ["1"]:
+    """Return the nodes that take turns in a play, with those of the other plays of the same rolling restart."""
+    if not play.serial:
         return []
     groups = play.get_variable_manager().get_vars(play=play)["groups"]
     hosts, roll = [str(host) for host in play.hosts], [str(host) for name in ROLL for host in groups.get(name, [])]
-    return roll if set(hosts) <= set(roll) else hosts
+    if set(hosts) <= set(roll):
+        return roll
+    return hosts if [str(size) for size in play.serial] == ["1"] else []
 
 
 class CallbackModule(DefaultCallback):

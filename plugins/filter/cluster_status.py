@@ -65,7 +65,7 @@ def cluster_status(model: Any, hostvars: Any, hosts: Any, disk_bound: Any = _sta
     """Return the screen; see DOCUMENTATION."""
     parsed = from_plain(model)
     facts = {
-        host: {"node": results.status_node, "health": results.status_cluster, "waiting": results.status_waiting}
+        host: {"node": results.status, "health": results.status_cluster, "waiting": results.status_waiting}
         for host, results in read_results(hostvars, hosts).items()
     }
     clusters = [seen(parsed, name, facts, float(disk_bound)) for name in sorted(parsed.clusters)]

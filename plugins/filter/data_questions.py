@@ -29,7 +29,7 @@ EXAMPLES = r"""
     limits: "{{ questions.limits }}"
   when: questions.removed or questions.limits
   vars:
-    questions: "{{ __kafka_properties | kraftops.kafka.data_questions(__kafka_loaded.state, __kafka_live.configs) }}"
+    questions: "{{ __kafka_properties | kraftops.kafka.data_questions(__kafka_loaded.state, __kafka_loaded.live.configs) }}"
 """
 
 RETURN = r"""

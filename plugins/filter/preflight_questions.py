@@ -32,9 +32,9 @@ EXAMPLES = r"""
 RETURN = r"""
 _value:
   description: >-
-    C(directories) (the metadata log's first), C(log_dir) (of a node), C(ports), C(names) that the host must resolve, C(users) that
-    the roles create there, C(tls_dir) of the cluster, C(certificates) from another authority, C(plaintext_port) of a broker, and for a
-    monitoring host C(units) that may listen. C(system) is what the inventory adds to the table of systems, and
+    C(directories) (the metadata log's first), C(log_dir) and C(java_options) (of a node), C(ports), C(names) that the host must resolve,
+    C(users) that the roles create there, C(tls_dir) of the cluster, C(certificates) from another authority, C(plaintext_port) of a broker,
+    and for a monitoring host C(units) that may listen. C(system) is what the inventory adds to the table of systems, and
     C(sources) connect to the host.
   type: dict
 """
@@ -90,6 +90,10 @@ def preflight_questions(model: Any, host: str, part: str = "kafka") -> dict[str,
         **questions,
         "directories": directories_of(node),
         "log_dir": node["app_log_dir"],
+        "java_options": [
+            f"-Xmx{node['heap']}",
+            *(item for options in node["java_options"].values() for item in options),
+        ],
         "listener_certificates": list_own_certificates(typed.clusters[node["cluster"]], typed.nodes[str(host)]),
         "plaintext_port": node["ports"].get(CLIENT, 0),
         "names": sorted({other.address for other in typed.nodes_of(node["cluster"])}),

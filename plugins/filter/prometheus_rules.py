@@ -38,6 +38,10 @@ options:
       C(scrape_interval) and C(scrape_timeout).
     type: dict
     required: true
+  render:
+    description: Whether to return the files. Without them, checking the settings takes much less time.
+    type: bool
+    default: true
 """
 
 EXAMPLES = r"""
@@ -55,7 +59,7 @@ _value:
 
 
 def prometheus_rules(
-    sources: Mapping[str, Any], model: Mapping[str, Any], settings: Mapping[str, Any]
+    sources: Mapping[str, Any], model: Mapping[str, Any], settings: Mapping[str, Any], render: bool = True
 ) -> dict[str, Any]:
     """Return the rule files and the scrape interval and timeout."""
     findings = Findings()
@@ -64,7 +68,10 @@ def prometheus_rules(
     parsed = _rule_files.parse({str(name): str.__str__(text) for name, text in sources.items()})
     chosen = _rule_settings.check_settings(given, _rule_files.thresholds(parsed), findings)
     pace = _rule_settings.scale_pace(given, chosen.scale, findings)
-    files = _rule_files.rule_files(parsed, from_plain(model), replace(chosen, runbooks=read_runbooks()), findings)
+    groups = _rule_files.build_groups(
+        parsed, from_plain(model), replace(chosen, runbooks=read_runbooks() if render else {}), findings
+    )
+    files = _rule_files.format_files(groups) if render else {}
     messages = findings.plain()
     return {"files": files, **pace, **messages, "lines": [format_finding(problem) for problem in messages["problems"]]}
 

@@ -66,6 +66,7 @@ from ..module_utils._run.report import (
 
 FORMAT = 1
 PUT_OFF = "kafka_roll_deferred"  # a group of the play that comes after the other controllers
+APART = "kafka_roll_apart"  # a group of the play that comes after the batches
 QUIET = (reports.UNCHANGED, reports.OUTSIDE)
 
 
@@ -115,7 +116,8 @@ class Run:
         """Return a cluster's nodes in the order of their turns."""
         first = self.turns.get("first", [])
         put_off = [host for host in first if host in self.put_off]
-        order = [host for host in first if host not in put_off] + put_off + self.turns.get("last", [])
+        order = [host for host in first if host not in put_off] + put_off
+        order += sorted(self.turns.get("last", []), key=lambda host: APART in self.results[host].groups)
         return [host for host in order if host in nodes]
 
 

@@ -20,6 +20,7 @@ options:
     elements: str
     default: []
   stage: {description: Only the steps of these stages of O(roles)., type: list, elements: str, default: []}
+  files: {description: Only these files of O(roles)., type: list, elements: str, default: []}
   components:
     description:
       - Further components, with the steps that set each up, in order; each is a dictionary of one module and its arguments.
@@ -67,6 +68,7 @@ def main() -> None:
             # For the action plugin.
             "roles": {"type": "list", "elements": "str", "default": []},
             "stage": {"type": "list", "elements": "str", "default": []},
+            "files": {"type": "list", "elements": "str", "default": []},
             "digest_key": {"type": "str", "no_log": True},
         },
         supports_check_mode=True,

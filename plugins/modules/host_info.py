@@ -66,6 +66,15 @@ options:
     description: The Java installation for Kafka; empty for the one that the role installs.
     type: str
     default: ""
+  java_options:
+    description: JVM options to try on that Java, if it is installed. They must have no effect outside the JVM.
+    type: list
+    elements: str
+    default: []
+  status:
+    description: Whether to read the node's status too, which saves the playbook C(status) another task. Needs O(log_dir).
+    type: bool
+    default: false
   system:
     description: What the inventory adds to the table of systems, in C(like), C(packages) and C(programs).
     type: dict
@@ -97,6 +106,10 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+node:
+  description: What M(kraftops.kafka.kafka_node_info) returns.
+  returned: with O(status)
+  type: dict
 report:
   description: Everything that was read.
   returned: always
@@ -132,6 +145,10 @@ report:
     clock: {description: C(time) in seconds since 1970 and C(synchronized)., type: dict}
     java_home: {description: The value of O(java_home)., type: str}
     java: {description: Java installations with C(home) and C(version)., type: list}
+    java_refuses:
+      description: The options of O(java_options) with which Java does not start, each with its reason.
+      returned: if there are any
+      type: dict
     names: {description: The addresses that each name resolves to on this host., type: dict}
     listeners: {description: The processes that listen on the requested ports., type: list}
     unprivileged_port: {description: The lowest port that unprivileged users may listen on., type: int}
@@ -200,9 +217,11 @@ from ..module_utils._host.found_settings import list_kept_files
 from ..module_utils._host.hardening import read_hardening
 from ..module_utils._host.hold import read_hold
 from ..module_utils._host.installation import find_others
+from ..module_utils._host.java_options import find_refused
 from ..module_utils._host.operating_systems import System, choose_system
 from ..module_utils._host.packages import ask_manager, find_missing
 from ..module_utils._host.systemd import show_unit
+from ..module_utils._run.node_status import read_status
 
 UNIT = "kafka.service"
 EXPORTER_UNIT = "/etc/systemd/system/node_exporter.service"
@@ -234,6 +253,14 @@ def read_packages(system: System, names: list[str]) -> dict[str, Any]:
     return {"manager": system.manager, "wanted": wanted, **ask_manager(system.manager, list(wanted))} if wanted else {}
 
 
+def try_options(java_home: str, options: list[str]) -> dict[str, str]:
+    """Return the options that Java refuses; none if it is not installed yet, or does not answer in time."""
+    try:
+        return find_refused(f"{java_home}/bin/java", options) if java_home and options else {}
+    except OSError:
+        return {}
+
+
 def report(module: AnsibleModule) -> dict[str, Any]:
     """Read everything."""
     table, state, log_dir = _storage.read_mounts(), unit(module), module.params["log_dir"]
@@ -251,6 +278,7 @@ def report(module: AnsibleModule) -> dict[str, Any]:
         "metadata_logs": _storage.find_metadata_logs(module.params["directories"]),
         "packages": read_packages(system, module.params["packages"]) if system else {},
         "firewall": report_firewalls(module.params["sources"]),
+        "java_refuses": try_options(java_home, module.params["java_options"]),
         "hardening": hardening if any(hardening.values()) else {},
     }
     return {
@@ -301,6 +329,8 @@ def main() -> None:
             "certificates": {"type": "list", "elements": "dict", "default": []},
             "listener_certificates": {"type": "list", "elements": "dict", "default": []},
             "java_home": {"type": "str", "default": ""},
+            "java_options": {"type": "list", "elements": "str", "default": []},
+            "status": {"type": "bool", "default": False},
             "system": {"type": "dict", "default": {}},
             "roles": {"type": "list", "elements": "str", "default": []},
             "sources": {"type": "list", "elements": "str", "default": []},
@@ -308,8 +338,10 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
+    params = module.params
     try:
-        module.exit_json(changed=False, report=report(module))
+        node = {"node": {"status": read_status(params["directories"], params["log_dir"])}} if params["status"] else {}
+        module.exit_json(changed=False, report=report(module), **node)
     except (OSError, ValueError) as problem:
         module.fail_json(msg=str(problem))
 

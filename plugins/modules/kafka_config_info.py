@@ -50,50 +50,22 @@ why: {description: Deprecated name of RV(reason)., returned: with RV(reason), ty
 
 from typing import Any
 
-from ..module_utils._admin.configs import live_configs
 from ..module_utils._admin.module import ADDRESS, KafkaModule
-from ..module_utils._admin.node import AdminError
+from ..module_utils._admin.requested_configs import read_configs
 from ..module_utils._deprecated.results import with_old_names
 
-# DescribeConfigsResponse.ConfigSource: set on this broker, set for the cluster.
-DYNAMIC = (2, 3)
 
-
-def interesting(name: str, entry: dict[str, Any], keys: list[str]) -> bool:
-    """Return whether a property is requested, set dynamically, or a synonym of a requested one."""
-    if entry["source"] in DYNAMIC or name in keys:
-        return True
-    return any(synonym["name"] in keys for synonym in entry["synonyms"])
-
-
-def without_value(entry: dict[str, Any]) -> dict[str, Any]:
-    """Return a property in the form that Kafka uses for passwords."""
-    synonyms = [{**synonym, "value": None} for synonym in entry["synonyms"]]
-    return {**entry, "value": None, "sensitive": True, "synonyms": synonyms}
-
-
-def read_configs(module: KafkaModule) -> dict[str, Any]:
-    """Ask the node, and return the requested properties."""
-    keys, secrets = module.params["keys"], module.params["secrets"]
-    try:
-        answer = live_configs(module.read_address(), module.params["node_id"])
-    except AdminError as problem:
-        return {"changed": False, "configs": None, "reason": str(problem)}
-    # Synonyms with different time units (hours, minutes) do not list each other, so match them by their common prefix.
-    stems = {key.rsplit(".", 1)[0] for key in keys if key.rsplit(".", 1)[-1] in ("ms", "minutes", "hours")}
-    configs = {
-        name: without_value(dict(entry)) if name in secrets else dict(entry)
-        for name, entry in answer.items()
-        if interesting(name, dict(entry), keys) or name.rsplit(".", 1)[0] in stems
-    }
-    return {"changed": False, "configs": configs, "reason": ""}
+def ask_node(module: KafkaModule) -> dict[str, Any]:
+    """Return the module's result."""
+    found = read_configs(module.read_address(), *(module.params[name] for name in ("node_id", "keys", "secrets")))
+    return with_old_names({"changed": False, **found})
 
 
 def main() -> None:
     """Run the module."""
     texts = {"type": "list", "elements": "str", "default": [], "no_log": False}
     options = {**ADDRESS, "node_id": {"type": "int", "required": True}, "keys": texts, "secrets": texts}
-    KafkaModule(options).run_action(lambda module: with_old_names(read_configs(module)))
+    KafkaModule(options).run_action(ask_node)
 
 
 if __name__ == "__main__":

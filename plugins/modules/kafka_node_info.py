@@ -52,47 +52,10 @@ status:
     lock: {description: "The run that holds the lock of the cluster, and the C(age_seconds) of the lock, or null.", type: dict}
 """
 
-import os
-from typing import Any
-
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host import process as _process
-from ..module_utils._host import process_state as _loaded_state
-from ..module_utils._host import recovery as _recovery
-from ..module_utils._host.hold import read_hold
-from ..module_utils._host.info import is_masked
-from ..module_utils._host.systemd import show_unit
-from ..module_utils._run import lock as _cluster_lock
-from ..module_utils._steps.step import finish_step
-
-UNIT = "kafka.service"
-PROPERTIES = "LoadState,ActiveState,SubState,MainPID,NRestarts"
-
-
-def running_version(pid: int) -> str:
-    """Return the version of a process from its open files or, if they are not readable, as recorded at its start."""
-    noted = _loaded_state.read_loaded(_loaded_state.FOLDER, reveal=False)["kafka"]["version"]
-    return _process.kafka_version(pid) or str(noted)
-
-
-def status(module: AnsibleModule) -> dict[str, Any]:
-    """Read everything."""
-    unit = show_unit(UNIT, PROPERTIES)
-    pid, held = int(unit.get("MainPID") or 0), read_hold()
-    return {
-        **({"held": held} if held else {}),
-        "state": f"{unit.get('ActiveState', 'unknown')} {unit.get('SubState', '')}".strip(),
-        "masked": is_masked(UNIT, unit.get("LoadState", "")),
-        "restarts": int(unit.get("NRestarts") or 0),
-        "pid": pid,
-        "version": running_version(pid) if pid else "",
-        "uptime_seconds": _process.uptime_seconds(pid) if pid else None,
-        "disks": [{"path": path, **_process.measure_disk(path)} for path in module.params["directories"]],
-        "log_bytes": _process.folder_bytes(module.params["log_dir"]),
-        "recovery": _recovery.read_recovery(os.path.join(module.params["log_dir"], "server.log")) if pid else None,
-        "lock": _cluster_lock.read_lock(),
-    }
+from ..module_utils._run.node_status import read_status
+from ..module_utils._steps.step import report_errors
 
 
 def main() -> None:
@@ -104,7 +67,9 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    finish_step(module, lambda step: {"changed": False, "status": status(step)})
+    with report_errors(module):
+        status = read_status(module.params["directories"], module.params["log_dir"])
+    module.exit_json(changed=False, status=status)
 
 
 if __name__ == "__main__":

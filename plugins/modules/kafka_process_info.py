@@ -27,6 +27,12 @@ options:
     elements: str
     default: []
   named: {description: "Whether the run names this host, as for M(kraftops.kafka.kafka_restart_request).", type: bool, default: false}
+  address:
+    description: A listener of this node. With it, a running node is also asked for its live configs, which saves a run another task.
+    type: str
+    default: ""
+  node_id: {description: The id of this node; needed with O(address)., type: int}
+  keys: {description: The properties to ask for besides those in the node's files., type: list, elements: str, default: []}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -37,6 +43,10 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+live:
+  description: C(configs) and C(reason), as M(kraftops.kafka.kafka_config_info) returns them.
+  returned: with O(address), if Kafka runs
+  type: dict
 state:
   description: The state of the process and its unit.
   returned: always
@@ -89,29 +99,42 @@ state:
           type: list
 """
 
-from ansible.module_utils.basic import AnsibleModule
+from typing import Any
 
+from ..module_utils._admin.module import KafkaModule
+from ..module_utils._admin.requested_configs import read_configs
 from ..module_utils._base.secrets import use_key
 from ..module_utils._host import process_state
 from ..module_utils._host.process_report import report_process
 from ..module_utils._steps.step import report_errors
 
 
+def read_process(module: KafkaModule) -> dict[str, Any]:
+    """Return the module's result."""
+    params = module.params
+    use_key(params["digest_key"])
+    with report_errors(module):
+        state = report_process(module, process_state.FOLDER, process_state.CONFIG_FOLDER, params["secrets"])
+    result = {"changed": False, "state": state}
+    if params["address"] and state["running"]:
+        keys = {*params["keys"], *state["disk"]["properties"], *(state["properties"] or ())}
+        result["live"] = read_configs(module.read_address(), params["node_id"], keys, params["secrets"])
+    return result
+
+
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
-        argument_spec={
-            "unit": {"type": "str", "default": "kafka.service"},
-            "secrets": {"type": "list", "elements": "str", "default": [], "no_log": False},
-            "named": {"type": "bool", "default": False},
-            "digest_key": {"type": "str", "no_log": True},
-        },
-        supports_check_mode=True,
-    )
-    use_key(module.params["digest_key"])
-    with report_errors(module):
-        state = report_process(module, process_state.FOLDER, process_state.CONFIG_FOLDER, module.params["secrets"])
-    module.exit_json(changed=False, state=state)
+    texts = {"type": "list", "elements": "str", "default": [], "no_log": False}
+    options: dict[str, dict[str, Any]] = {
+        "unit": {"type": "str", "default": "kafka.service"},
+        "secrets": texts,
+        "named": {"type": "bool", "default": False},
+        "digest_key": {"type": "str", "no_log": True},
+        "address": {"type": "str", "default": ""},
+        "node_id": {"type": "int"},
+        "keys": texts,
+    }
+    KafkaModule(options).run_action(read_process)
 
 
 if __name__ == "__main__":

@@ -48,17 +48,17 @@ class Output:
         self._stage, self._stage_started, self._last_line = "", 0.0, 0.0
         self._turns: Sequence[str] = ()
         self._taken: dict[tuple[str, ...], list[str]] = {}
-        self._turn = ""
+        self._members: list[str] = []
         self._task = Task()
         self._changes: dict[str, list[str]] = {}
         self._changed: set[str] = set()
         self._unreachable: dict[tuple[str, str], None] = {}
 
     def start_stage(self, now: float, name: str, turns: Sequence[str], check: bool) -> None:
-        """Begin a play. `turns` are all nodes that go one at a time, or empty."""
+        """Begin a play. `turns` are all nodes that take turns, or empty."""
         self.end_task(now)
         self.show_changes(now)
-        self._stage, self._stage_started, self._turns, self._turn, self._check = name, now, turns, "", check
+        self._stage, self._stage_started, self._turns, self._members, self._check = name, now, turns, [], check
 
     def start_task(self, now: float, name: str, role: str, local: bool) -> None:
         """Begin a task. The changes of one role share a line."""
@@ -70,10 +70,19 @@ class Output:
     def start_host(self, host: str) -> None:
         """Note that the task runs on a host."""
         self._task.running.append(host)
-        if host in self._turns and not self._turn:
+        if host in self._turns and host not in self._members:
+            self._members.append(host)
             taken = self._taken.setdefault(tuple(self._turns), [])
             taken += [] if host in taken else [host]
-            self._turn = f"{host} (node {taken.index(host) + 1} of {len(self._turns)})"
+
+    @property
+    def _turn(self) -> str:
+        """The nodes whose turn it is, with their place among all; empty outside a turn."""
+        if not self._members:
+            return ""
+        first, count = self._taken[tuple(self._turns)].index(self._members[0]) + 1, len(self._members)
+        place = f"nodes {first} to {first + count - 1}" if count > 1 else f"node {first}"
+        return f"{shorten_names(self._members)} ({place} of {len(self._turns)})"
 
     def end_host(
         self, now: float, host: str, *, ran: bool = True, changed: bool = False, steps: Sequence[str] = ()
@@ -135,7 +144,7 @@ class Output:
             return
         task.pause = min(2 * task.pause, LONGEST_PAUSE)
         self._show_stage(now)
-        hosts = self._turn or name_hosts(task.running)
+        hosts = self._turn if len(self._members) == 1 else name_hosts(task.running)
         self._write(f"{format_clock(now)}   {hosts}: {task.action} ({now - task.started:.0f} s so far)", WAITING)
         self._last_line = now
 

@@ -8,12 +8,14 @@ The run, the comparison and the uninstall all get their steps here. The format i
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import cache
 from typing import Any
 
 from ansible.errors import AnsibleError
+from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.loader import lookup_loader
 from ansible.release import __version__ as ansible_core
 
@@ -45,6 +47,44 @@ class Step:
         return {self.kind: self.arguments, **({"register": self.register} if self.register else {})}
 
 
+@cache
+def load_file(role: str, path: str) -> Any:
+    """Return the content of a role's YAML file, empty if there is none. Callers share it, and must not change it."""
+    file = ROLES / role / path
+    trust = {"trusted_as_template": True} if HAS_TRUST else {}
+    return DataLoader().load_from_file(str(file), unsafe=True, **trust) if file.is_file() else {}
+
+
+@cache
+def load_steps(role: str) -> list[Any]:
+    """Return the steps of a role; raise AnsibleError if they have mistakes."""
+    folder = ROLES / role
+    steps: list[Any] = load_file(role, "steps.yml")
+    registers = "register" in (folder / "steps.yml").read_text(encoding="utf-8")
+    files = [folder / "steps.yml", *folder.glob("vars/*.yml"), *folder.glob("templates/*.j2")] if registers else []
+    sources = {str(file.relative_to(folder)): file.read_text(encoding="utf-8") for file in files}
+    if mistakes := find_mistakes(steps, sources):
+        raise AnsibleError("\n".join([f"roles/{role}/steps.yml is not valid (docs/architecture.md):", *mistakes]))
+    return steps
+
+
+def load_variables(role: str) -> dict[str, Any]:
+    """Return the defaults and variables of a role and of its dependencies."""
+    roles = [*(name.rpartition(".")[2] for name in load_file(role, "meta/main.yml")["dependencies"]), role]
+    files = (load_file(other, f"{folder}/main.yml") for folder in ("defaults", "vars") for other in roles)
+    return {name: value for file in files for name, value in file.items()}
+
+
+def keep_files(steps: list[Any], paths: Collection[str]) -> list[Any]:
+    """Return the steps that write any of some files, each with only those files. The others are not rendered."""
+    pruned = []
+    for step in (step for step in steps if "config_files" in step):
+        given = step["config_files"]
+        if files := [file for file in given["files"] if isinstance(file, dict) and file.get("path") in paths]:
+            pruned.append({**step, "cache": [], "config_files": {"files": files}})
+    return pruned
+
+
 def keep_kind(entries: list[Any], kind: str) -> list[Any]:
     """Return the steps of one kind, in their blocks. Other steps are not evaluated, because they may need facts that are not known yet."""
     pruned = ({**entry, "block": keep_kind(entry["block"], kind)} if "block" in entry else entry for entry in entries)
@@ -70,13 +110,14 @@ class RoleSteps:
         self._role, self._loader, self._templar = role, loader, templar
         self.registered: dict[str, Any] = {}
         folder = str(ROLES / role)
-        self._variables = {**self._load_variables(), **variables, "role_path": folder, "ansible_search_path": [folder]}
+        self._variables = {**load_variables(role), **variables, "role_path": folder, "ansible_search_path": [folder]}
 
-    def read(self, stages: Sequence[str] = (), only: str = "") -> Iterator[Step]:
-        """Yield the steps that apply to the host: all, those of some stages, or `only` those of one kind."""
-        listed = [step for step in self._load_steps() if not stages or step.get("stage") in stages]
+    def read(self, stages: Sequence[str] = (), only: str = "", files: Collection[str] = ()) -> Iterator[Step]:
+        """Yield the steps that apply to the host: all, those of some stages, `only` those of one kind, or those of some `files`."""
+        listed = [step for step in load_steps(self._role) if not stages or step.get("stage") in stages]
         if unknown := set(stages) - {step.get("stage") for step in listed}:
             raise AnsibleError(f"The role {self._role} has no stage {', '.join(sorted(unknown))}.")
+        listed = keep_files(listed, files) if files else listed
         for step, names in self._select(keep_kind(listed, only) if only else listed, {}):
             [kind] = [key for key in step if key not in LABELS]
             shared = {option: self._variables.get(name) for option, name in SHARED.get(kind, {}).items()}
@@ -89,29 +130,6 @@ class RoleSteps:
         """Let the following steps see the result of this one, if it asks for that."""
         if step.register:
             self.registered[step.register] = result
-
-    def _load(self, role: str, path: str) -> Any:
-        file = ROLES / role / path
-        trust = {"trusted_as_template": True} if HAS_TRUST else {}
-        return self._loader.load_from_file(str(file), unsafe=True, **trust) if file.is_file() else {}
-
-    def _load_steps(self) -> list[Any]:
-        folder = ROLES / self._role
-        steps: list[Any] = self._load(self._role, "steps.yml")
-        registers = "register" in (folder / "steps.yml").read_text(encoding="utf-8")
-        files = [folder / "steps.yml", *folder.glob("vars/*.yml"), *folder.glob("templates/*.j2")] if registers else []
-        sources = {str(file.relative_to(folder)): file.read_text(encoding="utf-8") for file in files}
-        if mistakes := find_mistakes(steps, sources):
-            raise AnsibleError(
-                "\n".join([f"roles/{self._role}/steps.yml is not valid (docs/architecture.md):", *mistakes])
-            )
-        return steps
-
-    def _load_variables(self) -> dict[str, Any]:
-        needed = self._load(self._role, "meta/main.yml")["dependencies"]
-        roles = [*(name.rpartition(".")[2] for name in needed), self._role]
-        files = (self._load(role, f"{folder}/main.yml") for folder in ("defaults", "vars") for role in roles)
-        return {name: value for file in files for name, value in file.items()}
 
     def _select(self, entries: list[Any], names: Variables) -> Iterator[tuple[Any, Variables]]:
         """Yield the entries of a list that apply, without their keywords, each with the names that it and its blocks define."""

@@ -52,8 +52,8 @@ def thresholds(sources: list[Source]) -> dict[str, dict[str, Any]]:
     return {key: entry for source in sources for key, entry in source.thresholds.items()}
 
 
-def rule_files(sources: list[Source], model: Model, settings: Settings, findings: Findings) -> dict[str, str]:
-    """Return the text of each rule file; files that are left without a rule are left out."""
+def build_groups(sources: list[Source], model: Model, settings: Settings, findings: Findings) -> dict[str, list[Any]]:
+    """Return the groups of each rule file; files that are left without a rule are left out."""
     declared = rule_policies.write_declared(rule_policies.collect_policies(model))
     settings = replace(settings, values={**declared, **settings.values})
     files = {}
@@ -66,9 +66,16 @@ def rule_files(sources: list[Source], model: Model, settings: Settings, findings
             if rules:
                 groups.append({**_scaled_group(group, settings.scale), "rules": rules})
         if groups:
-            # Not with libyaml, which folds lines differently: the files must be the same from every control node.
-            files[source.name] = yaml.safe_dump({"groups": groups}, sort_keys=False, width=140, allow_unicode=True)
+            files[source.name] = groups
     return files
+
+
+def format_files(files: Mapping[str, list[Any]]) -> dict[str, str]:
+    """Return the text of each file. Not with libyaml, which folds lines differently: the files must be the same from every control node."""
+    return {
+        name: yaml.safe_dump({"groups": groups}, sort_keys=False, width=140, allow_unicode=True)
+        for name, groups in files.items()
+    }
 
 
 def _scaled_group(group: Mapping[str, Any], scale: float) -> dict[str, Any]:

@@ -10,9 +10,27 @@
     - name: Install the admin library
       artifact_install: {component: kafka_python, version: "{{ __kafka_python_version }}"}
 
+- stage: plugins
+  block:
+    - name: Install the plug-in {{ item.file }}
+      loop: "{{ __kafka_node.plugins }}"
+      artifact_install:
+        component: plugin
+        root: /opt/kafka
+        version: "{{ item.version }}"
+        source: "{{ item.source or kafka_artifacts }}"
+        catalogue: "{{ item.catalogue }}"
+
+    # They may hold data, so an uninstall leaves them.
+    - name: Create the directories of the plug-ins
+      when: __kafka_node.plugin_dirs | length > 0 and __kafka_with_storage | default(true)
+      config_files:
+        directories: [{path: "{{ item }}", owner: kafka, group: kafka, mode: "0750", loop: "{{ __kafka_node.plugin_dirs }}"}]
+        files: []
+
 - name: Write Kafka's files
   stage: files
-  cache: [__kafka_node, __kafka_log_config, __kafka_running, __kafka_other_version, __kafka_tools, __kafka_oauth]
+  cache: [__kafka_node, __kafka_cluster, __kafka_system, __kafka_java, __kafka_log_config, __kafka_running, __kafka_other_version, __kafka_tools, __kafka_oauth]
   config_files:
     digest_key: "{{ __kafka_digest_key }}"
     directories:

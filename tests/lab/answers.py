@@ -20,12 +20,20 @@ from pathlib import Path
 from typing import Any
 
 FOLDER = Path(__file__).resolve().parents[1] / "fixtures" / "answers"
-READERS = re.compile(r"\w+_info$|setup$|stat$|ping$|getent$|kafka_node_ready$|kafka_data_guard$|kafka_restart_gate$")
+READERS = re.compile(
+    r"\w+_info$|setup$|stat$|ping$|getent$|kafka_node_ready$|kafka_data_guard$|kafka_restart_(gate|batches)$"
+)
 # A time is written as its distance from the moment of the answer, so that it is as old whenever it is read.
 AGO = "seconds ago: "
 COMPARE = "Compare | Compare the components of this host"  # before anything is set up
 MONTH = 30 * 24 * 3600
 ABOUT_THE_CLUSTER = ("kafka_cluster_info", "kafka_partition_balance", "kafka_topics")
+# Modules that also answer for another one if an option is set: the option, the key of that answer, and the other module. The parts
+# are recorded, and changed by tests, under the other module's name.
+PARTS = {
+    "host_info": ("status", "node", "kafka_node_info"),
+    "kafka_process_info": ("address", "live", "kafka_config_info"),
+}
 # What any module may answer, whatever it documents.
 COMMON = {"changed", "failed", "msg", "next_steps", "rc", "unreachable"}
 
@@ -212,8 +220,14 @@ def replay_calls(
         if last is not None and any((earlier.host, earlier.task) == (call.host, last) for earlier in read_calls(path)):
             raise AnsibleConnectionFailure("No route to host")
         done = {"", *(earlier.task for earlier in read_calls(path))} if any(item.after for item in changed) else {""}
+        due, (option, key, other) = (
+            [item for item in changed if item.after in done],
+            PARTS.get(call.module, ("", "", "")),
+        )
         try:
-            found = find_answer(records, [item for item in changed if item.after in done], call)
+            found = find_answer(records, due, call)
+            if call.arguments.get(option) and found.get("state", {}).get("running", True):
+                found[key] = find_answer(records, due, replace(call, module=other))
         except UnknownQuestionError as problem:
             write_line(path, {"problem": str(problem)})  # a task may ignore its failure, a test may not
             raise
@@ -238,6 +252,9 @@ def record_calls(journal: str, set_up: bool = False) -> None:
         found = carry_out()
         plain = {key: value for key, value in found.items() if not key.startswith("_ansible") and key != "invocation"}
         said = write_times(json.loads(json.dumps(plain, default=str)), time.time())
+        _option, key, other = PARTS.get(call.module, ("", "", ""))
+        if key in said:
+            write_line(Path(journal), {"call": asdict(replace(call, module=other)), "answer": said.pop(key)})
         write_line(Path(journal), {"call": asdict(call), "answer": said})
         return differ_everywhere(found) if set_up and call.task == COMPARE else found
 

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from tools.dashboards.broker_requests import BROKER, CONNECTIONS, REQUESTS, SATURATION, each
 from tools.dashboards.broker_security import SECURITY
+from tools.dashboards.broker_tiered_storage import TIERED_STORAGE
 from tools.dashboards.panels import (
     BROKERS,
     CLUSTER,
@@ -206,6 +207,7 @@ DASHBOARD = Dashboard(
         Row("Connections", CONNECTIONS),
         Row("Security", SECURITY),
         Row("Replication and logs on disk", REPLICATION),
+        Row("Tiered storage", TIERED_STORAGE),
         Row("JVM and process", JVM),
     ),
 )

@@ -11,6 +11,7 @@ CONSUMERS, OVERVIEW, BROKERS, LOGS = "kafka-consumers", "kafka-overview", "kafka
 _NO_YESTERDAY = "Prometheus has no data from yesterday"
 _NO_ALERT = "No alert is pending or firing"
 _NO_TLS = "No node reports a certificate"
+_NOT_TIERED = "No broker has tiered storage"
 _NONE_DRAINS = "No group is catching up with a lag"
 _NO_CANARY = "No canary is running: see kafka_canary_enabled"
 MAY_BE_EMPTY: Mapping[tuple[str, str], str] = {
@@ -36,6 +37,9 @@ MAY_BE_EMPTY: Mapping[tuple[str, str], str] = {
     (BROKERS, "Served certificates: time left"): _NO_TLS,
     (BROKERS, "Outdated listeners"): _NO_TLS,
     (BROKERS, "Connections without TLS"): "The cluster is not migrating to TLS",
+    (BROKERS, "Copy lag"): _NOT_TIERED,
+    (BROKERS, "Remote storage: traffic"): _NOT_TIERED,
+    (BROKERS, "Remote storage: errors per minute"): _NOT_TIERED,
     (CONSUMERS, "Partitions 15 min behind"): "not known yet",
     (CONSUMERS, "Nearest to data loss"): "no risk known",
     (CONSUMERS, "Distance from data loss"): "Not known, or retention has not deleted anything yet",

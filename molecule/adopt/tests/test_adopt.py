@@ -109,7 +109,7 @@ def test_the_plan_shows_the_takeover_and_changes_nothing(adopted: Live) -> None:
 
 def test_a_node_that_does_not_start_goes_back_to_its_old_unit(adopted: Live) -> None:
     """First whichever has its turn, then the one whose old unit has the name of ours."""
-    broken = json.dumps({"kafka_java_options": ["-XX:+NoSuchOption"]})
+    broken = json.dumps({"kafka_java_options": ["-javaagent:/missing.jar"]})
     for limit in ((), ("--limit", "bus-3")):
         before = find_processes(adopted)
         play = playbook("site.yml", "--tags", TAGS, "-e", broken, *limit)

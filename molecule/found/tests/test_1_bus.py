@@ -53,7 +53,7 @@ def test_a_dynamic_store_is_refused_before_any_stop(takeover):
 def test_nodes_are_taken_over_and_upgraded_while_messages_flow(takeover):
     old = takeover.old
     with run_applications(old.app, "app", place=CLIENTS):
-        broken = takeover.run("site", *KAFKA, code=2, kafka_gc_options=["-XX:+NoSuchOption"])
+        broken = takeover.run("site", *KAFKA, code=2, kafka_gc_options=["-javaagent:/missing.jar"])
         assert re.search(r"Rolled back \S+ to its previous files; the node is serving again.", words(broken.output))
         assert {process.split()[1] for process in old.list_processes().values()} == {"bus"}
         old.wait_until_whole()

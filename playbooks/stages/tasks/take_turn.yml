@@ -57,91 +57,20 @@
             - __kafka_broker_address | length > 0 and not __kafka_predecessor and not ansible_check_mode
             - __kafka_disks | length > 0 or __kafka_gate_before.offline | default(0) > 0
 
-        - name: Silence its alerts
-          ansible.builtin.import_role:
-            name: kraftops.kafka.kafka_roll
-            tasks_from: silence.yml
-
-        - name: Restart with the new files, or roll back
-          block:
-            - name: Restart
-              ansible.builtin.import_role:
-                name: kraftops.kafka.kafka
-                tasks_from: restart.yml
-
-            - name: Wait until the node is back
-              ansible.builtin.import_role:
-                name: kraftops.kafka.kafka_roll
-                tasks_from: wait.yml
-
-            - name: Check that clients can log in
-              ansible.builtin.include_role:
-                name: kraftops.kafka.kafka_roll
-                tasks_from: canary.yml
-              vars:
-                __kafka_canary_gate: back
-              when: __kafka_cluster.canary and 'broker' in __kafka_node.roles and not ansible_check_mode
-          rescue:
-            - name: Roll back
-              ansible.builtin.import_role:
-                name: kraftops.kafka.kafka
-                tasks_from: rollback.yml
-
-        - name: Forget the directories that have left
-          ansible.builtin.include_role:
-            name: kraftops.kafka.kafka_start
-            tasks_from: forget.yml
-          when: __kafka_decision.has_former is defined and not ansible_check_mode
-
-        - name: Return its leaders
-          ansible.builtin.import_role:
-            name: kraftops.kafka.kafka_roll
-            tasks_from: return_leaders.yml
-
-        - name: Check that clients can write and read
-          ansible.builtin.include_role:
-            name: kraftops.kafka.kafka_roll
-            tasks_from: canary.yml
-          vars:
-            __kafka_canary_gate: after
-          when: __kafka_cluster.canary and not ansible_check_mode
-
-        - name: End the silence
-          ansible.builtin.import_role:
-            name: kraftops.kafka.kafka_roll
-            tasks_from: unsilence.yml
-
-        - name: Remove its registration as a controller
-          ansible.builtin.include_role:
-            name: kraftops.kafka.kafka_roll
-            tasks_from: unregister.yml
-          vars:
-            __kafka_former_controllers: ["{{ __kafka_node.node_id }}"]
-          when: inventory_hostname in __kafka_plan.leaving_quorum
+        - name: Restart it
+          ansible.builtin.import_tasks: restart_node.yml
 
     - name: Report the turn
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_report
         tasks_from: turn.yml
-  # No later play runs after a failed turn, so write the report and release the lock here.
   rescue:
     - name: End the silence
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_roll
         tasks_from: unsilence.yml
 
-    - name: Release the lock
-      ansible.builtin.import_role:
-        name: kraftops.kafka.kafka_lock
-        tasks_from: release.yml
-
-    - name: Write the report
-      ansible.builtin.import_role:
-        name: kraftops.kafka.kafka_report
-        tasks_from: write.yml
-
-    - name: Turn | Stop the rolling restart
-      kraftops.kafka.refuse:
-        msg: "Rolling restart stopped at {{ inventory_hostname }} (details above). Run again to resume."
-        next_steps: "{{ (__kafka_model | kraftops.kafka.run_report(hostvars, groups['kafka_checked'], stopped_at=inventory_hostname)).next_steps }}"
-        again: "{{ 'site' if __kafka_new_authority is defined else '' }}"
+    - name: Stop the rolling restart
+      ansible.builtin.import_tasks: stop_roll.yml
+      vars:
+        __kafka_stopped_at: ["{{ inventory_hostname }}"]

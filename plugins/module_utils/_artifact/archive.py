@@ -8,6 +8,7 @@ import os
 import shutil
 import tarfile
 import zipfile
+from collections.abc import Iterator
 from typing import IO, Any
 
 from .._files.directories import make_directory
@@ -28,6 +29,8 @@ def unpack_archive(archive: str, target: str, layout: dict[str, Any]) -> None:
                 _write(content, os.path.join(target, layout["install_as"]), PLAIN)
         elif layout["kind"] == "wheel":
             _unpack_zip(archive, target)
+        elif layout["kind"] == "jars":
+            _unpack_jars(archive, target)
         else:
             _unpack_tar(archive, target, int(layout["strip"]))
     except (tarfile.TarError, zipfile.BadZipFile, EOFError, OSError) as error:
@@ -66,6 +69,31 @@ def _unpack_zip(archive: str, target: str) -> None:
             if not member.is_dir():
                 with wheel.open(member) as content:
                     _write(content, path, PLAIN)
+
+
+def _unpack_jars(archive: str, target: str) -> None:
+    """Unpack only the jars, from any depth into one directory: a wildcard in Java's class path does not include subdirectories."""
+    for name, content in _list_jars(archive):
+        path = os.path.join(target, os.path.basename(name))
+        if os.path.exists(path):
+            raise ArchiveError(f"refused: it has two jars named {os.path.basename(name)}")
+        _write(content, path, PLAIN)
+    if not os.listdir(target):
+        raise ArchiveError("refused: it has no jar")
+
+
+def _list_jars(archive: str) -> Iterator[tuple[str, IO[bytes]]]:
+    # Not zipfile.is_zipfile, which is also true for an uncompressed tar file that ends with a jar.
+    if tarfile.is_tarfile(archive):
+        with tarfile.open(archive, "r:*") as tar:
+            for member in tar:
+                if member.isreg() and member.name.endswith(".jar") and (content := tar.extractfile(member)):
+                    yield member.name, content
+        return
+    with zipfile.ZipFile(archive) as zipped:
+        for name in (name for name in zipped.namelist() if name.endswith(".jar")):
+            with zipped.open(name) as content:
+                yield name, content
 
 
 def split_name(name: str) -> list[str]:

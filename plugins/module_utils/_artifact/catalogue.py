@@ -23,8 +23,8 @@ FIELDS = {
     "published": (str,),
     "faster": (dict,),
 }
-KINDS = ("tar", "wheel", "file")
-_DIGEST = re.compile(r"^(sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128})$")
+KINDS = ("tar", "wheel", "file", "jars")
+DIGEST = re.compile(r"^(sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128})$")
 _VERSION = re.compile(r"^[0-9A-Za-z][0-9A-Za-z.+_-]*$")
 
 
@@ -85,6 +85,7 @@ def fill_placeholders(entry: dict[str, Any], version: str, arch: str) -> dict[st
     everywhere = "any" in digests or not _is_per_architecture(entry)
     filled["arch"] = "any" if everywhere and arch not in digests else arch
     filled["strip"] = int(entry.get("strip") or 0)
+    filled["key_files"] = filled.get("key_files") or []
     filled["verify"] = filled.get("verify") or filled["key_files"]
     return filled
 
@@ -123,7 +124,8 @@ def _check(component: str, version: str, entry: dict[str, Any]) -> None:
             raise _incorrect(f"{where}: unknown field {key} in the catalogue. Known: {', '.join(FIELDS)}")
         if not isinstance(value, FIELDS[key]):
             raise _incorrect(f"{where}: {key} in the catalogue has the wrong type: {value!r}")
-    for key in ("file", "kind", "key_files"):
+    # The names of the jars in a plug-in's archive are not known in advance.
+    for key in ("file", "kind", "verify" if entry.get("kind") == "jars" else "key_files"):
         if not entry.get(key):
             raise _incorrect(f"{where}: the catalogue has no field {key}")
     if entry["kind"] not in KINDS:
@@ -131,7 +133,7 @@ def _check(component: str, version: str, entry: dict[str, Any]) -> None:
     for arch, digest in (entry.get("digests") or {}).items():
         if arch != "any" and arch not in ARCHITECTURES:
             raise _incorrect(f"{where}: unknown architecture {arch}. Known: any, {', '.join(ARCHITECTURES)}")
-        if not _DIGEST.match(str(digest).lower()):
+        if not DIGEST.match(str(digest).lower()):
             raise _incorrect(f'{where}: the digest of {arch} is {digest!r}; it must be "sha256:…" or "sha512:…"')
 
 

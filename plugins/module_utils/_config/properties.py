@@ -8,6 +8,7 @@ from .._base.versions import minor_of
 from .._model.model import Cluster, Model, Node
 from .listeners import build_listeners
 from .security import security_properties
+from .tiered_storage import tiered_properties
 
 # One role reads them and the other acts on them, or the active controller's value applies:
 # if any node sets one, all nodes of the cluster get it.
@@ -23,6 +24,7 @@ def complete_properties(model: Model, host: str) -> tuple[dict[str, str], Findin
     node = model.nodes[host]
     cluster = model.clusters[node.cluster]
     merged = {
+        **tiered_properties(model, node),
         **node.properties,
         **share_properties(model, cluster, findings),
         **_identity(node),

@@ -21,10 +21,11 @@ def kafka_version(pid: int) -> str:
     """Return the version of Kafka that a process runs, from the library that it has open; empty if unknown."""
     for descriptor in glob.glob(f"/proc/{pid}/fd/*"):
         try:
-            match = JAR.search(os.readlink(descriptor))
+            path = os.readlink(descriptor)
         except OSError:
             continue
-        if match:
+        # A plug-in may bring a client of another version.
+        if not path.startswith("/opt/kafka/plugin/") and (match := JAR.search(path)):
             return match.group(1)
     return ""
 

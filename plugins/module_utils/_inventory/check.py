@@ -32,10 +32,12 @@ from .components import EXTERNAL
 from .fault_tolerance import describe_tolerance
 from .grafana_additions import check_grafana
 from .logins import check_logins, with_plain_logins
+from .plugin_variables import check_plugins
 from .prometheus import check_prometheus
 from .quorum import check_quorum
 from .reader import UNSET, HostReader
 from .secret_references import with_references
+from .tiered_storage import check_tiered_storage
 
 SECRETS = (
     "grafana_admin_password",
@@ -84,6 +86,8 @@ def inventory_check(
     check_logins(model, readers, run)
     check_canary(model, readers, run)
     check_folders(model, readers, run)
+    check_plugins(model, {host: readers[host].get("kafka_artifacts") for host in model.nodes}, run)
+    check_tiered_storage(model, run)
     properties = _check_properties(model)
     _loggers.warn_unknown(model, readers, log_levels["override"], run)
     quorum, placement = check_quorum(model)[1], _placement.check_placement(model, refused)

@@ -28,12 +28,17 @@ _OWNED_OPTIONS = tuple(
             "the collection sets the directory of Kafka's own logs",
             "Set kafka_app_log_dir instead",
         ),
-        (r"-cp$|-classpath$|--class-path", "has no effect: the collection overrides the class path", "Remove it"),
+        (
+            r"-cp$|-classpath$|--class-path",
+            "has no effect: the collection overrides the class path",
+            "Remove it, and list your jars in kafka_plugins",
+        ),
     )
 )
 # Detects a value that was copied from KAFKA_OPTS, which holds all options in one string.
 _NEXT_OPTION = re.compile(r"\s-(D|X|-|javaagent:)")
 _COLLECTOR = re.compile(r"-XX:\+Use\w+GC")
+_SWITCH = re.compile(r"-XX:(?P<sign>[+-])(?P<name>Use(G1|Z|Serial|Parallel|Shenandoah|Epsilon|ConcMarkSweep)GC)")
 # Options whose value is the next word (java --help).
 _TAKES_A_VALUE = re.compile(r"--[a-z-]+|-cp|-classpath|-p|-m")
 
@@ -57,6 +62,18 @@ def _not_an_option(option: str, before: str) -> values.BadValueError | None:
     if option.startswith("-") or _TAKES_A_VALUE.fullmatch(before):
         return None
     return values.BadValueError("not an option: Java would treat it as the class to run", "Start it with a hyphen")
+
+
+def parse_gc_options(value: Any) -> list[str]:
+    """Return the options of one garbage collector."""
+    found = parse_options(value)
+    # The last option about a collector counts.
+    switches = {match["name"]: match["sign"] for match in map(_SWITCH.fullmatch, found) if match}
+    chosen = [f"-XX:+{name}" for name, sign in switches.items() if sign == "+"]
+    if len(chosen) > 1:
+        why = f"{' and '.join(chosen)} select different garbage collectors: Java would not start"
+        raise values.BadValueError(why, "Keep one of them")
+    return found
 
 
 def parse_options_without_collector(value: Any) -> list[str]:

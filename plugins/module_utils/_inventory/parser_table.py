@@ -14,6 +14,7 @@ from . import java_variables as _java
 from . import listener_variables as _listeners
 from . import log_variables as _logs
 from . import monitoring_variables as _monitoring
+from . import plugin_variables as _plugins
 from . import system_variables as _system
 from . import value_parsers as _parsers
 from .components import COMPONENTS
@@ -76,11 +77,14 @@ MODEL_VARIABLES: Mapping[str, Parse] = {
     "kafka_node_id": values.parse_integer,
     "kafka_oauth": _listeners.parse_oauth,
     "kafka_placement_policy": values.one_of("enforce", "warn"),
+    "kafka_plugin_dirs": _plugins.parse_directories,
+    "kafka_plugins": _plugins.parse_plugins,
     "kafka_properties": values.parse_mapping,
     "kafka_quorum_sizes": values.quorum_sizes,
     "kafka_quorum_voters": values.parse_voters,
     "kafka_rack": values.parse_rack,
     "kafka_replication_factor": _parsers.at_least(1, 32767),
+    "kafka_roll_batch_size": _parsers.parse_batch_size,
     "kafka_sasl_mechanisms": _listeners.parse_mechanisms,
     "kafka_security": values.parse_security,
     "kafka_super_users": values.parse_principals,
@@ -145,7 +149,7 @@ PARSERS: Mapping[str, Parse] = {
     "kafka_exporter_topic_exclude": _monitoring.parse_pattern,
     "kafka_exporter_topic_filter": _monitoring.parse_pattern,
     "kafka_external_password": _external.parse_line,
-    "kafka_gc_options": _java.parse_options,
+    "kafka_gc_options": _java.parse_gc_options,
     "kafka_java_home": _java.parse_home,
     "kafka_java_options": _java.parse_options_without_collector,
     "kafka_jmx_agent": _java.parse_agent,

@@ -41,6 +41,10 @@ CLIENTS = (
     "send.buffer.bytes session.timeout.ms transaction.timeout.ms transactional.id value.deserializer "
     "value.serializer "
 )
+OF_METADATA_MANAGER = tuple(
+    f"remote.log.metadata.{part}."
+    for part in ("common.client", "producer", "consumer", "admin", "topic", "initialization")
+)
 
 
 def other_owner(name: str) -> Optional[tuple[str, str]]:
@@ -49,6 +53,8 @@ def other_owner(name: str) -> Optional[tuple[str, str]]:
         return "an environment variable, not a property", f"Set {ENVIRONMENT[name]} instead"
     if name in GONE:
         return "removed from Kafka long ago", GONE[name]
+    if name.startswith(OF_METADATA_MANAGER):
+        return "Kafka passes it to the remote metadata manager only with a prefix", f"Use rlmm.config.{name}"
     if name in CLIENTS.split():
         return "a client property, which brokers and controllers ignore", "Remove it"
     return None

@@ -14,6 +14,7 @@ from typing import Optional
 from .._base.problems import Findings
 from .._config.property_types import find_definition, split_list, whole_number
 from .._config.synonyms import FAMILIES, find_default, head_of, stated_value
+from .._config.tiered_storage import ENABLED as TIERED
 
 _KINDS = ("consumer", "share", "streams")
 _GROUPS = tuple(
@@ -48,7 +49,7 @@ LESS = (
 QUEUE, REQUEST = "queued.max.request.bytes", "socket.request.max.bytes"
 BUFFER, THREADS, LEAST_BUFFER = "log.cleaner.dedupe.buffer.size", "log.cleaner.threads", 1 << 20
 PER_IP, OVERRIDES = "max.connections.per.ip", "max.connections.per.ip.overrides"
-TIERED, CORDONED = "remote.log.storage.system.enable", "cordoned.log.dirs"
+CORDONED = "cordoned.log.dirs"
 NOT_STARTED = "Kafka would not start"
 
 

@@ -32,6 +32,7 @@ from .._config.property_types import (
     newest_definition,
     split_list,
 )
+from .._config.tiered_storage import PREFIXES as TIERED_STORAGE
 from .._config.update_mode import LISTENER_LIVE
 from .property_hints import other_owner, other_spelling
 
@@ -119,14 +120,9 @@ EXTRA = "kafka_extra_properties_allowed"
 _PLUGIN = f"; list plug-in properties in {EXTRA}"
 HARMLESS = ("ssl.principal.mapping.rules", "sasl.kerberos.principal.to.local.rules")
 # Kafka also reads these, outside its ConfigDef: AbstractConfig (config.providers), JmxReporter, MetricsContext, KafkaCSVMetricsReporter.
-# Properties for tiered storage have a prefix that is itself a property.
 PREFIXES = ("config.providers.", "metrics.context.", "kafka.csv.metrics.")
 NAMES = ("config.providers", "metrics.jmx.include", "metrics.jmx.exclude")
 NAMES_OF_3_9 = ("metrics.jmx.whitelist", "metrics.jmx.blacklist")
-TIERED_STORAGE = {
-    "remote.log.storage.manager.impl.prefix": "rsm.config.",
-    "remote.log.metadata.manager.impl.prefix": "rlmm.config.",
-}
 # ConfigTransformer: ${provider:[path:]key}. Only a node can resolve it.
 REFERENCE = re.compile(r"\$\{[^}]*?:[^}]*?\}")
 SIMILAR = 0.8

@@ -8,10 +8,12 @@ from collections.abc import Container, Mapping
 from functools import partial
 
 from .._base.errors import InputError
-from .._base.problems import Findings
+from .._base.problems import Findings, list_hosts
 from .._config.property_types import whole_number
+from .._config.tiered_storage import is_enabled
 from .._model.model import Cluster, Model
 from .._topics import declared as _topics
+from .._topics.plan import REMOTE
 from .reader import HostReader
 
 VARIABLE = "kafka_topics"
@@ -27,17 +29,25 @@ def check_topics(
         given = reader.given(VARIABLE) or []
         cluster = model.clusters[model.nodes[host].cluster] if host in model.nodes else None
         what = (VARIABLE, cluster.name if cluster else "")
-        for problem in reader.shared.remember(what, given, partial(_problems, cluster=cluster)):
+        brokers = model.brokers_of(cluster.name) if cluster else []
+        untiered = [broker.name for broker in brokers if not is_enabled(broker)]
+        for problem in reader.shared.remember(what, given, partial(_problems, cluster=cluster, untiered=untiered)):
             why, _point, fix = problem.partition(". ")
             findings.problem((host, VARIABLE), None, why, fix or "Correct it")
 
 
-def _problems(given: list[Mapping[str, object]], cluster: Cluster | None) -> list[str]:
+def _problems(given: list[Mapping[str, object]], cluster: Cluster | None, untiered: list[str]) -> list[str]:
     try:
         topics = _topics.parse_topics(given)
     except InputError as bad:
         return [str(bad)]
     found = [*_topics.name_problems(topics, frozenset()), *_topics.value_problems(topics)]
+    found += [
+        f"{topic.name}: {REMOTE} is true, but tiered storage is not enabled on {list_hosts(untiered)}. "
+        "Set it up first (docs/plugins.md), or remove that setting"
+        for topic in topics
+        if untiered and (topic.configs.get(REMOTE) or "").strip().lower() == "true"
+    ]
     if cluster and cluster.version:
         found += _topics.unknown_problems(topics, cluster.version)
     return found + [

@@ -21,8 +21,9 @@ from .._config.endpoints import set_client_protocols, set_steps
 from .._config.listener import read_ports
 from .._config.listeners import PORTS, find_client_protocol, target_step
 from .._config.synonyms import head_of
+from .._host.java_options import select_options
 from .._model.external import ExternalNode
-from .._model.model import UNKNOWN_ID, Cluster, Model, MonitoringNode, Node
+from .._model.model import UNKNOWN_ID, WHOLE_RACK, Cluster, Model, MonitoringNode, Node
 from . import conflicts, consumer_variables, external, firewall_variables, found_clusters, system_variables
 from .components import BROKERS, COMPONENTS, CONTROLLERS, EXTERNAL, FOUND_LISTENERS, KAFKA, Settings, find_services
 from .exporter_ports import VARIABLE as EXPORTER_PORT
@@ -49,6 +50,7 @@ CLUSTER_WIDE = (
     "kafka_canary_enabled",
     "kafka_sasl_mechanisms",
     "kafka_oauth",
+    "kafka_roll_batch_size",
 )
 GROUPS = tuple(
     dict.fromkeys([KAFKA, CONTROLLERS, BROKERS, *(group for component in COMPONENTS for group in component.groups)])
@@ -260,6 +262,9 @@ def _node(reader: HostReader, roles: list[str]) -> Node:
         tls_names=_find_names(reader),
         has_own_address=reader.has("kafka_address"),
         keep_kafka_user=reader.get("host_keep_kafka_user"),
+        plugins=[item for item in reader.get("kafka_plugins") if "broker" in roles or not item["tiered_storage"]],
+        plugin_dirs=reader.get("kafka_plugin_dirs"),
+        java_options={name: select_options(reader.get(name)) for name in ("kafka_gc_options", JAVA_OPTIONS)},
     )
 
 
@@ -375,6 +380,9 @@ def _cluster(inside: list[Node], readers: Readers, exporter_port: int, findings:
         findings.warning((name, "kafka_version"), common["kafka_version"], why, fix)
     controllers = [node for node in inside if node.is_controller]
     brokers = [node for node in inside if node.is_broker]
+    if common["kafka_roll_batch_size"] == WHOLE_RACK and (unplaced := [node.name for node in brokers if not node.rack]):
+        why, fix = f"brokers without a rack: {list_hosts(unplaced)}", "Set kafka_rack for them, or use a number"
+        findings.problem((name, "kafka_roll_batch_size"), WHOLE_RACK, why, fix)
     cluster = Cluster(
         name=name,
         version=common["kafka_version"],
@@ -397,6 +405,7 @@ def _cluster(inside: list[Node], readers: Readers, exporter_port: int, findings:
         canary=common["kafka_canary_enabled"],
         mechanisms=common["kafka_sasl_mechanisms"],
         oauth=common["kafka_oauth"],
+        batch_size=common["kafka_roll_batch_size"],
     )
     return found_clusters.complete_cluster(cluster, inside, readers)
 

@@ -10,6 +10,7 @@ from collections.abc import Callable
 from typing import Any
 
 from .._base import values
+from .._model.model import WHOLE_RACK
 
 Parse = Callable[[Any], Any]
 _SYSCTL = re.compile(r"[A-Za-z0-9_-]+([./][A-Za-z0-9_-]+)+")
@@ -88,6 +89,17 @@ def parse_names(value: Any) -> list[str]:
 def parse_switch(value: Any) -> Any:
     """Return a boolean, or the names of the things that the switch applies to."""
     return value if isinstance(value, bool) else parse_names(value)
+
+
+def parse_batch_size(value: Any) -> int | str:
+    """Return how many brokers may restart together."""
+    if isinstance(value, str) and value.strip() == WHOLE_RACK:
+        return WHOLE_RACK
+    try:
+        return values.parse_integer(value, 1)
+    except values.BadValueError as bad:
+        fix = f"Use 1 for one broker at a time, a larger number, or {WHOLE_RACK}"
+        raise values.BadValueError("not a batch size", fix) from bad
 
 
 def parse_throttle(value: Any) -> int:

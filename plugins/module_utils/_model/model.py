@@ -17,6 +17,8 @@ from .service import Service
 UNKNOWN_ID = -1
 # The value of kafka_security for a cluster that keeps the listeners and the security of another installation.
 FOUND = "found"
+# The value of kafka_roll_batch_size for as many brokers of a rack as possible.
+WHOLE_RACK = "rack"
 
 
 @dataclass(frozen=True)
@@ -69,6 +71,11 @@ class Node:
     """In a found cluster, those of its properties that are about listeners and security, without any secret."""
     jaas_file: str = ""
     """In a found cluster, the JAAS file that its JVM options name."""
+    plugins: list[dict[str, Any]] = field(default_factory=list)
+    """The entries of kafka_plugins, as _inventory/plugin_variables.py completes them."""
+    plugin_dirs: list[str] = field(default_factory=list)
+    java_options: dict[str, list[str]] = field(default_factory=dict)
+    """By variable, the JVM options that the preflight tries. They include no property, and so no secret."""
 
     @property
     def is_broker(self) -> bool:
@@ -140,6 +147,8 @@ class Cluster:
     """Whether users, ACLs and quotas are managed."""
     acl_default: str = "deny"
     """What applies to a resource without ACLs: deny or allow. It is empty if a found cluster has no authorizer."""
+    batch_size: int | str = 1
+    """How many brokers may restart together, or WHOLE_RACK."""
 
     @property
     def is_found(self) -> bool:
@@ -248,6 +257,7 @@ _ONLY_FOR_PYTHON = {
     "listeners",
     "ports",
     "found_properties",
+    "java_options",
     "oauth",
 }
 

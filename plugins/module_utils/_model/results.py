@@ -50,7 +50,6 @@ class HostResults:
     components_report = Registered()
     requested = Registered()
     loaded = Registered()
-    live = Registered()
     compared = Registered()
     compared_again = Registered()
     data = Registered()
@@ -81,6 +80,7 @@ class HostResults:
     users_done = Registered()
     topics_created = Registered()
     # A node's turn.
+    progress = Registered()
     drained = Registered()
     gate_before = Registered()
     turn = Registered()
@@ -136,6 +136,16 @@ class HostResults:
     def failure(self, stage: str) -> str:
         """Return why a stage other than Kafka's failed on this host, in one line, or an empty string."""
         return " ".join(str(untag_value(self._variables.get(f"{PREFIX}{stage}_undone") or "")).split())
+
+    @property
+    def live(self) -> dict[str, Any]:
+        """What the node has said about its live configs; empty if it was not asked."""
+        return dict(self.loaded.get("live", {}))
+
+    @property
+    def status(self) -> dict[str, Any]:
+        """What kafka_node_info has returned, or the preflight in its place; without `status` if the host has not answered."""
+        return self.status_node or self.read_part("report", "node") or {}
 
     @property
     def version(self) -> str:

@@ -37,6 +37,7 @@ class ChangePlan:
 
     cluster: str
     phases: tuple[Phase, ...]
+    in_batches: bool = False
 
     @property
     def refused(self) -> bool:
@@ -80,7 +81,7 @@ class ChangePlan:
         for number, phase in enumerate(self.phases, 1):
             lines += [f"{self.cluster}: phase {number} of {len(self.phases)}:"] if len(self.phases) > 1 else []
             lines += phase.format_lines()
-            lines += [] if self.refused else [f"{self.cluster}: {phase.format_restarts()}"]
+            lines += [] if self.refused else [f"{self.cluster}: {phase.format_restarts(self.in_batches)}"]
         return (
             [*lines, f"{self.cluster}: nothing will be changed while any change is refused."] if self.refused else lines
         )

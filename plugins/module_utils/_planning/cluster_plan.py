@@ -61,6 +61,7 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
     )
     roles = plan_roles(model, state, results, options)
     plan = plan_changes(replace(state, obstacles=obstacles), [desired], options, roles)
+    plan = replace(plan, in_batches=model.clusters[name].batch_size != 1)
     phase = plan.phases[0]
     ours = state.managed - (CLEARS_ELR if state.elr else frozenset())  # with ELR, Kafka manages that key itself
     keys = {node.host: find_dynamic_keys(node, ours, phase.operations) for node in state.nodes}

@@ -68,7 +68,7 @@ class Phase:
         """Return its differences as lines for people."""
         return format_differences(line.as_dict() for line in self.differences)
 
-    def format_restarts(self) -> str:
+    def format_restarts(self, in_batches: bool = False) -> str:
         """Return which nodes start or restart, and the reasons for their order, to follow the name of the cluster."""
         starts = [restart.host for restart in self.restarts if restart.place == STOPPED]
         restarts = [restart for restart in self.restarts if restart.place != STOPPED]
@@ -76,5 +76,6 @@ class Phase:
         turns = [f"{', '.join(restart.host for restart in group)} ({place})" for place, group in groups]
         parts = [f"{count_things(len(starts), 'node')} to start: {', '.join(starts)}"] if starts else []
         if restarts:
-            parts.append(f"{count_things(len(restarts), 'node')} to restart, one at a time: {', '.join(turns)}")
+            how = "" if in_batches else ", one at a time"
+            parts.append(f"{count_things(len(restarts), 'node')} to restart{how}: {', '.join(turns)}")
         return f"{'; '.join(parts) or 'no restarts'}."

@@ -28,7 +28,7 @@ NAMED = 20
 
 def find_lower_minimum(cluster: Cluster, results: RunResults) -> Optional[int]:
     """Return the cluster's current minimum if the inventory declares a higher one."""
-    live = [whole_number(found.read_part("live", "configs", MIN_ISR, "value")) for found in results.values()]
+    live = [whole_number(found.read_part("loaded", "live", "configs", MIN_ISR, "value")) for found in results.values()]
     # A node that was down during the last change has an older file, so the highest value in a file counts only if no node answers.
     current = min(filter(None, live), default=0) or max((_read_stated(*item) for item in results.items()), default=0)
     return current if 0 < current < cluster.min_insync_replicas else None

@@ -3,7 +3,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Optional
 
 from .._base.text import count_things
@@ -16,7 +16,7 @@ PARTS = ("gate_seconds", "restart_seconds", "ready_seconds", "back_seconds")
 
 def summary_lines(
     plan: Mapping[str, Any],
-    turns: Mapping[str, list[str]],
+    turns: Mapping[str, Any],
     measured: Mapping[str, float],
     start_timeout: int,
     left_alone: Iterable[str] = (),
@@ -46,7 +46,9 @@ def summary_lines(
     parts += [f"{count_things(files, 'change')} in files only"] if files else []
     untouched = len(group_shared(line for line in differences if alone.issuperset(line["hosts"])))
     parts += [f"{count_things(untouched, 'change')} on skipped nodes"] if untouched else []
-    return [f"Summary: {', '.join([*parts, '0 refused'])}.", *duration_lines([*now, *later], measured, start_timeout)]
+    batches = [batch["hosts"] for batch in turns.get("batches", ())]
+    duration = duration_lines([*now, *later], measured, start_timeout, batches)
+    return [f"Summary: {', '.join([*parts, '0 refused'])}.", *duration]
 
 
 def _format_restarts(now: int, later: int, pending: int, planned: int) -> list[str]:
@@ -73,8 +75,12 @@ def turn_seconds(report: Mapping[str, Any]) -> dict[str, float]:
     return found
 
 
-def duration_lines(turns: list[str], measured: Mapping[str, float], start_timeout: int) -> list[str]:
-    """Estimate the duration of consecutive turns, and say what the estimate is based on; empty without turns."""
+def duration_lines(
+    hosts: list[str], measured: Mapping[str, float], start_timeout: int, batches: Sequence[list[str]] = ()
+) -> list[str]:
+    """Estimate the duration of the turns of hosts, and say what the estimate is based on. A batch lasts as long as its slowest broker."""
+    together = {host for batch in batches for host in batch}
+    turns = [*([host] for host in hosts if host not in together), *batches]
     if not turns:
         return []
     number = count_things(len(turns), "turn")
@@ -85,7 +91,7 @@ def duration_lines(turns: list[str], measured: Mapping[str, float], start_timeou
             f"{format_duration(start_timeout)} per node (kafka_start_timeout), at most {format_duration(start_timeout * len(turns))} "
             "in total, plus the time to stop and to catch up."
         ]
-    total = sum(measured.get(host, mean) for host in turns)
+    total = sum(max(measured.get(host, mean) for host in turn) for turn in turns)
     return [
         f"Duration of {number}: about {format_duration(round(total))}, based on {count_things(len(measured), 'turn')} in "
         f"kafka_report_file ({format_duration(round(mean, 1))} on average)."

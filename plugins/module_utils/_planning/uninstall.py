@@ -13,7 +13,8 @@ PROGRAMS = "/opt"
 def find_installed(components: Mapping[str, Mapping[str, Any]]) -> dict[str, list[str]]:
     """Return the units, files and program folders of components. Packages and accounts stay: others may use them."""
     steps = [step for component in components.values() for step in component["steps"]]
-    installed = [f"{PROGRAMS}/{step['artifact_install']['component']}" for step in steps if "artifact_install" in step]
+    artifacts = [step["artifact_install"] for step in steps if "artifact_install" in step]
+    installed = [f"{artifact.get('root', PROGRAMS)}/{artifact['component']}" for artifact in artifacts]
     folders = _collect(steps, "config_files", "directories", "path")
     rules = [step["jmx_rules"]["path"] for step in steps if "jmx_rules" in step]
     return {

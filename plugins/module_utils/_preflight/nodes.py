@@ -58,6 +58,23 @@ def check_java(node: Node, report: Report, version: str) -> list[Problem]:
     return [Problem(node["name"], "host_install_java", "false", why, f"{name}, or set host_install_java: true")]
 
 
+def check_java_options(node: Node, report: Report) -> list[Problem]:
+    """Return the JVM options with which the host's Java does not start."""
+    refused, fix = report.get("java_refuses", {}), "Remove it, or correct it for this version of Java"
+    return [
+        Problem(
+            node["name"],
+            variable,
+            option,
+            f"Java on this host does not start with it: {refused[option].rstrip('.')}",
+            fix,
+        )
+        for variable, options in (node["java_options"].items() if refused else ())
+        for option in options
+        if option in refused
+    ]
+
+
 def system_java_home(report: Report) -> str:
     """Return where the system's packages put Java, empty on a system that is not supported."""
     system = read_system(report)
@@ -163,7 +180,7 @@ def check_node(
     problems, warnings = check_host(node["name"], report, services)
     problems += check_memory(node, report)
     problems += check_java(node, report, version) + check_ports(node["name"], services, report)
-    problems += check_listeners(node, report)
+    problems += check_java_options(node, report) + check_listeners(node, report)
     logs = node["app_log_dir"]
     problems += [
         Problem(node["name"], "kafka_app_log_dir", logs, why, fix)

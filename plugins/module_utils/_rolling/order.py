@@ -1,5 +1,5 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The order in which nodes restart, one at a time.
+"""The order in which nodes restart.
 
 Unhealthy nodes come first: a broken node must neither wait for the healthy ones nor suffer from their restarts. In both
 groups, controllers precede brokers, and the active controller is the last controller, so that it moves at most once;
@@ -11,6 +11,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any, Optional
+
+UNHEALTHY, BROKER = "unhealthy: first", "broker"
 
 
 @dataclass(frozen=True)
@@ -45,7 +47,7 @@ def roll_order(nodes: Iterable[RollNode], active: Optional[str] = None) -> list[
 def why_then(node: RollNode, active: Optional[str]) -> str:
     """Return the reason for a node's place in the order."""
     if not node.healthy:
-        return "unhealthy: first"
+        return UNHEALTHY
     if node.role != "broker":
         return "active controller: last of the controllers" if node.name == active else "controller: before the brokers"
-    return f"broker, rack {node.rack}" if node.rack else "broker"
+    return f"{BROKER}, rack {node.rack}" if node.rack else BROKER

@@ -67,6 +67,8 @@ def describe_outcome(results: HostResults, left_alone: str, waiting: str) -> str
         return LEFT_ALONE
     if "report" not in report:
         return SILENT if report else OUTSIDE
+    if results.progress.get("state") in ("begun", "ready"):  # it has become unreachable during the turn of its batch
+        return SILENT
     if read_result(results.turn_failed):
         return FAILED
     if read_result(results.restart).get("changed") or read_result(results.rebooted).get("changed"):

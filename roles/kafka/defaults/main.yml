@@ -82,6 +82,14 @@ kafka_host_properties: {}
 # Names of properties that belong to a plug-in, such as a metrics reporter; * matches any characters.
 kafka_extra_properties_allowed: []
 
+# --- Plug-ins (docs/plugins.md). ---
+# Jars, or archives of jars: [{file: reporter-1.2.jar, digest: "sha256:..."}]. An entry may have its own source in place of kafka_artifacts.
+# With tiered_storage: true, only the storage manager of a broker loads it.
+kafka_plugins: []
+
+# Directories that plug-ins may write to, such as a cache. They are created for the user kafka.
+kafka_plugin_dirs: []
+
 # --- Logging. ---
 # {logger: FATAL | ERROR | WARN | INFO | DEBUG | TRACE} for all nodes, for controllers, for brokers and for one host. The most specific
 # level of a logger applies.

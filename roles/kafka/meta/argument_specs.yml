@@ -150,6 +150,18 @@ argument_specs:
         type: list
         elements: str
         default: []
+      kafka_plugins:
+        description: >-
+          Jars, or archives of jars, each with its C(file) and C(digest). An entry may have its own C(source) in place of O(kafka_artifacts).
+          With C(tiered_storage=true), only the storage manager of a broker loads it.
+        type: list
+        elements: dict
+        default: []
+      kafka_plugin_dirs:
+        description: Directories that plug-ins may write to, such as a cache. They are created for the user kafka.
+        type: list
+        elements: str
+        default: []
       kafka_log_levels:
         description: >-
           The log4j level of each logger on all nodes, such as C({kafka.server: DEBUG}). The levels are FATAL, ERROR, WARN, INFO, DEBUG

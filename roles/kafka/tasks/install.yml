@@ -2,4 +2,4 @@
 - name: Install | Install Kafka
   kraftops.kafka.component:
     role: kafka
-    stage: install
+    stage: [install, plugins]

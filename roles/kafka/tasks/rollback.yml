@@ -57,18 +57,18 @@
   ansible.builtin.fail:
     msg: >-
       {{ inventory_hostname }} did not come back healthy (details above). Its files had not changed, so there was nothing to roll back.
-      No further node was restarted.
+      {{ __kafka_nothing_further }}
   when: not __kafka_turn_failed.written and not __kafka_predecessor
 
 - name: Rollback | Fail if the node is still not ready
   ansible.builtin.fail:
     msg: >-
       Rolled back {{ inventory_hostname }} to its previous files, but it is still not ready:
-      {{ __kafka_turn_back.msg | default(__kafka_turn_again.msg, true) }} No further node was restarted. Reverted: {{ __kafka_turn_reverted }}
+      {{ __kafka_turn_back.msg | default(__kafka_turn_again.msg, true) }} {{ __kafka_nothing_further }} Reverted: {{ __kafka_turn_reverted }}
   when: __kafka_turn_again.cluster_id is not defined
 
 - name: Rollback | Fail after the rollback
   ansible.builtin.fail:
     msg: >-
-      Rolled back {{ inventory_hostname }} to its previous files; the node is serving again. No further node was restarted.
+      Rolled back {{ inventory_hostname }} to its previous files; the node is serving again. {{ __kafka_nothing_further }}
       Reverted: {{ __kafka_turn_reverted }}

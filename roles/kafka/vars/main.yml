@@ -1,6 +1,8 @@
 ---
 __kafka_home: "/opt/kafka/kafka-{{ __kafka_cluster.version }}"
-__kafka_class_path: "{{ __kafka_home }}/libs/*"
+# Kafka's own libraries come first, so that no plug-in replaces one of their classes.
+__kafka_class_path: >-
+  {{ ([__kafka_home ~ '/libs'] + __kafka_node.plugins | rejectattr('tiered_storage') | map(attribute='folder') | list) | join('/*:') }}/*
 __kafka_python_version: 3.0.12
 
 __kafka_system: "{{ __kafka_report.report | kraftops.kafka.host_system }}"
@@ -67,6 +69,7 @@ __kafka_probe_facts: >-
 # --- A node's turn in a rolling restart. ---
 __kafka_turn_files: >-
   {{ lookup('kraftops.kafka.component_steps', 'kafka', stage=['files']).kafka.steps[0].config_files.files | map('combine', {'hold': false}) }}
+__kafka_nothing_further: "No further {{ 'batch was started' if __kafka_batch is defined else 'node was restarted' }}."
 __kafka_emptied: "{{ __kafka_drained.emptied | default([]) }}"
 __kafka_is_short: "{{ inventory_hostname in __kafka_starts.unclean | default([]) }}"
 # Files written by an earlier run that was killed before the restart.

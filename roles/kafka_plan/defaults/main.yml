@@ -8,7 +8,7 @@ kafka_confirm_old_clients: ""
 # Combined nodes that may give up their vote and become brokers, after they were taken out of kafka_controllers.
 kafka_change_roles: []
 
-# Restart every node, one at a time, even without pending changes. For use on the command line (-e).
+# Restart every node, even without pending changes. For use on the command line (-e).
 kafka_restart_all: false
 
 # Maximum number of nodes to restart in one run; the others are reported as pending. 0 for no limit.

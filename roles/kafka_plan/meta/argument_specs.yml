@@ -22,7 +22,7 @@ argument_specs:
         type: raw
         default: []
       kafka_restart_all:
-        description: Restart every node, one at a time, even without pending changes. For use on the command line (-e).
+        description: Restart every node, even without pending changes. For use on the command line (-e).
         type: bool
         default: false
       kafka_roll_max_nodes:

@@ -18,5 +18,13 @@
   ansible.builtin.set_fact:
     __kafka_turns: >-
       {{ __kafka_model | kraftops.kafka.roll_turns(
-           hostvars, __kafka_plan.restart, most=kafka_roll_max_nodes | int) }}
+           hostvars, __kafka_plan.restart, most=kafka_roll_max_nodes | int, reboot=__kafka_request | default('') == 'reboot') }}
+  run_once: true
+
+- name: Form batches of brokers
+  ansible.builtin.include_role:
+    name: kraftops.kafka.kafka_roll
+    tasks_from: plan_batches.yml
+  loop: "{{ __kafka_turns.choices }}"
+  loop_control: {loop_var: __kafka_choice, label: "{{ __kafka_choice.cluster }}"}
   run_once: true

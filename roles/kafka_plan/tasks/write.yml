@@ -11,6 +11,7 @@
       changed: "{{ __kafka_plan.changed }}"
       refused: "{{ __kafka_plan.refused }}"
       turns: "{{ __kafka_turns.first + __kafka_turns.last }}"
+      batches: "{{ __kafka_turns.batches }}"
       pending: "{{ __kafka_turns.pending }}"
       left_alone: "{{ __kafka_preflight.left_alone }}"
   run_once: true

@@ -14,6 +14,8 @@
     sources: "{{ __preflight.sources }}"
     roles: "{{ 'kafka' | kraftops.kafka.tagged_components(ansible_run_tags, ansible_skip_tags) if __kafka_take_over | default(false) else [] }}"
     java_home: "{{ kafka_java_home | default('') }}"
+    java_options: "{{ __preflight.java_options }}"
+    status: "{{ __kafka_with_status | default(false) }}"
   vars:
     __preflight: "{{ __kafka_model | kraftops.kafka.preflight_questions(inventory_hostname) }}"
   register: __kafka_report

@@ -1,4 +1,7 @@
 ---
+# How many brokers of a rack may restart together: a number, or rack for no limit. Only brokers that share no partition do.
+kafka_roll_batch_size: 1
+
 # Seconds without progress after which a rolling restart stops waiting.
 kafka_roll_stall_timeout: 300
 

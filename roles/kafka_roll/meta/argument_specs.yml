@@ -6,6 +6,10 @@ argument_specs:
       - A node restarts only if the cluster can spare it, and the next one only after it is back in every in-sync replica set.
       - Internal. Run the playbook C(kraftops.kafka.rolling_restart).
     options:
+      kafka_roll_batch_size:
+        description: 'How many brokers of a rack may restart together: a number, or V(rack) for no limit. Only brokers that share no partition do.'
+        type: raw
+        default: 1
       kafka_roll_stall_timeout:
         description: Seconds without progress after which a rolling restart stops waiting.
         type: int

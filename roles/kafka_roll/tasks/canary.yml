@@ -9,6 +9,7 @@
     on_failure: "{{ kafka_roll_canary }}"
   delegate_to: "{{ __kafka_model.monitoring | first }}"
   register: __canary_round
+  throttle: 1 # the rounds of a batch would read each other's messages and commits
   # Kafka does not depend on the monitoring host.
   any_errors_fatal: false # otherwise Ansible silently ends the play, although the error is ignored
   ignore_unreachable: true

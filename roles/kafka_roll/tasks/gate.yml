@@ -1,4 +1,11 @@
 ---
+# Playbooks that only restart install nothing else, but the files of the turn name these folders, and Java ignores a missing one.
+- name: Gate | Install the plug-ins that the node will load
+  kraftops.kafka.component:
+    role: kafka
+    stage: plugins
+  when: __kafka_node.plugins | length > 0 or __kafka_node.plugin_dirs | length > 0
+
 - name: Gate | Wait for the node's log recovery
   kraftops.kafka.kafka_node_ready:
     only_recovery: true

@@ -9,6 +9,7 @@
     comment: "Restart of {{ inventory_hostname }} at its turn"
   delegate_to: "{{ __kafka_silence_host }}"
   register: __kafka_silence
+  throttle: 5 # a whole batch uses one host, whose sshd limits the sessions that open at the same time
   # Unsilenced alerts are not a reason to stop a rolling restart.
   any_errors_fatal: false # otherwise Ansible silently ends the play, although the error is ignored
   ignore_unreachable: true

@@ -9,6 +9,7 @@
     grace: 60
   delegate_to: "{{ __kafka_silence_host }}"
   register: __kafka_unsilenced
+  throttle: 5
   any_errors_fatal: false # otherwise Ansible silently ends the play, although the error is ignored
   ignore_unreachable: true
   failed_when: false

@@ -4,6 +4,7 @@
     playbook: status
     unless: __kafka_model
 
+# The playbook status gets this from the preflight.
 - name: Status | Read this node
   kraftops.kafka.kafka_node_info:
     directories: "{{ __kafka_data_directories }}"
@@ -11,24 +12,9 @@
   register: __kafka_status_node
   ignore_unreachable: true
 
-- name: Status | Group the nodes that answered
-  ansible.builtin.group_by:
-    key: kafka_status_answered
-  changed_when: false
-  when: "'status' in __kafka_status_node"
+- name: Read the cluster
+  ansible.builtin.import_tasks: read_cluster.yml
+  when: inventory_hostname in __kafka_status_hosts.readers
 
-- name: Status | Read the state of the cluster from one of its nodes, a broker if possible
-  kraftops.kafka.kafka_cluster_info:
-    nodes: >-
-      {{ __kafka_model | kraftops.kafka.cluster_nodes(
-           __kafka_node.cluster, unavailable=__kafka_cluster.nodes | difference(__kafka_status_hosts)) }}
-  register: __kafka_status_cluster
-  ignore_unreachable: true
-  when: >-
-    inventory_hostname ==
-    ((__kafka_cluster.brokers + __kafka_cluster.controllers) | select('in', __kafka_status_hosts) | list + [''])[0]
-
-- name: Status | Show
-  kraftops.kafka.show_text:
-    lines: "{{ (__kafka_model | kraftops.kafka.cluster_status(hostvars, ansible_play_hosts_all)).lines }}"
-  run_once: true
+- name: Show the clusters
+  ansible.builtin.import_tasks: show.yml

@@ -1,2 +1,2 @@
 ---
-__kafka_status_hosts: "{{ groups['kafka_status_answered'] | default([]) }}"
+__kafka_status_hosts: "{{ groups['kafka'] | kraftops.kafka.status_hosts(hostvars) }}"

@@ -6,7 +6,7 @@ __prometheus_url: >-
      prometheus_bind_address | kraftops.kafka.endpoint(prometheus_port, local=true) }}
 __prometheus_content: "{{ prometheus_content_dir or (role_path | dirname | dirname ~ '/templates/rules') }}"
 __prometheus_sources: "{{ query('ansible.builtin.fileglob', __prometheus_content ~ '/*.yml') | sort }}"
-__prometheus_source_texts: "{{ query('ansible.builtin.file', *__prometheus_sources) }}"
+__prometheus_source_files: "{{ dict(__prometheus_sources | map('basename') | zip(query('ansible.builtin.file', *__prometheus_sources))) }}"
 __prometheus_settings:
   profile: "{{ prometheus_alert_profile }}"
   thresholds: "{{ prometheus_alert_thresholds }}"
@@ -17,9 +17,8 @@ __prometheus_settings:
   scrape_interval: "{{ prometheus_scrape_interval }}"
   scrape_timeout: "{{ prometheus_scrape_timeout }}"
 # Rule files by name, and the scrape interval and timeout; validate.yml has already refused invalid settings.
-__prometheus_rules: >-
-  {{ dict(__prometheus_sources | map('basename') | zip(__prometheus_source_texts))
-     | kraftops.kafka.prometheus_rules(__kafka_model, __prometheus_settings) }}
+__prometheus_rules: "{{ __prometheus_source_files | kraftops.kafka.prometheus_rules(__kafka_model, __prometheus_settings) }}"
+__prometheus_checked: "{{ __prometheus_source_files | kraftops.kafka.prometheus_rules(__kafka_model, __prometheus_settings, render=false) }}"
 __prometheus_grafana: "{{ __kafka_model.monitoring_nodes[inventory_hostname] | default({}) }}"
 __prometheus_grafana_url: >-
   {{ __prometheus_grafana | kraftops.kafka.grafana_address(

@@ -18,7 +18,7 @@ AFTER = re.compile(rf" ?(?:{UNIT.pattern}|bytes?)\b")
 SCALES = {60, 1000, 1024, 3600, 3_600_000, 60_000, 86_400, 86_400_000, 604_800, 604_800_000, 10**6, 10**9}
 SCALES |= {1 << shift for shift in (20, 30, 40, 50)}
 # The ends of Kafka's property names, which nothing is computed with.
-NAMES = ("modules/kafka_config_info.py", "('ms', 'minutes', 'hours')")
+NAMES = ("module_utils/_admin/requested_configs.py", "('ms', 'minutes', 'hours')")
 
 
 def value(node: ast.AST) -> object:

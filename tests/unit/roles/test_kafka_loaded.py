@@ -97,6 +97,13 @@ def test_a_store_whose_path_is_escaped(host: Host, name: str) -> None:
     assert files[str(store)] == hashlib.sha256(b"other").hexdigest()
 
 
+def test_the_version_is_that_of_kafka_and_not_of_a_plug_in(host: Host) -> None:
+    (host.folder / "bin/kafka-clients-2.8.0.jar").write_text("")
+    host.options.write_text(f"-cp\n{host.folder}/kafka/libs/*:{host.folder}/bin/*\n")
+    assert host.start() == 0
+    assert parse_state((host.kept / "state").read_text())[0]["kafka_version"] == "4.3.1"
+
+
 def test_the_next_start_replaces_everything(host: Host) -> None:
     host.start()
     (host.kept / "log4j.properties").write_text("of another version")

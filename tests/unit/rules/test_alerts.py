@@ -28,6 +28,8 @@ MOST_CORE, MOST_CRITICAL = 40, 13
 CORE_WITH_TLS = {"KafkaCertificateExpiresSoon", "KafkaCertificateExpiresVerySoon", "KafkaControllerLoginFailing"}
 # Only those who switch the canary on get these.
 CORE_WITH_CANARY = {name for name in ALERTS if name.startswith("KafkaCanary")}
+# Only brokers with tiered storage have its metrics.
+CORE_WITH_TIERED_STORAGE = {"KafkaTieredCopyStalled"}
 # Playbooks that pages may name; those that other parts of the collection bring are named already.
 PLAYBOOKS = {path.stem for path in ROOT.glob("playbooks/*.yml")}
 COMMANDS = {tool.name for tool in _tools.TOOLS}
@@ -78,7 +80,7 @@ def rendered(alert: str) -> dict[str, Any]:
 
 
 def test_the_core_is_what_one_person_can_carry() -> None:
-    added = CORE_WITH_TLS | CORE_WITH_CANARY
+    added = CORE_WITH_TLS | CORE_WITH_CANARY | CORE_WITH_TIERED_STORAGE
     core = [rule for rule in ALERTS.values() if rule["profile"] == "core" and rule["alert"] not in added]
     assert len(core) <= MOST_CORE
     assert len([rule for rule in core if rule["severity"] == "critical"]) <= MOST_CRITICAL

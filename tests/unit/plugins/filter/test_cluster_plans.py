@@ -72,8 +72,7 @@ class Site:
         for host in model["nodes"]:
             properties = complete_properties(from_plain(model), host)[0]
             self.hostvars[host] = {
-                "__kafka_loaded": {"state": loaded(properties)},
-                "__kafka_live": {"configs": describe(properties), "why": ""},
+                "__kafka_loaded": {"state": loaded(properties), "live": {"configs": describe(properties), "why": ""}},
                 "__kafka_compared": compared(),
                 "__kafka_report": {"report": {"directories": [], "others": []}},
                 "__kafka_preflight": {"nodes": {host: {"cluster_id": "the-id"}}},
@@ -92,7 +91,7 @@ class Site:
             started = self.state(host)["properties"]
             if host in hosts or not hosts:
                 own, wide = ({key: value}, {}) if hosts else ({}, {key: value})
-                found["__kafka_live"]["configs"].update({key: describe(started, wide, own)[key]})
+                found["__kafka_loaded"]["live"]["configs"].update({key: describe(started, wide, own)[key]})
 
     def plan(self, *silent: str, **options: Any) -> dict[str, Any]:
         """Return the plan of all nodes but the silent ones."""
@@ -217,9 +216,8 @@ def test_what_a_stopped_node_would_be_started_with(site: Site, path: str) -> Non
         running=False, active_state="inactive", known=False, properties=None, jvm_options=None
     )
     site.state("broker-2")["unit"]["digest"]["process"] = ""
-    site.hostvars["broker-2"].update(
-        {"__kafka_compared": compared({"held": [], "changed_files": [path]}), "__kafka_live": {}}
-    )
+    site.hostvars["broker-2"]["__kafka_compared"] = compared({"held": [], "changed_files": [path]})
+    site.hostvars["broker-2"]["__kafka_loaded"]["live"] = {}
     told = [(one["host"], one["what"]) for one in phase_of(site.plan())["differences"]]
     assert told == [("broker-2", "process"), ("broker-2", path)]
     site.settle()
@@ -295,7 +293,7 @@ def test_settling_leaves_what_a_process_was_started_with_hidden(site: Site) -> N
     for host in site.hostvars:
         started = site.state(host)["properties"]
         own = {key: "7"} if host == "broker-2" else {}
-        site.hostvars[host]["__kafka_live"]["configs"].update({key: describe(started, {key: "5"}, own)[key]})
+        site.hostvars[host]["__kafka_loaded"]["live"]["configs"].update({key: describe(started, {key: "5"}, own)[key]})
     operations = operations_of(site.plan())
     assert operations == [("cluster", key, "-1"), ("broker", 12, key, None)]
     plan = site.plan(settle=True)
@@ -450,7 +448,7 @@ def test_a_silent_node_is_left_out(site: Site) -> None:
 
 def test_a_node_that_does_not_answer_goes_first(site: Site) -> None:
     site.inventory.set("brokers", kafka_broker_properties={SENT: "4096"})
-    site.hostvars["broker-3"]["__kafka_live"] = {"configs": None, "why": "closed"}
+    site.hostvars["broker-3"]["__kafka_loaded"]["live"] = {"configs": None, "why": "closed"}
     assert site.plan()["restart"] == ["broker-3", "broker-1", "broker-2"]
 
 
@@ -502,7 +500,7 @@ def test_all_restart_on_request_also_by_the_word_of_a_command_line(
 def test_stopped_nodes_are_started(site: Site) -> None:
     for host in CONTROLLERS:
         site.state(host).update(running=False, active_state="inactive", known=False, properties=None)
-        site.hostvars[host]["__kafka_live"] = {"skipped": True}
+        site.hostvars[host]["__kafka_loaded"]["live"] = {"skipped": True}
     assert site.plan()["restart"] == ORDER[:3]
 
 

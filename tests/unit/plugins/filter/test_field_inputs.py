@@ -112,7 +112,7 @@ def test_property_is_refused(inventory: Any, name: str, value: Any, said: str) -
         ("listener.name.controller.max.connections", 9, "9"),
         ("principal.builder.class", "com.acme.Builder$Inner", "com.acme.Builder$Inner"),
         ("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector", None),
-        ("remote.log.storage.system.enable", "true", "true"),
+        ("remote.log.storage.system.enable", "False", "false"),
         ("remote.log.metadata.manager.listener.name", "CLIENT", "CLIENT"),
         ("group.consumer.session.timeout.ms", 60000, "60000"),
         ("controller.quorum.fetch.max.bytes", 2000000, "2000000"),
@@ -159,7 +159,12 @@ NOT_STARTED = "Kafka would not start. Lower it, or raise"
             "Kafka would not start. Raise it, or lower log.cleaner.threads.",
         ),
         (
-            {"remote.log.storage.system.enable": True, "log.retention.hours": 1, "log.local.retention.ms": 7200000},
+            {
+                "remote.log.storage.system.enable": True,
+                "remote.log.storage.manager.class.name": "org.example.Storage",
+                "log.retention.hours": 1,
+                "log.local.retention.ms": 7200000,
+            },
             "log.local.retention.ms = 7200000: more than log.retention.ms (3600000): Kafka would not start. "
             "Lower it, or use -2 to keep everything.",
         ),
@@ -231,7 +236,7 @@ JAVA_HOME = "Use the directory of a Java installation, such as /usr/lib/jvm/java
                     "-Dlog4j.configuration=file:/x",
                     "the collection writes the log configuration. Set kafka_log_levels instead.",
                 ),
-                ("-cp", "has no effect: the collection overrides the class path. Remove it."),
+                ("-cp", "has no effect: the collection overrides the class path. Remove it, and list your jars in kafka_plugins."),
             )
         ),
         ({"kafka_gc_options": ["-XX:+UseZGC"], "kafka_java_options": ["-Da=b c - d"]}, ""),

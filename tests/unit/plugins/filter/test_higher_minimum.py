@@ -29,7 +29,7 @@ def answer(site, *names, replicas=2, min_isr=1, own=False, serving=BROKERS):
 
 def stop(site, *hosts):
     for host in hosts or site.hostvars:
-        site.hostvars[host]["__kafka_live"] = {"skipped": True}
+        site.hostvars[host]["__kafka_loaded"]["live"] = {"skipped": True}
         site.hostvars[host]["__kafka_preflight"]["nodes"][host]["started"] = True
         site.state(host).update(running=False, properties=None, known=False)
 

@@ -49,7 +49,7 @@ class Cluster(Site):
 
     def stop(self, host):
         self.state(host).update(running=False, known=False, active_state="inactive", properties=None)
-        self.hostvars[host]["__kafka_live"] = {}
+        self.hostvars[host]["__kafka_loaded"]["live"] = {}
 
     def plan(self, *silent, **options):
         voters = [

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import Any
+from unittest.mock import ANY
 
 import pytest
 from jinja2 import StrictUndefined
@@ -144,6 +145,7 @@ CLUSTERS = {
         "oauth": {},
         "has_users": False,
         "acl_default": "deny",
+        "batch_size": 1,
         "client_protocol": "SASL_SSL",
         "login_servers": [],
     }
@@ -184,6 +186,9 @@ BROKER = {
     "plain_logins": {},
     "found_properties": {},
     "jaas_file": "",
+    "plugins": [],
+    "plugin_dirs": [],
+    "java_options": {"kafka_gc_options": ANY, "kafka_java_options": []},
 }
 
 

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin import requested_configs
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.synonyms import FROM_CLUSTER, live_properties
@@ -50,7 +51,7 @@ class Admin:
 @pytest.fixture
 def admin(monkeypatch: pytest.MonkeyPatch) -> Admin:
     made = Admin()
-    monkeypatch.setattr(kafka_config_info, "live_configs", made)
+    monkeypatch.setattr(requested_configs, "live_configs", made)
     return made
 
 

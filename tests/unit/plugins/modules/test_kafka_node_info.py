@@ -11,6 +11,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import hold
 from ansible_collections.kraftops.kafka.plugins.module_utils._run import lock as _cluster_lock
+from ansible_collections.kraftops.kafka.plugins.module_utils._run import node_status
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_node_info
 from tests.unit.plugins.programs import answer_programs
 
@@ -73,7 +74,7 @@ def test_a_lock(status: Callable[[str], dict[str, Any]], tmp_path: Path, monkeyp
 
 
 def test_a_hold(status: Callable[[str], dict[str, Any]], tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(kafka_node_info, "read_hold", lambda: hold.read_hold(str(tmp_path / "hold.conf")))
+    monkeypatch.setattr(node_status, "read_hold", lambda: hold.read_hold(str(tmp_path / "hold.conf")))
     assert "held" not in status("")
     (tmp_path / "hold.conf").write_text(hold.BLOCK)
     assert status("")["held"] == "stopped"

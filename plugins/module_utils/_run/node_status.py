@@ -1,0 +1,44 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Read the state of Kafka on this host: its unit, its process, its disks and the lock."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable
+from typing import Any
+
+from .._host import process, process_state
+from .._host.hold import read_hold
+from .._host.info import is_masked
+from .._host.recovery import read_recovery
+from .._host.systemd import show_unit
+from .lock import read_lock
+
+UNIT = "kafka.service"
+PROPERTIES = "LoadState,ActiveState,SubState,MainPID,NRestarts"
+
+
+def find_running_version(pid: int) -> str:
+    """Return the version of a process from its open files or, if they are not readable, as recorded at its start."""
+    noted = process_state.read_loaded(process_state.FOLDER, reveal=False)["kafka"]["version"]
+    return process.kafka_version(pid) or str(noted)
+
+
+def read_status(directories: Iterable[str], log_dir: str) -> dict[str, Any]:
+    """Read everything."""
+    unit = show_unit(UNIT, PROPERTIES)
+    pid, held = int(unit.get("MainPID") or 0), read_hold()
+    return {
+        **({"held": held} if held else {}),
+        "state": f"{unit.get('ActiveState', 'unknown')} {unit.get('SubState', '')}".strip(),
+        "masked": is_masked(UNIT, unit.get("LoadState", "")),
+        "restarts": int(unit.get("NRestarts") or 0),
+        "pid": pid,
+        "version": find_running_version(pid) if pid else "",
+        "uptime_seconds": process.uptime_seconds(pid) if pid else None,
+        "disks": [{"path": path, **process.measure_disk(path)} for path in directories],
+        "log_bytes": process.folder_bytes(log_dir),
+        "recovery": read_recovery(os.path.join(log_dir, "server.log")) if pid else None,
+        "lock": read_lock(),
+    }
