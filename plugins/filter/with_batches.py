@@ -17,6 +17,7 @@ options:
   _input: {description: What P(kraftops.kafka.roll_turns#filter) returns., type: dict, required: true}
   choice: {description: One of its C(choices)., type: dict, required: true}
   answer: {description: The result of M(kraftops.kafka.kafka_restart_batches) for that choice., type: dict, required: true}
+  forks: {description: How many hosts Ansible works on at the same time; 0 if unknown., type: int, default: 0}
 """
 
 EXAMPLES = r"""
@@ -38,7 +39,7 @@ from ..module_utils._base.untag import untag_value
 from ..module_utils._rolling.batch_plan import NO_PARTNER, describe_turns, read_batches
 
 
-def with_batches(turns: Any, choice: Any, answer: Any) -> dict[str, Any]:
+def with_batches(turns: Any, choice: Any, answer: Any, forks: Any = 0) -> dict[str, Any]:
     """Return the turns; see DOCUMENTATION."""
     turns, choice = untag_value(turns), untag_value(choice)
     formed = read_batches(untag_value(answer), choice["candidates"])
@@ -47,6 +48,8 @@ def with_batches(turns: Any, choice: Any, answer: Any) -> dict[str, Any]:
     every = [*turns["batches"], *({"cluster": choice["cluster"], **asdict(batch)} for batch in batches)]
     together = [host for batch in every for host in batch["hosts"]]
     lines = describe_turns(choice["cluster"], choice["size"], {**choice["singles"], **singles}, batches)
+    if 0 < int(forks) < (largest := max((len(batch.hosts) for batch in batches), default=0)):
+        lines.append(f"  Ansible works on {forks} hosts at a time, so a batch restarts in waves. Use --forks {largest} to avoid that.")
     return {
         **turns,
         "last": [*(host for host in turns["last"] if host not in together), *together],

@@ -13,9 +13,8 @@ from tests.lab.applications import PROGRAMS
 from tests.lab.clients import write
 from tests.lab.live import Live
 
-COMPILE = (
-    'java -m jdk.compiler/com.sun.tools.javac.Main -proc:none -cp "$(ls -d /opt/kafka/kafka-* | head -n 1)/libs/*"'
-)
+# The hosts have the compiler, but not its launcher, which would expand a wildcard in the class path.
+COMPILE = "java -m jdk.compiler/com.sun.tools.javac.Main -proc:none -cp $(printf %s: /opt/kafka/kafka-3*/libs/*.jar)"
 
 
 def build_jar(live: Live, name: str) -> bytes:

@@ -28,6 +28,8 @@ LISTENER_KEY = re.compile(r"listener\.name\.[^.]*\.(.*)")
 
 # Accepted for the whole cluster but not applied to a running process.
 NOT_APPLIED = frozenset(("config.providers",))
+# The only property that names classes and can be changed live.
+REPORTERS = "metric.reporters"
 # Accepted per node and applied by a running process.
 APPLIED_PER_NODE = frozenset(("cordoned.log.dirs",))
 

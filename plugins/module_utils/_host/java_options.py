@@ -14,7 +14,8 @@ TIMEOUT = 60
 # Java does not check properties, which may also hold secrets. The other options would run code, open ports, write files or take memory.
 _UNASKED = re.compile(
     r"-D|-(javaagent|agentlib|agentpath|splash):|-Xrun|-Xloggc:|-verbose|.*/"
-    r"|-XX:([+-](AlwaysPreTouch|PauseAtStartup|PauseAtExit)|(Start)?FlightRecord|On\w*Error=|ArchiveClassesAtExit=)"
+    r"|-XX:[+-](AlwaysPreTouch|UseLargePages|UseHugeTLBFS|PauseAtStartup|PauseAtExit)"
+    r"|-XX:((Start)?FlightRecord|On\w*Error=|ArchiveClassesAtExit=)"
 )
 _SELECTED_LOGS = re.compile(r"-Xlog:[^:]*")
 _NO_REASON = re.compile(r"Could not create the Java|A fatal exception|Error occurred during init|^Picked up |^\s*$")

@@ -128,6 +128,7 @@ def planner_input(node: Facts, version: str, desired: dict[str, str], facts: Fac
         "host": node["name"],
         "role": node["role"],
         "rack": node["rack"],
+        "has_plugins": any(not plugin["tiered_storage"] for plugin in node.get("plugins", ())),
         "version": version,
         "desired": desired,
         "file": with_known_secrets(state["disk"]["properties"], desired) or None,

@@ -69,6 +69,8 @@ class NodeState:
     """The unit of another installation that runs the node."""
     served: Mapping[str, float] = field(default_factory=dict)
     """The time of the open request for a restart or reboot, if the node has had its turn since."""
+    has_plugins: bool = False
+    """Whether kafka_plugins adds to its class path."""
 
     @property
     def roll_node(self) -> RollNode:
@@ -261,4 +263,5 @@ def read_node_state(data: Mapping[str, Any]) -> NodeState:
         healthy=bool(data.get("healthy", True)),
         predecessor=str(data.get("predecessor") or ""),
         served=data.get("served") or {},
+        has_plugins=bool(data.get("has_plugins")),
     )

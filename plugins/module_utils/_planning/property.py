@@ -8,7 +8,7 @@ from typing import Optional
 
 from .._config import synonyms
 from .._config.secret_values import is_secret
-from .._config.update_mode import LISTENER_KEY, find_scope, is_thread_pool
+from .._config.update_mode import LISTENER_KEY, REPORTERS, find_scope, is_thread_pool
 from .data_loss_confirmation import guard_change
 from .difference import DYNAMIC_CLUSTER, Difference, show_value
 from .node_input import Cluster, NodeState
@@ -68,11 +68,16 @@ class Property:
         return is_secret(self.key, tuple(values), self.node.live)
 
     @property
+    def names_plugin(self) -> bool:
+        """Whether the value may name a class that only a restart loads. A dynamic value would also outlast a rollback of its jar."""
+        return self.key == REPORTERS and self.node.has_plugins
+
+    @property
     def scope(self) -> Optional[str]:
         """The scope of a live change; None when it needs a restart."""
         entry = (self.node.live or {}).get(self.key)
         listener = self.key.startswith("listener.name.")  # Kafka reports these as read-only and still accepts them
-        if self.secret or (entry is not None and entry.read_only and not listener):
+        if self.names_plugin or self.secret or (entry is not None and entry.read_only and not listener):
             return None
         # A running listener rejects a store with another subject, and the process of another installation may not read our files.
         if listener and ".ssl." in self.key and self.loaded != self.desired:

@@ -80,6 +80,8 @@ def _read_at_start(prop: Property) -> Lines:
     reason = "Kafka reads it only when it starts"
     if prop.key == "broker.rack" and node.role != "controller":
         reason += ". Its replicas stay where they are: run balance.yml afterwards, which shows the moves that the new rack needs"
+    if prop.names_plugin:
+        reason = "Kafka loads the classes of plug-ins only when it starts"
     if prop.secret and find_scope(prop.key, node.known_version):
         reason = "a secret cannot be read back, so it is changed with a restart"
     return [*lines, prop.difference(old, desired, RESTART, reason)]

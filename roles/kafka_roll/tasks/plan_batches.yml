@@ -7,5 +7,5 @@
 
 - name: Plan | Add the batches to the turns
   ansible.builtin.set_fact:
-    __kafka_turns: "{{ __kafka_turns | kraftops.kafka.with_batches(__kafka_choice, __kafka_formed) }}"
+    __kafka_turns: "{{ __kafka_turns | kraftops.kafka.with_batches(__kafka_choice, __kafka_formed, forks=ansible_forks) }}"
   run_once: true

@@ -76,7 +76,7 @@ def test_the_plan_shows_the_batches(roll, tmp_path):
     )
     assert "broker-4, broker-7: together in rack a; 9 partitions without one replica; busiest link 0% now" in run.said
     assert "Duration of 4 turns" in run.said
-    assert "one at a time" not in run.said
+    assert [text for text in ("one at a time", "in waves") if text in run.said] == []
     plan = json.loads((tmp_path / "plan.json").read_text())
     assert [batch["hosts"] for batch in plan["batches"]] == PAIRS
     assert plan["turns"] == ["broker-1", *(host for pair in PAIRS for host in pair)]
@@ -134,6 +134,11 @@ def test_without_an_answer_about_the_placement_brokers_go_alone(roll):
         dies={"broker-4": "Batch | Find the brokers that can restart together"},
     )
     assert "broker-4, broker-7: one at a time, because the placement could not be read:" in run.said, run.output
+
+
+def test_the_plan_says_when_ansible_has_too_few_forks(roll):
+    run = roll("-e", "kafka_restart_all=true", "--forks", "1", playbook="playbooks/plan.yml")
+    assert "so a batch restarts in waves. Use --forks 2 to avoid that." in run.said, run.output
 
 
 def test_hosts_reboot_alone(roll):

@@ -202,6 +202,16 @@ CASES = {
             Record("kafka_replica_info", ["broker-[13]"], {"ends": {"orders-0": {"epoch": 1, "offset": 5}}}),
         ],
     ),
+    "an option that Java refuses": Case(
+        SITE,
+        2,
+        [
+            "broker-2: kafka_gc_options = -XX:+UseConcMarkSweepGC: Java on this host does not start with it: Unrecognized.",
+            f"1 problem(s) found, listed above. {UNTOUCHED}",
+        ],
+        hosts={"broker-2": {"kafka_gc_options": ["-XX:+UseConcMarkSweepGC"]}},
+        changes=[report("broker-2", java_refuses={"-XX:+UseConcMarkSweepGC": "Unrecognized"})],
+    ),
     "no authority to replace": Case(
         "playbooks/replace_authority.yml",
         2,

@@ -130,6 +130,18 @@ def site(inventory: Any) -> Site:
     return Site(inventory)
 
 
+@pytest.mark.parametrize("has_plugin", [False, True])
+def test_the_reporter_of_a_plug_in_is_not_set_before_its_jar_is_loaded(site: Site, has_plugin: bool) -> None:
+    reporters = "org.apache.kafka.common.metrics.JmxReporter"
+    plugin = {"file": "a.jar", "digest": f"sha256:{'0' * 64}", "source": "https://mirror.example"}
+    site.override("metric.reporters", reporters)
+    wanted = {"metric.reporters": f"{reporters},org.example.Reporter"}
+    site.inventory.set("all", kafka_properties=wanted, kafka_plugins=[plugin] * has_plugin)
+    plan = site.plan()
+    assert operations_of(plan) == [("cluster", "metric.reporters", None if has_plugin else wanted["metric.reporters"])]
+    assert len(plan["restart"]) == 6 * has_plugin
+
+
 def test_it_is_found_by_its_name() -> None:
     assert FilterModule().filters()["cluster_plans"].__wrapped__ is cluster_plans
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.filter.inventory_check import inventory_check
+from ansible_collections.kraftops.kafka.plugins.filter.preflight_questions import preflight_questions
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.install import InstallError
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.source import plan_sources
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.endpoints import set_steps
@@ -147,6 +148,13 @@ def test_a_small_cluster_can_create_the_metadata_topic():
         ["b1"], **tiered(), kafka_replication_factor=1, kafka_min_insync_replicas=1, kafka_placement_policy="warn"
     )
     assert find_properties(found)["rlmm.config.remote.log.metadata.topic.replication.factor"] == "1"
+
+
+def test_java_is_asked_about_options_but_not_about_properties():
+    options = ["-XX:+PrintGCDateStamps", "-Dtrust.password=hunter2"]
+    model = check(kafka_gc_options=["-XX:+UseZGC"], kafka_java_options=options)["model"]
+    assert preflight_questions(model, "b1")["java_options"] == ["-Xmx1g", "-XX:+UseZGC", options[0]]
+    assert "hunter2" not in str(model)
 
 
 def install(folder, name, content, **differing):

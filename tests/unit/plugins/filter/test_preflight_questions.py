@@ -14,13 +14,6 @@ PORTS = [
     ("node-1", [9100, 9404, 3903, 9093, 9092]),
 ]
 
-DEFAULT_COLLECTOR = [
-    "-XX:+UseG1GC",
-    "-XX:MaxGCPauseMillis=20",
-    "-XX:InitiatingHeapOccupancyPercent=35",
-    "-XX:+ExplicitGCInvokesConcurrent",
-]
-
 
 @pytest.mark.parametrize(("name", "ports"), PORTS)
 def test_questions(fleet: Any, name: str, ports: list[int]) -> None:
@@ -33,7 +26,7 @@ def test_questions(fleet: Any, name: str, ports: list[int]) -> None:
     assert questions == {
         "directories": directories,
         "log_dir": "/var/log/kafka",
-        "java_options": ["-Xmx1g", *DEFAULT_COLLECTOR],
+        "java_options": ["-Xmx1g"],
         "listener_certificates": [],
         "plaintext_port": 0 if name == "controller-1" else 9092,
         "ports": ports,

@@ -21,6 +21,7 @@ needs_java = pytest.mark.skipif(not JAVA, reason="no Java on this machine; the s
         "-agentlib:jdwp=transport=dt_socket,server=y,address=5005",
         "-Xloggc:gc.log",
         "-XX:+AlwaysPreTouch",
+        "-XX:+UseLargePages",
         "-XX:StartFlightRecording=duration=1m",
         "-XX:OnOutOfMemoryError=kill -9 %p",
         "-XX:LogFile=/var/log/kafka/vm.log",
