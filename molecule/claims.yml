@@ -393,8 +393,8 @@ claims:
       rules along when it leaves; after an uninstall the firewalls are as they were
   racks:
     cluster: K28
-    minutes: 25
-    long_minutes: 6
+    minutes: 24
+    long_minutes: 5
     limit: 60
     affected_by:
       [playbooks/stages/change.yml, playbooks/stages/tasks/*, roles/kafka_roll/*, plugins/module_utils/_rolling/*, plugins/filter/*batch*.py,
@@ -405,8 +405,8 @@ claims:
       one stops the run; a run that is killed inside a batch is finished by the next; *long:* without batches, they take nine turns
   tiered:
     cluster: K29
-    minutes: 15
-    limit: 45
+    minutes: 9
+    limit: 35
     fresh: true
     affected_by:
       [plugins/module_utils/*/tiered_storage.py, plugins/module_utils/_inventory/plugin_variables.py, plugins/module_utils/_artifact/*,

@@ -12,16 +12,7 @@
   tasks:
     - name: Preflight | Read this monitoring host
       kraftops.kafka.host_info:
-        directories: "{{ __preflight.directories }}"
-        ports: "{{ __preflight.ports }}"
-        units: "{{ __preflight.units }}"
-        names: "{{ __preflight.names }}"
-        users: "{{ __preflight.users }}"
-        certificates: "{{ __preflight.certificates }}"
-        system: "{{ __preflight.system }}"
-        sources: "{{ __preflight.sources }}"
+        questions: "{{ __kafka_model | kraftops.kafka.preflight_questions(inventory_hostname, 'monitoring') }}"
         roles: "{{ 'monitoring' | kraftops.kafka.tagged_components(ansible_run_tags, ansible_skip_tags) }}"
-      vars:
-        __preflight: "{{ __kafka_model | kraftops.kafka.preflight_questions(inventory_hostname, 'monitoring') }}"
       register: __kafka_monitoring_report
       ignore_unreachable: true

@@ -40,6 +40,7 @@ class ActionModule(ActionBase):
         """Run the module; both times are seconds since 1970 on the control node."""
         result: dict[str, Any] = super().run(tmp, task_vars)
         arguments = dict(self._task.args)
+        arguments.update(arguments.pop("questions", {}))
         if roles := [str(role) for role in arguments.get("roles", ())]:
             arguments["packages"] = list_packages(roles, self._loader, self._templar, task_vars or {})
         own = arguments.pop("listener_certificates", None)
@@ -58,7 +59,7 @@ class ActionModule(ActionBase):
             result["report"]["clock"].update(asked=asked, answered=time.time())
             result["report"]["authority"] = ""
             with contextlib.suppress(ValueError):  # the findings say what is wrong with the file
-                result["report"]["authority"] = read_authority(str(self._task.args.get("tls_dir") or ""))
+                result["report"]["authority"] = read_authority(str(arguments.get("tls_dir") or ""))
             result["report"]["certificates"] = self._inspect(result["report"].get("certificates", []), task_vars)
             if own:
                 read, now = make_reader(self, task_vars), datetime.datetime.now(datetime.timezone.utc)

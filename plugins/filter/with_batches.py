@@ -49,7 +49,9 @@ def with_batches(turns: Any, choice: Any, answer: Any, forks: Any = 0) -> dict[s
     together = [host for batch in every for host in batch["hosts"]]
     lines = describe_turns(choice["cluster"], choice["size"], {**choice["singles"], **singles}, batches)
     if 0 < int(forks) < (largest := max((len(batch.hosts) for batch in batches), default=0)):
-        lines.append(f"  Ansible works on {forks} hosts at a time, so a batch restarts in waves. Use --forks {largest} to avoid that.")
+        lines.append(
+            f"  Ansible works on {forks} hosts at a time, so a batch restarts in waves. Use --forks {largest} to avoid that."
+        )
     return {
         **turns,
         "last": [*(host for host in turns["last"] if host not in together), *together],

@@ -16,6 +16,12 @@ description:
   - If no module can run on the host (sudo, Python), the action does not fail; it returns the error in C(unread), without a report.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
+  questions:
+    description:
+      - Further options, as P(kraftops.kafka.preflight_questions#filter) returns them. The action plugin adds them to the others.
+      - Ansible would call that filter again for each single option.
+    type: dict
+    default: {}
   directories:
     description: Kafka's directories on this host.
     type: list
@@ -318,6 +324,7 @@ def main() -> None:
     """Run the module."""
     module = AnsibleModule(
         argument_spec={
+            "questions": {"type": "dict", "default": {}},
             "directories": {"type": "list", "elements": "path", "default": []},
             "log_dir": {"type": "path"},
             "ports": {"type": "list", "elements": "int", "default": []},

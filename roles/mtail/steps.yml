@@ -17,6 +17,7 @@
   account: {name: kafka, uid: "{{ __mtail_node.kafka_uid }}", gid: "{{ __mtail_node.kafka_gid }}"}
 
 - name: Write mtail's program and unit
+  cache: [__mtail_external, __mtail_runs]
   config_files:
     directories:
       - {path: "{{ __mtail_programs }}", when: __mtail_runs | bool}

@@ -236,7 +236,10 @@ JAVA_HOME = "Use the directory of a Java installation, such as /usr/lib/jvm/java
                     "-Dlog4j.configuration=file:/x",
                     "the collection writes the log configuration. Set kafka_log_levels instead.",
                 ),
-                ("-cp", "has no effect: the collection overrides the class path. Remove it, and list your jars in kafka_plugins."),
+                (
+                    "-cp",
+                    "has no effect: the collection overrides the class path. Remove it, and list your jars in kafka_plugins.",
+                ),
             )
         ),
         ({"kafka_gc_options": ["-XX:+UseZGC"], "kafka_java_options": ["-Da=b c - d"]}, ""),
