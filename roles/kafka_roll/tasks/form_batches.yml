@@ -5,7 +5,8 @@
     __kafka_batch_question: "{{ __kafka_model | kraftops.kafka.batch_question(hostvars, __kafka_candidates) }}"
   any_errors_fatal: false # otherwise Ansible silently ends the play, although the error is ignored
   ignore_unreachable: true
-  ignore_errors: true # failed_when does not apply to Ansible's own errors, as on a full disk
+  # failed_when does not apply to Ansible's own errors, as on a full disk.
+  ignore_errors: true # noqa: ignore-errors
   block:
     - name: Batch | Measure the network links of the brokers
       kraftops.kafka.kafka_link_info:

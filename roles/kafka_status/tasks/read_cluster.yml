@@ -6,3 +6,4 @@
            __kafka_node.cluster, unavailable=__kafka_cluster.nodes | difference(__kafka_status_hosts.answered)) }}
   register: __kafka_status_cluster
   ignore_unreachable: true
+  failed_when: false # the screen shows why, for example on a host that is not set up yet

@@ -21,6 +21,8 @@ FILTERS = sorted(name for names in SURFACE for kind in ("filter", "lookup") for 
 LEFT = {
     # The steps of an execution, which the action plugin hands over by name from what it has looked at.
     "kafka_partition_balance": {"step", "wait", "work"},
+    # The preflight passes it in `questions`.
+    "host_info": {"java_options"},
     # The unit tests set them, to work in a folder of their own and not to wait.
     "kafka_cut_copies": {"config"},
     "kafka_directories": {"config"},
@@ -47,6 +49,7 @@ LEFT = {
 FOR_PEOPLE = {"placement", "quorum"}
 # No role needs these, but a release has offered them.
 RELEASED = {"logs_link"}
+RELEASED_MODULES = {"kafka_config_info"}
 
 
 def tasks(value: Any, prefix: str) -> Iterator[tuple[str, Any]]:
@@ -94,7 +97,7 @@ def options_of(module: str) -> set[str]:
     return set(yaml.safe_load(text).get("options", {}))
 
 
-@pytest.mark.parametrize("module", MODULES)
+@pytest.mark.parametrize("module", sorted(set(MODULES) - RELEASED_MODULES))
 def test_every_option_is_passed(module: str) -> None:
     known = passed()
     assert module in known, f"no playbook and no role calls {module}"

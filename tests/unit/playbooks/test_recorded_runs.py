@@ -238,6 +238,12 @@ CASES = {
         changes=[QUEUED, Record("kafka_node_info", ["controller-1"], {"status": {"lock": LOCK}})],
     ),
     "the status without a broker": Case(STATUS, 0, ["- NO-ANSWER broker-3"], dies={"broker-2": READ}),
+    "the status of hosts that cannot ask Kafka yet": Case(
+        STATUS,
+        0,
+        ["cluster orders: state unknown: no library", "controller-1 1 controller"],
+        changes=[Record("kafka_cluster_info", ["*"], {"failed": True, "msg": "no library", "summary": None})],
+    ),
     "the status of Kafka 3.9": Case(
         STATUS,
         0,

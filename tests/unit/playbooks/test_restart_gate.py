@@ -34,7 +34,7 @@ def test_a_closed_gate_says_why(validate: Any, tmp_path: Path) -> None:
         closed.bind(("127.0.0.1", 0))
         address = f"127.0.0.1:{closed.getsockname()[1]}"
         facts = {
-            "__kafka_node": {"node_id": 11, "app_log_dir": str(tmp_path)},
+            "__kafka_node": {"node_id": 11, "app_log_dir": str(tmp_path), "plugins": [], "plugin_dirs": []},
             "__kafka_broker_address": "127.0.0.1:1",
             "__kafka_controller_address": "",
             "__kafka_gate_host": "broker-1",
