@@ -394,15 +394,17 @@ claims:
   racks:
     cluster: K28
     minutes: 24
-    long_minutes: 5
+    long_minutes: 16
     limit: 60
+    fresh: true
     affected_by:
       [playbooks/stages/change.yml, playbooks/stages/tasks/*, roles/kafka_roll/*, plugins/module_utils/_rolling/*, plugins/filter/*batch*.py,
        plugins/modules/kafka_restart_batches.py]
     shows: >-
       nine brokers in three racks restart in four turns while messages flow, and none is lost; a topic inside a rack splits the batch, even if
       it is created after the plan; a broker that cannot start is rolled back alone, on the oldest and the newest ansible-core; an unreachable
-      one stops the run; a run that is killed inside a batch is finished by the next; *long:* without batches, they take nine turns
+      one stops the run; a run that is killed inside a batch is finished by the next; *long:* without batches, they take nine turns;
+      an upgrade and two steps towards TLS take four turns each
   tiered:
     cluster: K29
     minutes: 9

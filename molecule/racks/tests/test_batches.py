@@ -183,3 +183,16 @@ def test_a_run_that_is_killed_inside_a_batch_is_finished_by_the_next(live):
         restarted = before.restarted(Processes(live))
     assert restarted == dict.fromkeys(SOME[1].split(","), 1)
     assert find_changed(live, value) == set(restarted)
+
+
+@pytest.mark.long
+def test_an_upgrade_and_the_way_to_tls_take_four_turns_too(live):
+    """It comes last, because the cluster stays as it is then. After the second step, the nodes talk to each other with TLS."""
+    brokers, variables = [broker.name for broker in live.brokers], {"kafka_version": "4.4.0"}
+    with keep_writing(live, "an upgrade and two steps towards TLS"):
+        for book, security in (("upgrade", "plaintext"), ("security", "tls+scram"), ("security", "tls+scram")):
+            before = Processes(live)
+            done = playbook(f"playbooks/{book}.yml", "-e", json.dumps({**variables, "kafka_security": security}))
+            assert done.code == 0, done.output
+            assert before.restarted(Processes(live)) == dict.fromkeys(live.nodes, 1)
+            assert find_turns(live, brokers) == [["a-1"], *RACKS]
