@@ -257,6 +257,14 @@ def test_variables_that_cannot_work_in_a_found_cluster(variables, expected):
     assert expected in list_problems(check(make_secured(), **variables))
 
 
+def test_tiered_storage_needs_a_client_that_can_log_in():
+    client, found = "rlmm.config.remote.log.metadata.common.client.", make_secured()
+    tiered = {"remote.log.storage.system.enable": True, "remote.log.storage.manager.class.name": "org.example.Storage"}
+    assert f"Set {client}bootstrap.servers" in list_problems(check(found, kafka_broker_properties=tiered))
+    own = {f"{client}bootstrap.servers": "node-1:9092", f"{client}security.protocol": "SASL_PLAINTEXT"}
+    assert list_problems(check(found, kafka_broker_properties={**tiered, **own})) == ""
+
+
 def test_the_lag_exporter_uses_the_advertised_address_of_its_listener():
     login = {"kafka_external_user": "lag", "kafka_external_password": SECRET, "kafka_external_mechanism": "PLAIN"}
     checked = check(make_secured(), kafka_external_protocol="SASL_PLAINTEXT", kafka_external_port=9094, **login)
