@@ -134,7 +134,9 @@ def test_the_alert_fires_while_copies_fail(live, topic):
     wait_for("copied bytes in the panel", 30, lambda: boards.above("kafka-brokers", "Remote storage: traffic"))
     wait_for("the end of the alert", 60, lambda: prometheus.number(STALLED) < 0)
     assert boards.panel("kafka-brokers", "Copy lag").values() == [0] * len(live.nodes)
-    assert not [line for line in series(live.ips["node-1"]) if "_remote" in line and "topic=" in line]
+    remote = [line for line in series(live.ips["node-1"]) if line.startswith("kafka_server_brokertopicmetrics_remote")]
+    assert remote
+    assert not [line for line in remote if "topic=" in line]
 
 
 def test_a_wrong_digest_is_never_installed(live, declared):
