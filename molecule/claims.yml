@@ -393,8 +393,8 @@ claims:
       rules along when it leaves; after an uninstall the firewalls are as they were
   racks:
     cluster: K28
-    minutes: 24
-    long_minutes: 16
+    minutes: 21
+    long_minutes: 24
     limit: 60
     fresh: true
     affected_by:
