@@ -24,9 +24,9 @@ CLIENT = "rlmm.config.remote.log.metadata.common.client."
 TOPIC = [{"name": "orders", "config": {"remote.storage.enable": True}}]
 
 
-def check(brokers=BROKERS, **variables):
+def check(brokers=tuple(BROKERS), **variables):
     hosts = [*CONTROLLERS, *brokers]
-    groups = {"kafka": hosts, "kafka_controllers": CONTROLLERS, "kafka_brokers": brokers}
+    groups = {"kafka": hosts, "kafka_controllers": CONTROLLERS, "kafka_brokers": list(brokers)}
     own = {host: {"kafka_node_id": number, "kafka_rack": f"r{host[1]}"} for number, host in enumerate(hosts)}
     return inventory_check(groups, {host: {"kafka_cluster_name": "orders", **own[host], **variables} for host in hosts})
 

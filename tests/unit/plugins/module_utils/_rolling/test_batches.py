@@ -19,7 +19,7 @@ NAMES = {number: f"b{number}" for number in range(9)}
 RACK_A = ["b0", "b3", "b6"]
 
 
-def form(snapshot=NINE, candidates=RACK_A, size=0, use=0.1, **links):
+def form(snapshot=NINE, candidates=tuple(RACK_A), size=0, use=0.1, **links):
     known = {name: links.get(name, use) for name in NAMES.values() if links.get(name, use) is not None}
     return form_batches(snapshot, NAMES, candidates, known, size)
 
