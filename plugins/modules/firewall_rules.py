@@ -11,8 +11,9 @@ short_description: Open ports to some sources in a running firewalld or ufw
 version_added: 0.1.0
 description:
   - Makes the collection's own rules those of O(ports). They are rich rules with the priority 19092 in firewalld, both in force and
-    permanent, and rules with the comment C(kraftops.kafka) in ufw. Other rules are left unchanged, and come first.
-  - Does nothing where neither runs. Never starts or reloads a firewall.
+    permanent, and rules with the comment C(kraftops.kafka) in ufw. Other rules are left unchanged. They come first, except for rich
+    rules with a higher priority number.
+  - Does nothing where neither runs. Never starts a firewall, and never reloads firewalld.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   ports:

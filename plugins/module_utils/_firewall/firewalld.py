@@ -12,13 +12,11 @@ from itertools import groupby
 from .._base.programs import ProgramError, run_program
 from .._host.hardening import is_active
 from .._host.info import read_text
-from .rules import LAST_PORT, TIMEOUT, Entry, Firewall, Rule, Zone, parse_network, show_network
+from .rules import LAST_PORT, PRIORITY, TIMEOUT, Entry, Firewall, Rule, Zone, parse_network, show_network
 
 NAME = "firewalld"
 # Each has its own rules: those in force, and those for the next start.
 STORES = ((), ("--permanent",))
-# A rich rule has no comment, so this marks ours. With a priority above 0, the administrator's rules come first.
-PRIORITY = 19092
 OWN = re.compile(
     rf'rule priority="{PRIORITY}" family="ipv[46]" source address="\S+" port port="\d+" protocol="(tcp|udp)" accept'
 )
@@ -73,8 +71,8 @@ def parse_zones(text: str, find_service: Callable[[str], Ports]) -> Iterator[Zon
         ports = [found for item in words.get("ports", ()) for found in parse_ports(*item.partition("/")[::2])]
         ports += [found for name in words.get("services", ()) for found in find_service(name)]
         ports += [(1, LAST_PORT, protocol) for protocol in words.get("protocols", ())]
-        ranked = [(0, Rule(True, *found)) for found in ports]
-        ranked += [
+        rules = [Rule(True, *found) for found in ports]
+        rules += [
             found
             for line in re.findall(r"^\s+(rule .*)", block, re.MULTILINE)
             for found in parse_rich(line, find_service)
@@ -84,15 +82,15 @@ def parse_zones(text: str, find_service: Callable[[str], Ports]) -> Iterator[Zon
             block.split()[0],
             POLICIES.get("".join(words.get("target", ())), "drop"),
             # At the same priority, refusals come first.
-            [rule for _priority, rule in sorted(ranked, key=lambda item: (item[0], item[1].allows))],
+            sorted(rules, key=lambda rule: (rule.priority, rule.allows)),
             list(filter(None, sources)),
             words.get("interfaces", []),
             has_sets=not all(sources),
         )
 
 
-def parse_rich(line: str, find_service: Callable[[str], Ports]) -> list[tuple[int, Rule]]:
-    """Return the priority and the rule for each port of a rich rule; firewalld.richlanguage(5)."""
+def parse_rich(line: str, find_service: Callable[[str], Ports]) -> list[Rule]:
+    """Return a rule for each port of a rich rule; firewalld.richlanguage(5)."""
     text = re.sub(r'prefix="[^"]*"', "", line.strip())
 
     def find(pattern: str) -> str:
@@ -111,7 +109,7 @@ def parse_rich(line: str, find_service: Callable[[str], Ports]) -> list[tuple[in
     source = parse_network(find(r'(?i) source (?:not )?address="(\S+)"')) or whole
     negated, destination = bool(find("(?i) source (not) ")), find(r'(?i) destination (?:not )?address="(\S+)"')
     own, priority = bool(OWN.fullmatch(text)), int(find(r'priority="(-?\d+)"') or 0)
-    return [(priority, Rule(action == "accept", *found, source, negated, "", destination, own)) for found in ports]
+    return [Rule(action == "accept", *found, source, negated, "", destination, own, priority) for found in ports]
 
 
 def format_rule(entry: Entry) -> str:

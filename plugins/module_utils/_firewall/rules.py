@@ -17,6 +17,8 @@ BLOCKLISTS = ("block", "drop")
 # Seconds that one call of ufw or firewall-cmd may take.
 TIMEOUT = 300
 LAST_PORT = 65535
+# A rich rule of firewalld has no comment, so this marks ours. The administrator's rules come first, unless they have a higher number.
+PRIORITY = 19092
 
 
 class Entry(NamedTuple):
@@ -41,6 +43,8 @@ class Rule:
     interface: str = ""
     destination: str = ""
     own: bool = False
+    priority: int = 0
+    """In firewalld, where the lowest comes first."""
 
     def covers(self, port: int, protocol: str) -> bool:
         """Return whether it is about a port."""
@@ -182,15 +186,16 @@ def list_own(firewall: Firewall) -> set[Entry]:
 
 
 def with_own(firewall: Firewall, entries: Iterable[Entry]) -> Firewall:
-    """Return the firewall as it is with these rules of the collection and no others. They come after everybody else's."""
+    """Return the firewall as it is with these rules of the collection and no others. They come after all rules up to their priority."""
     listed = list(entries)
 
     def rewrite(zone: Zone) -> Zone:
         own = [
-            Rule(True, item.port, item.port, item.protocol, item.source, own=True)
+            Rule(True, item.port, item.port, item.protocol, item.source, own=True, priority=PRIORITY)
             for item in listed
             if item.zone == zone.name
         ]
-        return replace(zone, rules=[rule for rule in zone.rules if not rule.own] + own)
+        rules = [rule for rule in zone.rules if not rule.own] + own
+        return replace(zone, rules=sorted(rules, key=lambda rule: rule.priority))
 
     return replace(firewall, zones=[rewrite(zone) for zone in firewall.zones])

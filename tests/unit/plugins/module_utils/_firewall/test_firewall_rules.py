@@ -67,7 +67,7 @@ def test_only_our_rules_are_ours() -> None:
     assert f"\t{firewalld.format_rule(own)}\n" in (FIXTURES / "firewalld-1.3.3.txt").read_text()
     assert {entry.source for entry in list_own(UFW)} == {"10.0.0.1/32", "fd00::/8"}
     similar = firewalld.format_rule(own).replace(" accept", " log accept")
-    assert [rule.own for _priority, rule in firewalld.parse_rich(similar, lambda _name: [])] == [False]
+    assert [rule.own for rule in firewalld.parse_rich(similar, lambda _name: [])] == [False]
 
 
 PLACES = [
@@ -133,3 +133,16 @@ def test_routes() -> None:
 def test_a_loopback_address_is_no_source() -> None:
     expected = {"localhost": [], "10.0.0.1": ["10.0.0.1/32"], "FD00::/8": ["fd00::/8"]}
     assert resolve_sources(expected) == expected
+
+
+@pytest.mark.parametrize(("priority", "expected"), [(-1, False), (19092, False), (19093, True), (32767, True)])
+def test_a_refusal_comes_before_our_rules_only_up_to_their_priority(priority: int, expected: bool) -> None:
+    def read(*rules: str) -> Firewall:
+        text = "public (active)\n  target: default\n  rich rules:\n" + "".join(f"\t{rule}\n" for rule in rules)
+        return Firewall("firewalld", list(firewalld.parse_zones(text, lambda _name: [])), "public")
+
+    refusal, source = f'rule priority="{priority}" family="ipv4" source address="0.0.0.0/0" drop', "10.0.0.2/32"
+    before = read_firewall(asdict(read(refusal)))
+    placed = place_rule(before, ROUTES, 9095, "tcp", source)
+    predicted, after = with_own(before, placed), read(refusal, *map(firewalld.format_rule, placed))
+    assert [is_open(firewall, ROUTES, 9095, "tcp", source) for firewall in (predicted, after)] == [expected] * 2
