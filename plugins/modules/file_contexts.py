@@ -11,10 +11,15 @@ short_description: Give directories the SELinux types that a confined service ne
 version_added: 0.1.0
 description:
   - Adds a local rule for each directory and all that is in it with C(semanage), and applies it with C(restorecon).
-  - A local rule for the same directory is left unchanged, whatever its type.
+  - A local rule for the same directory is left unchanged, unless it has the type in O(former_types).
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   types: {description: The type of each directory., type: dict, required: true}
+  former_types:
+    description: For some directories, the type that an earlier version of the collection has set. A rule with that type is changed.
+    type: dict
+    default: {}
+    version_added: 0.2.0
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

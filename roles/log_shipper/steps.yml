@@ -37,11 +37,13 @@
         absent_globs: [/etc/log_shipper/*, "{{ __log_shipper_home }}/bin/*", "{{ __log_shipper_home }}/lib/ansible_collections/**/*.py"]
 
     # rsyslog is confined to its own state and to logs. Kafka and the exporters are not confined, so they can still use these folders.
+    # The shipper's checkpoints are directories, which rsyslog may create and rename only among logs.
     - name: Let SELinux allow the shipper its directories
       when: __log_shipper_system.selinux
       file_contexts:
         types: >-
-          {{ {__log_shipper_state: 'syslogd_var_lib_t', __log_shipper_node.app_log_dir: 'var_log_t', __log_shipper_textfile_dir: 'var_log_t'} }}
+          {{ {__log_shipper_state: 'var_log_t', __log_shipper_node.app_log_dir: 'var_log_t', __log_shipper_textfile_dir: 'var_log_t'} }}
+        former_types: "{{ {__log_shipper_state: 'syslogd_var_lib_t'} }}"
 
     # While no server answers, the shipper is not started: without the template, its first event would create an index, not a data stream.
     - name: Update the index template on the search server

@@ -58,7 +58,11 @@ class System:
     def java_home(self, machine: str) -> str:
         """Return where the package of Java installs it on an architecture, or an empty string for an unknown one."""
         architecture = ARCHITECTURES.get(machine)
-        return f"/usr/lib/jvm/{self.java_folder.format(architecture=architecture)}" if architecture else ""
+        return (
+            f"/usr/lib/jvm/{self.java_folder.format(architecture=architecture, machine=machine)}"
+            if architecture
+            else ""
+        )
 
     def name_packages(self, names: Iterable[str]) -> list[str]:
         """Return what this system calls some packages."""
@@ -112,7 +116,8 @@ SYSTEMS = (
         id="amzn",
         title="Amazon Linux",
         version="2023",
-        java_folder="java-21-amazon-corretto",
+        # The link without the architecture exists only while this Java is the system's default.
+        java_folder="java-21-amazon-corretto.{machine}",
         packages={**_RPMS, JAVA: ("java-21-amazon-corretto-headless",)},
         lacks={**NO_MTAIL, **OLD_RSYSLOG},
         upgrade_release="latest",

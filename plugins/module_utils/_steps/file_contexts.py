@@ -11,7 +11,7 @@ from ansible.module_utils.basic import AnsibleModule
 from .._base.programs import run_program
 from .step import Result
 
-ARGUMENTS = {"types": {"type": "dict", "required": True}}
+ARGUMENTS = {"types": {"type": "dict", "required": True}, "former_types": {"type": "dict", "default": {}}}
 # A line of semanage-fcontext(8): the pattern, the kind of file, and the context.
 CONTEXT = re.compile(r"^(\S+)\s+all files\s+[^:\s]+:[^:\s]+:([^:\s]+)", re.MULTILINE)
 
@@ -27,15 +27,17 @@ def run_tool(module: AnsibleModule, *command: str) -> str:
 
 
 def set_contexts(module: AnsibleModule) -> Result:
-    """Add the missing rules, and relabel what has another type. A rule of the administrator for the same directory stays."""
+    """Add or correct our rules, and relabel what has another type. A rule of the administrator for the same directory stays."""
     types: dict[str, str] = module.params["types"]
     # In check mode, the step that installs semanage has not run.
     is_ready = not module.check_mode or module.get_bin_path("semanage")
     listed = run_tool(module, "semanage", "fcontext", "--list", "--locallist") if is_ready else ""
     known = dict(CONTEXT.findall(listed))
-    new = [directory for directory in types if make_pattern(directory) not in known]
+    found = {directory: known.get(make_pattern(directory)) for directory in types}
+    new = [directory for directory in types if found[directory] in (None, module.params["former_types"].get(directory))]
     for directory in [] if module.check_mode else new:
-        run_tool(module, "semanage", "fcontext", "--add", "--type", types[directory], make_pattern(directory))
+        action = "--modify" if found[directory] else "--add"
+        run_tool(module, "semanage", "fcontext", action, "--type", types[directory], make_pattern(directory))
     # -i: a directory that is created later gets its type then.
     options = ("-R", "-i", "-v", *(["-n"] if module.check_mode else []))
     relabeled = [directory for directory in types if run_tool(module, "restorecon", *options, directory).strip()]

@@ -16,6 +16,7 @@ case $2 in
   --list) echo 'SELinux fcontext     type     Context'; /bin/cat "${0%/*}/rules" ;;
   --add) [ "$4" != no_t ] || { echo "ValueError: Type no_t is invalid" >&2; exit 1; }
     printf '%s     all files     system_u:object_r:%s:s0 \\n' "$5" "$4" >>"${0%/*}/rules" ;;
+  --modify) printf '%s     all files     system_u:object_r:%s:s0 \\n' "$5" "$4" >"${0%/*}/rules" ;;
 esac
 """
 RESTORECON = """#!/bin/sh
@@ -48,6 +49,19 @@ def test_a_rule_of_the_administrator_stays_and_is_applied(host: Path, run_module
     (host / "rules").write_text(rule)
     assert run_module(file_contexts.main, TYPES)["actions"] == ["restore the labels in /srv/kafka.logs"]
     assert (host / "rules").read_text() == rule
+
+
+@pytest.mark.parametrize(("found", "expected"), [("old_t", "var_log_t"), ("their_log_t", "their_log_t")])
+def test_only_a_rule_with_the_former_type_is_changed(host: Path, run_module: Any, found: str, expected: str) -> None:
+    rule = f"/srv/kafka\\.logs(/.*)?   all files   system_u:object_r:{found}:s0\n"
+    (host / "rules").write_text(rule)
+    (host / "wrong").unlink()
+    arguments = {**TYPES, "former_types": {"/srv/kafka.logs": "old_t"}}
+    assert run_module(file_contexts.main, arguments, check=True)["changed"] is (found != expected)
+    assert (host / "rules").read_text() == rule
+    assert run_module(file_contexts.main, arguments)["changed"] is (found != expected)
+    assert re.findall(r"object_r:(\w+)", (host / "rules").read_text()) == [expected]
+    assert run_module(file_contexts.main, arguments)["changed"] is False
 
 
 @pytest.mark.usefixtures("host")

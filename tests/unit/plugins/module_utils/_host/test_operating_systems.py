@@ -55,7 +55,8 @@ REPORTS = [
     ("ubuntu", "24.04", "riscv64", "openjdk-21-jre-headless", ""),
     ("rocky", "9.6", "aarch64", "java-21-openjdk-headless", "/usr/lib/jvm/jre-21-openjdk"),
     ("rhel", "10.0", "x86_64", "java-21-openjdk-headless", "/usr/lib/jvm/java-21-openjdk"),
-    ("amzn", "2023", "x86_64", "java-21-amazon-corretto-headless", "/usr/lib/jvm/java-21-amazon-corretto"),
+    ("amzn", "2023", "x86_64", "java-21-amazon-corretto-headless", "/usr/lib/jvm/java-21-amazon-corretto.x86_64"),
+    ("amzn", "2023", "aarch64", "java-21-amazon-corretto-headless", "/usr/lib/jvm/java-21-amazon-corretto.aarch64"),
     ("fedora", "42", "x86_64", "", ""),
 ]
 
