@@ -11,7 +11,8 @@ short_description: Save what a Kafka node consists of, except its messages
 version_added: 0.1.0
 description:
   - Writes to a new folder in O(path) that only root can read, and then deletes the oldest backups.
-  - C(files.tar.gz) has F(/etc/kafka) with the manifest, the unit, and the C(meta.properties) of every directory. Private keys are left out.
+  - C(files.tar.gz) has F(/etc/kafka) with the manifest, the unit, and the C(meta.properties) of every directory. Files with private
+    keys, and binary files such as key stores, are left out.
   - C(metadata_log.tar.gz) has the newest snapshot of the metadata log and what follows it. Kafka can run meanwhile.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
@@ -48,13 +49,14 @@ deleted: {description: The names of the backups that were deleted., returned: al
 
 import glob
 import os
+import re
 import shutil
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._base.identity import FOLDER as TLS_FOLDER
-from ..module_utils._base.identity import FOUND_FOLDER, TOOLS_FOLDER
+from ..module_utils._base.identity import FOUND_FOLDER
 from ..module_utils._files.archive import write_archive
 from ..module_utils._files.atomic import replace_file
 from ..module_utils._host.metadata_log import list_saved_files
@@ -64,18 +66,24 @@ from ..module_utils._steps.step import finish_step
 CONFIG = "/etc/kafka"
 UNITS = ("/etc/systemd/system/kafka.service", "/etc/systemd/system/kafka.service.d/*")
 # With the private keys, which never leave their host. site.yml makes new ones, except for a found cluster.
-KEYS = (TLS_FOLDER, FOUND_FOLDER, TOOLS_FOLDER)
+KEYS = (TLS_FOLDER, FOUND_FOLDER)
+# Another installation may have left keys anywhere: as PEM, or in a binary store of any format.
+KEY_CONTENT = re.compile(rb"PRIVATE KEY-----|[\x00-\x08]")
+
+
+def is_saved(path: str) -> bool:
+    """Return whether a file belongs in the backup. Properties always do, with whatever the inventory has put into them."""
+    if not os.path.isfile(path) or path.startswith(tuple(f"{folder}/" for folder in KEYS)):
+        return False
+    with open(path, "rb") as file:
+        return path.endswith(".properties") or not KEY_CONTENT.search(file.read())
 
 
 def find_config_files(directories: list[str]) -> list[str]:
     """Return the files with the node's identity and configuration."""
-    found = [
-        os.path.join(folder, name)
-        for folder, _folders, names in os.walk(CONFIG)
-        if folder not in KEYS
-        for name in names
-        if os.path.isfile(os.path.join(folder, name))
-    ]
+    found = filter(
+        is_saved, (os.path.join(folder, name) for folder, _folders, names in os.walk(CONFIG) for name in names)
+    )
     metas = [os.path.join(directory, "meta.properties") for directory in directories]
     return [*sorted(found), *(path for pattern in UNITS for path in sorted(glob.glob(pattern))), *metas]
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import getpass
 import json
+import subprocess
 import tarfile
 from collections.abc import Callable
 from pathlib import Path
@@ -72,6 +73,25 @@ def test_a_backup_has_everything_but_private_keys_and_only_its_owner_can_read_it
             "server.properties",
             "meta.properties",
         ]
+
+
+def test_keys_that_another_installation_has_left_stay_on_the_host(host: Host) -> None:
+    other = host.root / "etc/ssl"
+    other.mkdir()
+    for command in (
+        "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=x -keyout key -out public.crt",
+        "pkcs12 -export -inkey key -in public.crt -passout pass:x -out store",
+        "pkey -in key -outform DER -out key.der",
+        "pkcs8 -topk8 -in key -passout pass:x -out locked",
+    ):
+        subprocess.run(["openssl", *command.split()], cwd=other, check=True, capture_output=True)
+    (other / "broker.jks").write_bytes(bytes.fromhex("feedfeed00000002"))
+    (other / "broker.jceks").write_bytes(bytes.fromhex("cececece00000002"))
+    (host.root / "etc/tls/old").mkdir()
+    (host.root / "etc/tls/old/password").write_text("secret")
+    with tarfile.open(Path(host.save()["folder"]) / "files.tar.gz") as archive:
+        names = {Path(name).name for name in archive.getnames()}
+    assert names == {"manifest.json", "server.properties", "meta.properties", "public.crt"}
 
 
 def test_the_oldest_backups_are_deleted(host: Host) -> None:
