@@ -2,9 +2,10 @@
 """Generate Prometheus rule files from the sources in templates/rules.
 
 A source is a rule file with a few extra keys: `thresholds` at its top; in an alert `profile`, `severity`, `since`, `dashboard`,
-`summary` and `description` instead of labels and annotations; `each: cluster | external | node` in a rule to repeat it for each one in
-the inventory, so that Prometheus knows what to expect even if nothing reports. `each: pause` repeats a rule for each declared pause of
-consumers, and `each: severity` for each severity that policies give an alert. A file without these keys is taken as it is.
+`summary` and `description` instead of labels and annotations; `each: cluster | external | canary | lag_exporter | node` in a rule to
+repeat it for each one in the inventory, so that Prometheus knows what to expect even if nothing reports. `each: pause` repeats a rule for
+each declared pause of consumers, and `each: severity` for each severity that policies give an alert. A file without these keys is taken
+as it is.
 """
 
 from __future__ import annotations
@@ -125,6 +126,9 @@ def _each_in_inventory(kind: str, model: Model) -> Iterator[tuple[dict[str, str]
             counts = {"controllers": len(cluster.controllers), "brokers": len(cluster.brokers)}
             yield {"cluster": name}, counts
         if kind == "canary" and name in model.clusters and model.clusters[name].canary:
+            yield {"cluster": name}, {}
+        lacks_login = name in model.clusters and model.clusters[name].is_found and name not in model.found_exporters
+        if kind == "lag_exporter" and not lacks_login:
             yield {"cluster": name}, {}
         if kind == "node":
             for host in cluster.nodes:

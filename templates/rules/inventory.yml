@@ -11,6 +11,10 @@ groups:
       - record: kafka:cluster:external
         each: external
         expr: vector(1)
+      # A cluster that was taken over as it is has none until the inventory gives the exporter a login.
+      - record: kafka:lag_exporter:expected
+        each: lag_exporter
+        expr: vector(1)
       - record: kafka:canary:expected
         each: canary
         expr: vector(1)

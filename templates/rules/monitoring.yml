@@ -27,7 +27,7 @@ groups:
         severity: critical
         since: "3.9"
         dashboard: kafka-monitoring
-        expr: kafka:cluster:expected unless on (cluster) (up{job="kafka_exporter"} == 1)
+        expr: kafka:lag_exporter:expected unless on (cluster) (up{job="kafka_exporter"} == 1)
         for: 3m
         summary: "The consumer lag of {{ $labels.cluster }} is not monitored"
         description: >-

@@ -48,7 +48,7 @@ groups:
         for: 5m
         summary: "{{ $labels.instance }} cannot log in to a controller"
         description: >-
-          {{ $value | humanize }} TLS handshakes between {{ $labels.instance }} and the controllers failed within 2 minutes.
+          {{ $value | humanize }} logins or TLS handshakes between {{ $labels.instance }} and the controllers failed within 2 minutes.
       - alert: KafkaAuthenticationFailures
         profile: full
         severity: warning

@@ -6,6 +6,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.filter.adoption_plan import check_inventory
 from ansible_collections.kraftops.kafka.plugins.filter.oauth_needs import oauth_needs
+from ansible_collections.kraftops.kafka.plugins.filter.prometheus_rules import prometheus_rules
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.found import MARK
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.oauth import add_validators
@@ -21,6 +22,7 @@ from tests.unit.plugins.module_utils._adoption.found import (
     read_security,
 )
 from tests.unit.plugins.module_utils._adoption.test_plan import adopt, read_files, render
+from tools import rule_render
 
 SECRET = "planted-passw0rd-4711"
 KAFKA = "org.apache.kafka.common.security"
@@ -272,6 +274,15 @@ def test_the_lag_exporter_uses_the_advertised_address_of_its_listener():
     assert (checked["problems"], SECRET in str(checked)) == ([], False)
     assert model.found_exporters["payments"].bootstrap_servers[0] == "token.bus-1:19094"
     assert (model.clusters["payments"].monitor_principal, model.clusters["payments"].acl_default) == ("lag", "deny")
+
+
+@pytest.mark.parametrize("login", [{}, {"kafka_external_protocol": "PLAINTEXT", "kafka_external_port": 9094}])
+def test_only_a_lag_exporter_that_exists_can_be_reported_as_down(login):
+    rendered = prometheus_rules(rule_render.sources(), check(make_secured(), **login)["model"], rule_render.settings())
+    rules = rule_render.rules(rendered)
+    [expected] = [rule["expr"].split()[0] for rule in rules if rule.get("alert") == "KafkaExporterDown"]
+    clusters = [rule["labels"]["cluster"] for rule in rules if rule.get("record") == expected]
+    assert clusters == (["payments"] if login else [])
 
 
 def test_tools_on_a_dedicated_controller_say_where_to_go():
