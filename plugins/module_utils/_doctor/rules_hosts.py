@@ -11,6 +11,7 @@ from dataclasses import asdict
 from statistics import median_low
 from typing import Any
 
+from .._base.identity import LISTENER_FILES
 from .._base.monitoring_tls import FOLDER as MONITORING_FOLDER
 from .._base.units import format_duration, format_size
 from .._logs.events import format_time
@@ -193,6 +194,18 @@ def find_clock_far_off(case: Case) -> Iterator[Finding]:
     yield from (describe_clock(host, off) for host, off in measure_clocks(case).items() if abs(off) >= FAR_SECONDS)
 
 
+def advise_renewal(host: Host, path: str) -> tuple[str, str]:
+    """Return the advice and the command for a certificate. The collection can renew only those that it has issued."""
+    if host.node and host.node.found_properties and not path.startswith(MONITORING_FOLDER):
+        return "Replace the file on the host, and restart the node with it", f"{PLAYBOOK}site"
+    if path.startswith(LISTENER_FILES):
+        return (
+            "Replace the listener's certificate and key on the control node, and install them",
+            f"{PLAYBOOK}certificates",
+        )
+    return "Renew it; for a certificate authority, use replace_authority.yml", f"{PLAYBOOK}certificates"
+
+
 @make_rule(Stage.HOST, "KafkaCertificateExpiresVerySoon")
 def find_certificate_invalid(case: Case) -> Iterator[Finding]:
     """Find certificates that peers reject: in a file, or the one that Kafka was started with."""
@@ -205,9 +218,7 @@ def find_certificate_invalid(case: Case) -> Iterator[Finding]:
             if item["flaw"]:
                 what = "has expired" if "expired" in item["flaw"] else "is not valid"
                 evidence = f"its peers reject it: {item['flaw']}"
-                advice, command = "Renew it", f"{PLAYBOOK}certificates"
-                if host.node and host.node.found_properties and not item["path"].startswith(MONITORING_FOLDER):
-                    advice, command = "Replace the file on the host, and restart the node with it", f"{PLAYBOOK}site"
+                advice, command = advise_renewal(host, item["path"])
                 yield Finding([host.name], f"the certificate {item['path']} {what}", [evidence], advice, command)
             elif item["loaded"] and item["ends"] < host.symptoms["time"]:
                 what, evidence = (
@@ -266,14 +277,8 @@ def find_certificate_expiring(case: Case) -> Iterator[Finding]:
         for item, left in soon:
             evidence = [f"in {format_duration(left)}"]
             if not item["loaded"]:
-                advice = "Renew it; for a certificate authority, use replace_authority.yml"
-                yield Finding(
-                    [host.name],
-                    f"the certificate {item['path']} expires soon",
-                    evidence,
-                    advice,
-                    f"{PLAYBOOK}certificates",
-                )
+                advice, command = advise_renewal(host, item["path"])
+                yield Finding([host.name], f"the certificate {item['path']} expires soon", evidence, advice, command)
             elif not any(other["path"] == item["path"] and not other["loaded"] for other, _left in soon):
                 what = "the certificate that Kafka was started with expires soon"
                 yield Finding(

@@ -315,6 +315,27 @@ def test_no_advice_works_against_the_return_to_the_recorded_addresses():
     assert problems[0]["command"].endswith("kraftops.kafka.site")
 
 
+def keep_security(patient):
+    node = replace(patient.model.nodes[B1], found_properties={"listeners": "SSL://:9093"})
+    patient.model = replace(patient.model, nodes={**patient.model.nodes, B1: node})
+
+
+@pytest.mark.parametrize("state", [{"flaw": "certificate has expired"}, {"ends": NOW + 86400}])
+@pytest.mark.parametrize(
+    ("path", "faults", "advice", "playbook"),
+    [
+        ("/etc/kafka/tls/node.pem", [], "Renew it", "certificates"),
+        ("/etc/kafka/tls/listener-public.pem", [], "on the control node", "certificates"),
+        ("/etc/kafka/found/broker.p12", [keep_security], "on the host", "site"),
+    ],
+)
+def test_the_advice_renews_that_kind_of_certificate(state, path, faults, advice, playbook):
+    report = examine([*faults, put(B1, certificates=[certificate(path=path, **state)])])
+    [finding] = [item for item in report["problems"] + report["risks"] if path in item["what"]]
+    assert advice in finding["advice"]
+    assert finding["command"].endswith(f"kraftops.kafka.{playbook}")
+
+
 def test_recorded_addresses_are_no_finding_while_there_is_a_quorum():
     assert examine([record("old-1", "old-2", "old-3")])["problems"] == []
 
