@@ -70,7 +70,8 @@ def write_options(options: dict[str, Any]) -> list[str]:
         kind = option["type"] + (f" of {option['elements']}" if "elements" in option else "")
         words = [write_text(text) for text in read_description(option)]
         words += [f"One of {', '.join(f'`{choice}`' for choice in option['choices'])}."] if "choices" in option else []
-        lines.append(f"| `{name}` | {kind} | {write_default(option)} | {' '.join(words)} |")
+        cells = (f"`{name}`", kind, write_default(option), " ".join(words))
+        lines.append("| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |")
     return lines
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: doctor_copies
 short_description: Choose what the doctor reads about partitions that wait for stopped brokers
-version_added: 0.1.0
+version_added: 0.2.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description: Asks nothing about a cluster in which all brokers run, or every partition has a leader.

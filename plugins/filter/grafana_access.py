@@ -12,7 +12,7 @@ from ..module_utils._monitoring.grafana_access import describe_access
 DOCUMENTATION = r"""
 name: grafana_access
 short_description: How a client on Grafana's host can use it
-version_added: 0.1.0
+version_added: 0.2.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:

@@ -13,7 +13,7 @@ from ..module_utils._monitoring.data_sources import name_file, write_source
 DOCUMENTATION = r"""
 name: grafana_data_sources
 short_description: The provisioning files of data sources
-version_added: 0.1.0
+version_added: 0.2.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_cut_copies
 short_description: Set aside the copies of a Kafka broker that have lost their oldest segments
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Kafka counts such a copy as in sync, and the other brokers delete their old messages when it leads.
   - Call it right before a start or restart. If it finds such a copy, it stops Kafka. Otherwise it contacts no node.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_directories
 short_description: Bring a Kafka node's directories in line with its server.properties
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Deletes no message. An interrupted call is finished by the next one.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]

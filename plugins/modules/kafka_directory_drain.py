@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_directory_drain
 short_description: Empty data directories of a running broker
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Moves every replica out of O(directories) into the broker's other healthy directories that are not cordoned, and shows the
     progress. The replicas stay on this broker and in service, so the only copy of a partition can move too.

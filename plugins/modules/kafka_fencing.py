@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_fencing
 short_description: Let the active Kafka controller fence stopped brokers
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - A newly elected controller of Kafka 3.9 looks for expired sessions only after a heartbeat. While no broker runs, all of them stay
     in sync, and the first one to start would lead every partition.

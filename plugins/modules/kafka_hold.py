@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_hold
 short_description: Keep a Kafka broker from starting while that would lose messages
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Manages the drop-in C(/etc/systemd/system/kafka.service.d/hold.conf), which also holds for a reboot and for C(systemctl start).
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_missed_election
 short_description: Repeat the elections that a Kafka broker has missed at its start
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - The controller elects no replica that it has recorded in a directory which the broker no longer has. The broker reports the new
     directory only after its start, and no election follows that report.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_replication_info
 short_description: Report the topics that a higher min.insync.replicas would affect
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Lists the topics that have a partition with at most O(replicas) replicas. Changes nothing.
   - A partition that is being moved counts with its replicas before or after the move, whichever are fewer.

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: refuse
 short_description: Fail, and print the commands that lead out
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Prints each next step. If it is a playbook, prints its whole command on one line, with the inventories of this run and its options for
     vaults, logins and files of variables.

@@ -76,7 +76,7 @@ def test_the_plan_shows_the_path_and_changes_nothing(live: Live) -> None:
     said = words(play.output)
     assert play.code == 0, play.output
     assert f"Kafka: {OLD} → {NEW} [restart] newer release line." in said, play.output
-    assert f"upgrade.yml changes {OLD} to {NEW}, one node at a time; site.yml refuses to." in said, play.output
+    assert f"upgrade.yml changes {OLD} to {NEW} in a rolling restart; site.yml refuses to." in said, play.output
     assert before.restarted(Processes(live)) == {}
 
 

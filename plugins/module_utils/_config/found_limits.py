@@ -96,7 +96,7 @@ def _check_classes(properties: Mapping[str, str], version: str) -> Iterator[Loss
         name, value = base_name(key), text.strip()
         allowed = CONFIG_PROVIDERS if key in used else CLASSES.get(name)
         if value and allowed is not None and value not in allowed:
-            why = "is not one of the classes of Apache Kafka that the collection can run, and it installs no plug-ins"
+            why = "is not one of the classes of Apache Kafka that the collection can take over"
             fix = (
                 f"Use {allowed[0]} on the nodes" if allowed and name != oauth.HANDLER_KEY else "Remove it on the nodes"
             )

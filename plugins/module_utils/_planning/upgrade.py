@@ -164,7 +164,7 @@ def _describe_upgrade(model: Model, name: str, before: list[str], found: Mapping
     version = model.clusters[name].version
     level = found.get("finalized", {}).get("metadata.version", "unknown")
     lines = [
-        f"{name}: upgrade.yml changes {' and '.join(before)} to {version}, one node at a time; site.yml refuses to.",
+        f"{name}: upgrade.yml changes {' and '.join(before)} to {version} in a rolling restart; site.yml refuses to.",
         f"{name}: checked: Java of each host, properties, topics, registered brokers, and metadata.version {level}.",
         f"{name}: to roll back, run upgrade.yml with the old kafka_version. That works until finalize.yml has been run.",
     ]

@@ -50,9 +50,7 @@ def _check_logins(security: Security, is_broker: bool) -> Iterator[tuple[str, st
     used += [(link.listener, link.mechanism) for link in links if link.mechanism]
     modules = (entry["module"] for place in used for entry in jaas.find_entries(security["jaas"], *place))
     for module in (module for module in dict.fromkeys(modules) if module not in LOGIN_MODULES.values()):
-        why = (
-            NO_KERBEROS if "Krb5" in module else "is not part of Apache Kafka, and the collection installs no plug-ins"
-        )
+        why = NO_KERBEROS if "Krb5" in module else "is not part of Apache Kafka, so the collection cannot take it over"
         yield "login module", module, why, f"Use Kafka's own module for SCRAM, PLAIN or OAUTHBEARER. {ONLY_MONITOR}"
     for link in (link for link in links if link.mechanism in WITH_PASSWORD):
         entries = jaas.find_entries(security["jaas"], link.listener, link.mechanism)

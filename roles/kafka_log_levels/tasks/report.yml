@@ -10,7 +10,7 @@
       kafka_log_levels_apply = restart is honoured only on the command line (-e kafka_log_levels_apply=restart). The levels were set live;
       no node was restarted.
     next_steps:
-      - {text: To restart the nodes one at a time, playbook: again, variables: {kafka_log_levels_apply: restart}}
+      - {text: To do a rolling restart of these nodes, playbook: again, variables: {kafka_log_levels_apply: restart}}
   run_once: true
   when:
     - __kafka_check.log_levels.apply == 'restart'

@@ -9,7 +9,7 @@ argument_specs:
       kafka_users:
         description: 'Users by name, for clusters with TLS. Each has a password, and what it may do: produce (topics),
           consume (topics and groups), transactional (ids), quota; state: absent locks it out. A user
-          whose name is the subject of a certificate has no password.'
+          whose name is the subject of a certificate, or who has oauth: true, has no password.'
         type: dict
         default: {}
       kafka_acls:

@@ -17,7 +17,7 @@
       {{ __kafka_stale | join(', ') }}: the mechanism PLAIN still accepts the users and passwords that Kafka was started with.
       All other changes {{ 'would be' if ansible_check_mode else 'were' }} applied.
     next_steps:
-      - {text: "Apply the passwords, which restarts these brokers one at a time", playbook: site}
+      - {text: "Apply the passwords, with a rolling restart of these brokers", playbook: site}
   vars:
     __kafka_stale: >-
       {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__kafka_users_stale', 'defined') | selectattr('__kafka_users_stale')

@@ -91,3 +91,10 @@ def test_getting_started_contains_the_quick_start():
     assert [block.path for block in set_up] == ["", "ansible.cfg", "inventory/hosts.yml", ""]
     assert guide[: len(set_up)] == set_up
     assert change_level in guide[len(set_up) :]
+
+
+@pages
+def test_the_rows_of_a_table_have_as_many_cells_as_its_heading(name):
+    for table in re.findall(r"(?:^\|.*\n)+", read(name), re.MULTILINE):
+        cells = {row: len(re.findall(r"(?<!\\)\|", row)) for row in table.splitlines()}
+        assert [row for row, count in cells.items() if count != next(iter(cells.values()))] == []

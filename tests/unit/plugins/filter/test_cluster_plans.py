@@ -591,7 +591,7 @@ def test_another_release_is_refused_but_by_its_own_playbook(site: Site) -> None:
     plan = site.plan(upgrade=True)
     assert (plan["refused"], plan["restart"]) == (False, ORDER)
     assert {tuple(what) for what in plan["waiting"].values()} == {("Kafka",)}
-    assert "orders: upgrade.yml changes 4.3.1 to 4.4.0, one node at a time; site.yml refuses to." in plan["lines"]
+    assert "orders: upgrade.yml changes 4.3.1 to 4.4.0 in a rolling restart; site.yml refuses to." in plan["lines"]
 
 
 def test_a_newer_patch_is_no_upgrade(site: Site) -> None:
