@@ -39,14 +39,14 @@ package: ## documentation, changelog, the built tarball, ansible-test sanity
 molecule: ## the main job on one real cluster; one scenario alone: tools/molecule test -s <scenario>
 	@tools/test molecule
 
-test: ## lint, types, unit and playbook tests, the tarball, and the main job on one real cluster
+test: ## lint, types, unit tests, the tarball, and the main job on one real cluster
 	@tools/test
 
-more: ## ansible-test sanity, and the other scenarios that fit into 75 minutes, the affected ones first
-	@tools/test sanity more
+more: ## the playbook tests, ansible-test sanity, and the other scenarios that fit into 75 minutes, the affected ones first
+	@tools/test playbooks sanity more
 
-long: ## all that `make test` leaves out, also the oldest and newest ansible-core; takes hours
-	@KRAFTOPS_MATRIX=full tools/test unit playbooks sanity long
+long: ## all that `make test` leaves out, also the oldest and newest ansible-core; takes hours, and continues where it stopped
+	@KRAFTOPS_MATRIX=full tools/test playbooks sanity long $(if $(MINUTES),--minutes $(MINUTES))
 
 soak: ## random operations and accidents on a real cluster; SEED=7 STEPS=12 replays some
 	@KRAFTOPS_SOAK_SEED=$(or $(SEED),$$(date +%s)) KRAFTOPS_SOAK_STEPS=$(or $(STEPS),40) PYTEST_ADDOPTS='-s -k soak' tools/molecule test -s accidents

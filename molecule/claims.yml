@@ -261,8 +261,8 @@ claims:
     limit: 30
     fresh: true
     affected_by:
-      [docs/monitor_existing_cluster.md, playbooks/monitoring.yml, playbooks/stages/*_external.yml, roles/kafka_external/*, roles/*_exporter/*, roles/mtail/*,
-       roles/kafka_preflight/tasks/components.yml, plugins/module_utils/_preflight/external.py]
+      [README.md, docs/monitor_existing_cluster.md, playbooks/monitoring.yml, playbooks/stages/*_external.yml, roles/kafka_external/*, roles/*_exporter/*,
+       roles/mtail/*, roles/kafka_preflight/tasks/components.yml, plugins/module_utils/_preflight/external.py]
     shows: >-
       `docs/monitor_existing_cluster.md` works word for word on a Kafka with its own unit, user, paths, TLS, logins and ACLs: Prometheus has its
       metrics, lag and

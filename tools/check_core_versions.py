@@ -3,8 +3,7 @@
 python tools/check_core_versions.py [oldest|newest …]     # the unit tests, which take minutes, only on these; default: on both
 python tools/check_core_versions.py --path oldest         # print a folder for PATH with the ansible-playbook of that end
 
-Each runs on the first Python that this machine has and that ansible-core supports; where there is none, that is said and
-nothing fails. The environments lie in the cache, keyed by their pins.
+The environments lie in the cache, keyed by their pins.
 """
 
 from __future__ import annotations
@@ -38,7 +37,7 @@ class Core:
     """One end of what is supported."""
 
     name: str
-    pythons: Sequence[str]  # those that this ansible-core supports on the control node, the nearest end first
+    python: str  # on the control node
 
     @property
     def requirements(self) -> Path:
@@ -52,7 +51,7 @@ class Core:
         return next(line.partition("==")[2] for line in lines if line.startswith("ansible-core=="))
 
 
-CORES = (Core("oldest", ("3.10", "3.11", "3.12")), Core("newest", ("3.14", "3.13", "3.12")))
+CORES = (Core("oldest", "3.10"), Core("newest", "3.13"))
 
 
 def run(command: Sequence[str]) -> subprocess.CompletedProcess[str]:
@@ -64,17 +63,17 @@ def run(command: Sequence[str]) -> subprocess.CompletedProcess[str]:
     )
 
 
-def environment(core: Core, python: Path) -> Path:
+def environment(core: Core) -> Path:
     """The folder with that ansible-core's commands; made on first use."""
     command = ["tools/venv", str(core.requirements)]
-    variables = {**os.environ, "PYTHON": str(python)}
+    variables = {**os.environ, "PYTHON": str(interpreters.provide(core.python))}
     done = subprocess.run(command, cwd=ROOT, env=variables, stdout=subprocess.PIPE, text=True, check=True)
     return Path(done.stdout.strip()) / "bin"
 
 
 def unit_tests(folder: Path) -> list[str]:
     """The tests of what runs on the control node."""
-    done = run([str(folder / "python"), "-m", "pytest", *TESTS])
+    done = run([str(folder / "python"), "-m", "pytest", "-n", "2", *TESTS])
     print(done.stdout.strip().splitlines()[-1])
     return [] if done.returncode == 0 else [done.stdout]
 
@@ -104,14 +103,8 @@ def inventories(folder: Path) -> list[str]:
 def check(core: Core, tested: bool) -> bool:
     """Run everything on one ansible-core, the unit tests only if it is to be tested."""
     started = time.monotonic()
-    python = interpreters.find_first(core.pythons)
-    if not python:
-        print(
-            f"not run: ansible-core {core.version} ({core.name}): no Python {', '.join(core.pythons)} on this machine"
-        )
-        return True
-    print(f"ansible-core {core.version} ({core.name}) on Python {python[0]}", flush=True)
-    folder = environment(core, python[1])
+    print(f"ansible-core {core.version} ({core.name}) on Python {core.python}", flush=True)
+    folder = environment(core)
     failures = [*(unit_tests(folder) if tested else []), *syntax(folder), *inventories(folder)]
     for failure in failures:
         print(failure)
@@ -121,14 +114,7 @@ def check(core: Core, tested: bool) -> bool:
 
 def link_ansible_playbook(core: Core) -> Path:
     """Return a folder with only that ansible-core's ansible-playbook: Molecule and pytest stay those of the usual environment."""
-    python = interpreters.find_first(core.pythons)
-    if not python:
-        print(
-            f"No Python {', '.join(core.pythons)} for ansible-core {core.version}; using the usual one.",
-            file=sys.stderr,
-        )
-        return Path(sys.executable).parent
-    commands = environment(core, python[1])
+    commands = environment(core)
     link = commands.parent / "playbook/ansible-playbook"
     link.parent.mkdir(exist_ok=True)
     if not link.is_symlink():

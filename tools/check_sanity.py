@@ -98,10 +98,7 @@ def copy_checkout(target: Path) -> list[str]:
 
 def environment() -> dict[str, str]:
     """Variables for ansible-test: its own home, and real interpreters before pyenv's launchers of missing ones."""
-    found = {version: interpreters.find(version) for version in HOST_PYTHONS}
-    for version in (version for version, path in found.items() if not path):
-        print(f"not run: compile and import on Python {version}: there is no python{version} here")
-    folders = [str(Path(sys.executable).parent), *(str(path.parent) for path in found.values() if path)]
+    folders = [str(python.parent) for python in (Path(sys.executable), *map(interpreters.provide, HOST_PYTHONS))]
     folders += [folder for folder in os.environ["PATH"].split(os.pathsep) if not folder.endswith("/shims")]
     kept = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
     return {**kept, "HOME": str(HOME), "PATH": os.pathsep.join(folders)}

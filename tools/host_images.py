@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import hashlib
 import secrets
-import shutil
 import subprocess
-import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
 from tools import interpreters
-from tools.docker_cli import RefusedError, docker, run
+from tools.docker_cli import docker
 
 TOOLS = Path(__file__).resolve().parent
 DEBIAN, HARDENED = "kraftops-kafka/debian", "kraftops-kafka/hardened"
@@ -47,9 +45,8 @@ def derive_image(repository: str, base: str, script: str, with_python: bool = Fa
     digest = hashlib.sha256((docker("image", "inspect", "--format={{.Id}}", base) + text).encode()).hexdigest()[:12]
     tag = f"{repository}:{digest}"
     if not docker("image", "ls", "--quiet", tag).strip():
-        with tempfile.TemporaryDirectory() as folder:
-            mounts = [f"--volume={provide_python(Path(folder))}:/mnt/python:ro"] if with_python else []
-            build_image(tag, base, text, mounts)
+        mounts = [f"--volume={interpreters.install(OLDEST_PYTHON)}:/mnt/python:ro"] if with_python else []
+        build_image(tag, base, text, mounts)
     return tag
 
 
@@ -61,17 +58,3 @@ def build_image(tag: str, base: str, script: str, mounts: Sequence[str]) -> None
         docker("commit", *BOOT, builder, tag, timeout=600)
     finally:
         docker("rm", "--force", builder)
-
-
-def provide_python(folder: Path) -> Path:
-    """Return an installation of the oldest Python for hosts that can be copied into an image; `folder` is for a new one."""
-    if shutil.which("micromamba"):
-        places = [f"--root-prefix={folder}/root", f"--prefix={folder}/python"]
-        run(["micromamba", "create", "--yes", *places, "--channel=conda-forge", f"python={OLDEST_PYTHON}"], timeout=900)
-        return folder / "python"
-    found = interpreters.find(OLDEST_PYTHON)
-    if found and not found.is_relative_to("/usr"):
-        return found.parents[1]
-    raise RefusedError(
-        f"the image dnf needs Python {OLDEST_PYTHON}: install micromamba, or that version with pyenv or uv"
-    )

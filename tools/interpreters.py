@@ -1,13 +1,17 @@
-"""Find Python interpreters of given versions on this machine: on the path, or among those that pyenv or uv have made."""
+"""Provide Python interpreters of given versions: from the path, from pyenv or uv, or else installed into the cache."""
 
 from __future__ import annotations
 
 import os
 import shutil
 import subprocess
-from collections.abc import Iterable, Iterator
+import sys
+from collections.abc import Iterator
 from pathlib import Path
 
+from tools.docker_cli import CACHE
+
+_TOOLS = Path(__file__).resolve().parent
 _PYENV = Path(os.environ.get("PYENV_ROOT") or Path.home() / ".pyenv") / "versions"
 _UV = Path(os.environ.get("UV_PYTHON_INSTALL_DIR") or Path.home() / ".local/share/uv/python")
 
@@ -28,11 +32,19 @@ def _real(candidate: Path) -> Path | None:
     return Path(done.stdout.strip()) if done.returncode == 0 else None
 
 
-def find(version: str) -> Path | None:
-    """An interpreter of the version (such as "3.12") that starts."""
-    return next((real for candidate in _candidates(version) if (real := _real(candidate))), None)
+def install(version: str) -> Path:
+    """Return the folder of the cache's own Python of a version. It brings its libraries along, so it can be copied into an image."""
+    folder = CACHE / f"python-{version}"
+    if not (folder / ".complete").exists():
+        print(f"Python {version}: installing into {folder}", file=sys.stderr)
+        shutil.rmtree(folder, ignore_errors=True)
+        venv = subprocess.check_output([_TOOLS / "venv", _TOOLS / "requirements-pythons.txt"], text=True).strip()
+        subprocess.run([f"{venv}/bin/python", _TOOLS / "install_python.py", version, folder], check=True)
+        (folder / ".complete").touch()
+    return folder
 
 
-def find_first(versions: Iterable[str]) -> tuple[str, Path] | None:
-    """The first of the versions that this machine has."""
-    return next(((version, found) for version in versions if (found := find(version))), None)
+def provide(version: str) -> Path:
+    """Return an interpreter of a version, such as "3.12", that starts."""
+    found = next(filter(None, map(_real, _candidates(version))), None)
+    return found or install(version) / f"bin/python{version}"

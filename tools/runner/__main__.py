@@ -1,8 +1,8 @@
 """Run the checks of the project and end with the time of each step and the line `N passed, N failed`.
 
-`make test` runs the main job; `more` adds as many other scenarios as fit into the time. A failed step does not hide the others, but no
-cluster is set up once one of the cheap steps has failed. What a step prints is kept in a file; of a failed one all is shown, of the
-others what they measured (lines `figure: …`).
+`make test` runs the main job; `more` adds as many other scenarios as fit into the time; `long` adds all of them, and skips what has
+passed on the same code. A failed step does not hide the others, but no cluster is set up once one of the cheap steps has failed. What a
+step prints is kept in a file; of a failed one all is shown, of the others what they measured (lines `figure: …`).
 """
 
 from __future__ import annotations
@@ -12,20 +12,22 @@ import math
 import sys
 import time
 from collections.abc import Sequence
+from pathlib import Path
 
 from tools.runner import claims, repeat
 from tools.runner.claims import README, ROOT, Part, Plan, read_plan, render_table, replace_table
 from tools.runner.execute import OUTPUT, execute, say, stop_on_signals
-from tools.runner.schedule import PASSED, POSTPONED, Result, Step, measure_slowness, run_all
-from tools.runner.steps import GROUPS, LONG, MORE, SANITY, plan_steps
+from tools.runner.record import Record
+from tools.runner.schedule import PASSED, POSTPONED, Execute, Result, Step, measure_slowness, run_all
+from tools.runner.steps import DELAYS, GROUPS, LONG, MORE, PLAYBOOKS, SANITY, plan_steps
 from tools.runner.summary import summarize
 from tools.runner.turns import Turn, choose_turn, find_changed
 
 AT_ONCE = 2
-ALL_GROUPS = (*GROUPS, SANITY, MORE, LONG)
+ALL_GROUPS = (*GROUPS, PLAYBOOKS, SANITY, MORE, LONG)
 # How slow this machine was in the last run of the main job.
 SLOWNESS = OUTPUT / "slowness"
-SANITY_MINUTES = 5
+RECORD = OUTPUT / "long.json"
 
 
 def parse(arguments: Sequence[str]) -> argparse.Namespace:
@@ -40,7 +42,8 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
         "groups",
         nargs="*",
         metavar="GROUP",
-        help=f"default: {', '.join(GROUPS)}. {SANITY}: ansible-test; {MORE}: the other scenarios that fit into the time; {LONG}: all",
+        help=f"default: {', '.join(GROUPS)}. {PLAYBOOKS}: tests of whole playbooks; {SANITY}: ansible-test; "
+        f"{MORE}: the other scenarios that fit into the time; {LONG}: all that have not passed on this code",
     )
     parser.add_argument("--turn", type=int, help=f"where the rotation of {MORE} begins; default: the number of commits")
     parser.add_argument("--base", default="", help=f"{MORE} begins with what has changed since; default: origin/main")
@@ -56,7 +59,7 @@ def choose_more(plan: Plan, base: str, turn: Turn, minutes: float, slowness: flo
     """Return the other scenarios that fit into the time, and those that do not; say why."""
     changed, since = find_changed(ROOT, base)
     ranked = claims.rank_parts(plan, changed, turn.number)
-    chosen = claims.choose_parts(plan, ranked, minutes / slowness - SANITY_MINUTES)
+    chosen = claims.choose_parts(plan, ranked, minutes / slowness)
     affected = [claim.name for claim in plan.claims if claim.is_affected(changed)]
     say(
         f"=== {len(changed)} files have changed {since}; they affect: {', '.join(affected) or 'no scenario'}",
@@ -72,20 +75,44 @@ def run_groups(options: argparse.Namespace) -> int:
     groups = options.groups or GROUPS
     budget = (options.minutes or (math.inf if LONG in groups else plan.budget)) - options.spent / 60
     turn = choose_turn(ROOT) if options.turn is None else Turn(options.turn, "as asked for")
-    parts, left_out, slowness = plan.find_parts(claims.MAIN) if "molecule" in groups else [], list[Part](), 1.0
-    if LONG in groups:
-        parts += plan.find_parts(claims.REST, claims.LONG)
-    elif MORE in groups:
+    parts, slowness = plan.find_parts(claims.MAIN) if "molecule" in groups else [], 1.0
+    not_run: list[Result] = []
+    if MORE in groups and LONG not in groups:
         slowness = float(SLOWNESS.read_text(encoding="utf-8")) if SLOWNESS.exists() else 1.0
-        chosen, left_out = choose_more(plan, options.base, turn, budget, slowness)
+        delay = sum(DELAYS.get(step.name, 0) for step in plan_steps(plan, groups, [], turn.number))
+        chosen, left_out = choose_more(plan, options.base, turn, budget - delay * slowness, slowness)
         parts += chosen
+        not_run = [Result(Step(part.name, "molecule", (), expected=part.minutes), POSTPONED) for part in left_out]
     steps = plan_steps(plan, groups, parts, turn.number)
-    results = run_all(steps, AT_ONCE, execute, lambda: budget - (time.monotonic() - started) / 60, plan.grace, slowness)
+    run: Execute = execute
+    if LONG in groups:
+        steps, run, not_run = continue_long(plan, groups, [*parts, *plan.find_parts(claims.REST, claims.LONG)], RECORD)
+    results = run_all(steps, AT_ONCE, run, lambda: budget - (time.monotonic() - started) / 60, plan.grace, slowness)
     if "molecule" in groups:
         SLOWNESS.write_text(f"{measure_slowness(results):.2f}\n", encoding="utf-8")
-    results += [Result(Step(part.name, "molecule", (), expected=part.minutes), POSTPONED) for part in left_out]
+    results += not_run
     print(*summarize(results, time.monotonic() - started), sep="\n", flush=True)
     return 0 if all(result.word in (PASSED, POSTPONED) for result in results) else 1
+
+
+def continue_long(
+    plan: Plan, groups: Sequence[str], parts: Sequence[Part], path: Path
+) -> tuple[list[Step], Execute, list[Result]]:
+    """Return the steps that have not passed on this code, what runs and records them, and the earlier results of the others."""
+    record = Record(path, ROOT, parts)
+    # Steps that only prepare or clean up run whenever another one needs them.
+    checks = [
+        step
+        for step in plan_steps(plan, groups, parts, 0)
+        if step.name in record.claims or step.group in set(groups) - {"molecule"}
+    ]
+    passed = record.find_passed(checks)
+    say(
+        f"=== {len(passed)} of {len(checks)} steps have passed on this code, and are skipped. To run all again, delete {path}."
+    )
+    left = record.order_parts([part for part in parts if part.name not in passed])
+    steps = [step for step in plan_steps(plan, groups, left, 0) if step.name not in passed]
+    return steps, record.watch(execute, {step.name for step in checks}), list(passed.values())
 
 
 def write_table() -> int:

@@ -33,6 +33,7 @@ class Result:
     word: str  # PASSED, FAILED, SKIPPED, NO_TIME or POSTPONED
     seconds: float = 0.0
     lines: tuple[str, ...] = ()  # what it printed, without colours
+    note: str = ""  # for the summary
 
 
 Execute = Callable[[Step, float], Result]

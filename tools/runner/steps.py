@@ -9,8 +9,8 @@ from dataclasses import replace
 from tools.runner.claims import KINDS, Part, Plan
 from tools.runner.schedule import Step
 
-GROUPS = ("lint", "unit", "playbooks", "package", "molecule")  # those of `make test`
-SANITY, MORE, LONG = "sanity", "more", "long"
+GROUPS = ("lint", "unit", "package", "molecule")  # those of `make test`
+PLAYBOOKS, SANITY, MORE, LONG = "playbooks", "sanity", "more", "long"
 SHARED = os.environ.get("KRAFTOPS_CLUSTER", "molecule")  # the name of the shared cluster's containers
 # The turns at which the unit tests also run on the newest or the oldest ansible-core. Every run has them on the version in between.
 CORE_TURNS, CORES = 9, {2: "newest", 5: "oldest"}
@@ -18,6 +18,8 @@ NICE = ("nice", "-n", "10")
 # Steps of one lane never run at the same time. On two cores, two busy scenarios each take nearly three times as long.
 CLAIMS, BESIDE, DOCKER, PYTEST = "claims", "beside", "docker", "pytest"
 PLAYBOOK_TESTS = "tests/unit/playbooks"
+# By how many minutes the checks delay the scenarios that follow them. They run side by side, so their own times are longer.
+DELAYS = {"playbook tests": 14, "ansible-test sanity": 4, "oldest core": 15, "newest core": 15}
 # antsibull-docs looks for Ansible's commands in PATH.
 LINT_DOCS = (
     'PATH="$(tools/venv)/bin:$PATH" exec antsibull-docs lint-collection-docs'
@@ -93,7 +95,7 @@ def _cheap_steps() -> list[Step]:
         Step("shellcheck", "lint", venv_command("shellcheck", *BASH_SCRIPTS)),
         Step("yamllint", "lint", venv_command("yamllint", "--strict", ".")),
         _pytest_step("unit tests", "unit", "tests/unit", f"--ignore={PLAYBOOK_TESTS}"),
-        _pytest_step("playbook tests", "playbooks", PLAYBOOK_TESTS),
+        _pytest_step("playbook tests", PLAYBOOKS, PLAYBOOK_TESTS),
         Step("dashboards in Grafana", "unit", venv_command("pytest", "tests/grafana")),
         Step("antsibull-docs", "package", ["bash", "-c", LINT_DOCS]),
         Step("changelog", "package", venv_command("antsibull-changelog", "lint")),
@@ -103,16 +105,16 @@ def _cheap_steps() -> list[Step]:
 
 def _pytest_step(name: str, group: str, *arguments: str) -> Step:
     """Return a step that runs tests on both cores."""
-    return Step(name, group, venv_command("pytest", "-n", "2", *arguments), 40, ("artifacts",), PYTEST)
+    return Step(name, group, venv_command("pytest", "-n", "2", *arguments), 60, ("artifacts",), PYTEST)
 
 
 def _sanity_steps(turn: int, every_core: bool) -> list[Step]:
     """Return ansible-test sanity, and the unit tests on the oldest or the newest ansible-core when it is their turn."""
     cores = [core for at, core in CORES.items() if every_core or at == turn % CORE_TURNS]
-    ends = venv_command("python", "tools/check_core_versions.py", *cores)
+    check = venv_command("python", "tools/check_core_versions.py")
     return [
         Step("ansible-test sanity", SANITY, venv_command("python", "tools/check_sanity.py"), limit=30),
-        *([Step("core versions", SANITY, ends, limit=30, needs=("artifacts",))] if cores else []),
+        *(Step(f"{core} core", SANITY, [*check, core], 60, ("artifacts",), PYTEST) for core in cores),
     ]
 
 

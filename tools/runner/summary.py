@@ -37,7 +37,7 @@ def summarize(results: Sequence[Result], seconds: float) -> list[str]:
 def _describe_time(result: Result) -> str:
     step = result.step
     expected = f", expected {step.expected:g}" if step.expected else ""
-    return f"{step.group:<10} {step.name:<24} {result.word:<8} {result.seconds / 60:6.1f} min{expected}"
+    return f"{step.group:<10} {step.name:<24} {result.word:<8} {result.seconds / 60:6.1f} min{expected} {result.note}".rstrip()
 
 
 def find_reasons(lines: Sequence[str]) -> list[str]:

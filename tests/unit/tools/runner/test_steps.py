@@ -2,12 +2,26 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from tools.runner import claims
 from tools.runner.claims import KINDS, MAIN, REST, ROOT, read_plan
 from tools.runner.schedule import is_held
-from tools.runner.steps import CLAIMS, CORE_TURNS, CORES, GROUPS, LONG, MORE, SANITY, SHARED, plan_steps
+from tools.runner.steps import (
+    CLAIMS,
+    CORE_TURNS,
+    CORES,
+    DELAYS,
+    GROUPS,
+    LONG,
+    MORE,
+    PLAYBOOKS,
+    SANITY,
+    SHARED,
+    plan_steps,
+)
 
 PLAN = read_plan()
 SET_UP = "set up K1"
@@ -34,9 +48,7 @@ def test_a_group_alone_has_its_own_steps_and_what_they_need(group, first):
 
 def test_the_main_job_has_one_cluster_which_is_set_up_once_all_cheap_steps_have_passed():
     steps = steps_of(*GROUPS, parts=MAIN_JOB)
-    assert {"ruff", "mypy", "unit tests", "playbook tests", "tarball", "containers", "artifacts"} <= set(
-        steps[SET_UP].needs
-    )
+    assert {"ruff", "mypy", "unit tests", "tarball", "containers", "artifacts"} <= set(steps[SET_UP].needs)
     timed = {name: step.needs for name, step in steps.items() if step.expected and name != SET_UP}
     assert timed == dict.fromkeys(["cluster main", "log_levels main", "change main"], (SET_UP,))
     assert all(name in steps for step in steps.values() for name in step.needs)
@@ -51,7 +63,7 @@ def test_what_computes_runs_one_after_the_other_while_the_cluster_waits():
 
 def test_the_playbook_tests_run_once_and_not_beside_the_unit_tests():
     """Each of the two steps uses both cores."""
-    steps = steps_of(*GROUPS)
+    steps = steps_of(*GROUPS, PLAYBOOKS)
     unit, playbooks = steps["unit tests"], steps["playbook tests"]
     assert f"--ignore={playbooks.command[-1]}" in unit.command
     assert is_held(playbooks, [playbooks], [unit])
@@ -67,8 +79,19 @@ def test_scenarios_run_one_at_a_time():
 def test_both_ends_of_ansible_core_have_their_turn():
     turns = [steps_of(SANITY, turn=turn) for turn in range(CORE_TURNS, 2 * CORE_TURNS)]
     assert all("ansible-test sanity" in steps for steps in turns)
-    assert [steps["core versions"].command[-1] for steps in turns if "core versions" in steps] == [*CORES.values()]
-    assert steps_of(SANITY, LONG)["core versions"].command[-2:] == [*CORES.values()]
+    for runs in (turns, [steps_of(SANITY, LONG)]):
+        assert [step.command[-1] for steps in runs for name, step in steps.items() if name.endswith(" core")] == [
+            *CORES.values()
+        ]
+
+
+def test_ci_always_runs_the_playbook_tests():
+    [groups] = re.findall(r"tools/test ([a-z ]+) --", (ROOT / ".ci/run").read_text())
+    assert not steps_of(*groups.split(), parts=OTHERS)["playbook tests"].can_wait
+
+
+def test_the_time_of_every_check_before_the_other_scenarios_is_planned():
+    assert set(DELAYS) == {name for name, step in steps_of(PLAYBOOKS, SANITY, LONG).items() if step.group != "set-up"}
 
 
 @pytest.mark.parametrize("core", CORES.values())

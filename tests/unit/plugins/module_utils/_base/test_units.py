@@ -126,7 +126,7 @@ def test_sizes_are_prometheus_s(text: str, size: int) -> None:
 @pytest.mark.parametrize("text", ["", "10", "10gb", "10kB", "10G", "10 GB", "-1GB"])
 def test_what_prometheus_refuses(text: str) -> None:
     """It stops at its start then (alecthomas/units: unknown unit)."""
-    with pytest.raises(ValueError, match=re.escape(text)):
+    with pytest.raises(ValueError, match=f"^{re.escape(text)}$"):
         read_prometheus_size(text)
 
 
