@@ -33,7 +33,7 @@ clusters:
   K13: {hosts: "seven bare hosts, Debian 13"}
   K14: {hosts: "`molecule/alerting/inventory`, Debian 13, hardened, with `monitoring_tls`"}
   K15: {hosts: "`molecule/accidents/inventory`, Debian 13, with TLS, logins and ACLs"}
-  K16: {hosts: "`molecule/release/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K16: {hosts: "`molecule/release/inventory`, Debian 12 and 13, with TLS, logins, ACLs and firewalls"}
   K17: {hosts: "`molecule/alone/hosts`, Debian 13, hardened; one Kafka set up without this collection"}
   K21: {hosts: "`inventories/example` with the demo's traffic, Debian 13"}
   K22: {hosts: "`molecule/canary/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
@@ -43,6 +43,8 @@ clusters:
   K27: {hosts: "`molecule/found/old`, Debian 13, secured without this collection"}
   K28: {hosts: "`molecule/racks/inventory`, Debian 13"}
   K29: {hosts: "`molecule/tiered/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K30: {hosts: "`molecule/first_release/inventory`, Debian 13"}
+  K31: {hosts: "`molecule/second_release/inventory`, Debian 13, with TLS, logins and ACLs"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
 claims:
@@ -341,8 +343,26 @@ claims:
        playbooks/stages/exporter_ports.yml, roles/kafka/*]
     shows: >-
       today's `site.yml` on a cluster that the last release has set up, while messages flow: none is lost, and only what the plan names
-      restarts (skipped in a clone without that commit); the examples of the public plugins run word for word; old modules and entry points
-      work and name their successors; a second cluster does not move the lag exporter's port
+      restarts; its unfinished restart is continued, and its canary and firewall rules stay (skipped in a clone without that commit); the
+      examples of the public plugins run word for word; old modules and entry points work and name their successors; a second cluster does not
+      move the lag exporter's port
+  first_release:
+    cluster: K30
+    minutes: 9
+    limit: 35
+    fresh: true
+    affected_by: &stored [tools/releases.py, tests/lab/releases.py, plugins/module_utils/_steps/*, plugins/module_utils/_planning/*, roles/kafka/*]
+    shows: >-
+      today's `site.yml` on a cluster of the first release (66ae3f4), while messages flow: none is lost, only what the plan names restarts, and a
+      second run changes nothing; an inventory that relies on the old default of `kafka_security` changes nothing, and is told what to set
+  second_release:
+    cluster: K31
+    minutes: 7
+    limit: 35
+    fresh: true
+    affected_by: *stored
+    shows: >-
+      the same upgrade from the second release (99717142), whose certificate authority and logins stay valid
   doctor:
     cluster: K21
     minutes: 22

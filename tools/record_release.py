@@ -1,6 +1,6 @@
 """Record what a release offers and stores, for tests/unit/releases: `python -m tools.record_release <commit>`.
 
-The release sets up one node in a container, changes a dynamic property, and takes a backup. All keys in the result are thrown away
+The release sets up one node in a container, changes a dynamic property, takes a backup, and restarts the node. All keys in the result are thrown away
 with that node. The names of this machine and of its temporary folder are replaced in text files.
 """
 
@@ -31,7 +31,7 @@ SETTINGS = {
     "kafka_topics": [{"name": "orders", "partitions": 2}],
 }
 INVENTORY = {"kafka": {"children": {"kafka_controllers": HOSTS, "kafka_brokers": HOSTS}, "vars": SETTINGS}}
-LOCK = "/var/lib/kraftops/lock.json"
+LOCK, REQUESTS = "/var/lib/kraftops/lock.json", "/var/lib/kraftops/requests.json"
 STORED = {
     "manifest.json": "/etc/kafka/manifest.json",
     "dynamic-keys": "/etc/kafka/dynamic-keys",
@@ -46,16 +46,16 @@ def read_on_node(path: str) -> bytes:
     return subprocess.run(command, capture_output=True, check=False).stdout
 
 
-def run_release(work: Path, *arguments: str) -> bytes:
-    """Run a playbook of the release, and return the lock that it held meanwhile, if any."""
+def run_release(work: Path, *arguments: str, watched: str = LOCK) -> bytes:
+    """Run a playbook of the release, and return a file that the node had meanwhile, if any."""
     sources = (work / "inventory", CACHE / "run" / NAME / "connection.yml", CACHE / "run/artifacts.yml")
-    process, lock = start_playbook(work, *(f"--inventory={source}" for source in sources), *arguments), b""
+    process, content = start_playbook(work, *(f"--inventory={source}" for source in sources), *arguments), b""
     while process.poll() is None:
-        lock = lock or read_on_node(LOCK)
+        content = content or read_on_node(watched)
         time.sleep(1)
     if process.returncode:
         raise SystemExit(f"{arguments[0]} has failed; the container stays: tools/containers down --name {NAME}")
-    return lock
+    return content
 
 
 def collect_files(work: Path, release: Path) -> dict[str, bytes]:
@@ -71,6 +71,8 @@ def collect_files(work: Path, release: Path) -> dict[str, bytes]:
     if (release / "playbooks/backup.yml").exists():
         run_release(work, "kraftops.kafka.topics")
         run_release(work, "kraftops.kafka.backup", "-e", f"kafka_backup_dir={work}/backup")
+    if (release / "plugins/module_utils/_host/restart_requests.py").exists():
+        files["requests.json"] = run_release(work, "kraftops.kafka.rolling_restart", watched=REQUESTS)
     for name, folder in {"report": "report", "backup": "backup", "authority": "inventory/.kafka_tls/orders"}.items():
         found = [path for path in (work / folder).rglob("*") if path.is_file()]
         files.update({f"{name}/{path.relative_to(work / folder)}": path.read_bytes() for path in found})

@@ -1,4 +1,4 @@
-"""The releases of the collection, and the names that they offered. `python -m tools.releases site` runs a playbook of the last one."""
+"""The releases of the collection, and the names that they offered. `python -m tools.releases <commit> site` runs a playbook of one."""
 
 from __future__ import annotations
 
@@ -147,14 +147,14 @@ def start_playbook(collections: Path, *arguments: str) -> subprocess.Popen[bytes
 
 
 def main() -> int:
-    """Run a playbook of the last release; today's if this clone lacks it."""
-    playbook, *arguments = sys.argv[1:]
+    """Run a playbook of a release; today's if this clone lacks it."""
+    commit, playbook, *arguments = sys.argv[1:]
     with tempfile.TemporaryDirectory() as folder:
         collections = Path(folder)
-        if has_release(RELEASES[-1]):
-            unpack_release(RELEASES[-1], collections)
+        if has_release(commit):
+            unpack_release(commit, collections)
         else:
-            print(f"This clone lacks the release {RELEASES[-1]}, so today's playbook runs.")
+            print(f"This clone lacks the release {commit}, so today's playbook runs.")
             collections = ROOT / ".collections"
         return start_playbook(collections, PREFIX + playbook, *arguments).wait()
 

@@ -1,13 +1,19 @@
 ---
-- name: Set up the cluster with the last release
-  hosts: localhost
-  connection: local
+- name: Start the firewalls
+  hosts: broker-2:broker-3
+  become: true
   gather_facts: false
+  vars:
+    commands:
+      broker-2: [systemctl enable --now firewalld.service]
+      broker-3: [ufw allow 22/tcp, ufw --force enable]
   tasks:
-    - name: Converge | Run site.yml of the last release, or today's in a clone without it
-      ansible.builtin.command:
-        argv: ["{{ ansible_playbook_python }}", -m, tools.releases, site]
-        chdir: "{{ playbook_dir }}/../.."
-      environment:
-        ANSIBLE_INVENTORY: "{{ ansible_inventory_sources | select('exists') | join(',') }}"
+    - name: Converge | Allow only ssh
+      ansible.builtin.command: "{{ item }}"
+      loop: "{{ commands[inventory_hostname] }}"
       changed_when: true
+
+- name: Set up the cluster with the last release
+  ansible.builtin.import_playbook: ../shared/release.yml
+  vars:
+    release_commit: "7d460eab"

@@ -5,3 +5,4 @@
     containers_name: release
     containers_inventory: ../molecule/release/inventory
     containers_debian: "13"
+    containers_options: [--image-for=broker-2=firewalls, --image-for=broker-3=firewalls]

@@ -1,5 +1,8 @@
 ---
-# With the names and ids that the examples of the plugins use.
+# With the names and ids that the examples of the plugins use. broker-2 has firewalld, and broker-3 has ufw.
+all:
+  vars:
+    kafka_firewall_enabled: true
 kafka:
   children:
     kafka_controllers:
@@ -14,6 +17,8 @@ kafka:
         broker-3:
   vars:
     kafka_cluster_name: orders
+    kafka_canary_enabled: true
+    kafka_firewall_nodes: [10.213.0.0/16] # all test containers, and the machine that runs the tests
     kafka_users:
       demo:
         password: "{{ lookup('ansible.builtin.password', inventory_dir ~ '/.kafka_tls/demo.password', length=24) }}"

@@ -1,58 +1,45 @@
-"""Today's site.yml on a cluster that the last release has set up."""
+"""Today's playbooks on a cluster that the last release has set up."""
 
 from __future__ import annotations
 
 import json
+import time
 
-import pytest
-
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.canary import RESULT_FILE
 from tests.lab.change import Processes, wait_until_whole, words
-from tests.lab.live import figure, playbook
-from tests.lab.traffic import Traffic
-from tools.releases import FIXTURES, RELEASES, has_release
+from tests.lab.live import playbook, wait_for
+from tests.lab.releases import check_upgrade, needs_release, run_release
 
-LAST = RELEASES[-1]
-
-
-def list_keys(path):
-    """The keys that programs read in a report."""
-    report = json.loads(path.read_text())
-    cluster = report["clusters"]["orders"]
-    node = next(iter(cluster["nodes"].values()))
-    return {
-        f"format {report['format']}",
-        *report,
-        *(f"cluster {key}" for key in cluster),
-        *(f"node {key}" for key in node),
-    }
+RELEASE = "7d460eab"
+pytestmark = needs_release(RELEASE)
+STORED = {
+    "broker-1": "kafka-topics --describe --topic __kraftops_canary | grep -o 'TopicId: [^[:space:]]*'",
+    "broker-2": "(firewall-cmd --list-rich-rules; firewall-cmd --permanent --list-rich-rules) | sort | grep 19092",
+    "broker-3": "ufw status | sort | grep kraftops.kafka",
+    "monitor-1": "sha256sum /etc/kafka_canary/orders.env",
+}
 
 
-@pytest.mark.skipif(not has_release(LAST), reason=f"this clone lacks the release {LAST}: run `git fetch --unshallow`")
-def test_nothing_is_lost_and_only_what_the_plan_names_restarts(live, tmp_path):
+def test_a_restart_that_the_release_has_begun_is_continued(live):
     wait_until_whole(live)
-    kafka, others = Processes(live), live.processes()
-    plan = playbook("playbooks/plan.yml", "-e", f"kafka_plan_file={tmp_path}/plan.json")
-    assert plan.code == 0, plan.output
-    phases = json.loads((tmp_path / "plan.json").read_text())["clusters"]["orders"]["phases"]
-    planned = [restart for phase in phases for restart in phase["restart"]]
-    assert [restart for restart in planned if not restart["reasons"]] == []
-
-    with Traffic(live) as traffic:
-        done = playbook("site.yml", "-e", f"kafka_report_file={tmp_path}/report.json")
+    before = Processes(live)
+    run_release(RELEASE, "rolling_restart", "-e", "kafka_roll_max_nodes=1")
+    [first] = before.restarted(Processes(live))
+    done = playbook("playbooks/rolling_restart.yml")
     assert done.code == 0, done.output
-    traffic.check(f"from {LAST} to today")
-    traffic.remove()
+    assert f"nodes already done: {first}" in words(done.output)
+    assert before.restarted(Processes(live)) == dict.fromkeys(live.nodes, 1)
 
-    assert kafka.restarted(Processes(live)) == {restart["host"]: 1 for restart in planned}, plan.output
-    restarted = [key for key, state in live.processes().items() if state != others[key] and key[1] != "kafka.service"]
-    components = [(host, unit.removeprefix("kafka_").removesuffix(".service")) for host, unit in restarted]
-    heads = [line.split(": ")[:2] for line in plan.output.splitlines() if line.count(": ") >= 2]
-    shown = {(host.strip(), component) for hosts, component in heads for host in hosts.split(",")}
-    assert [component for component in components if component not in shown] == [], plan.output
-    reports = FIXTURES.glob("*/stored/report/report.json")
-    assert set().union(*map(list_keys, reports)) - list_keys(tmp_path / "report.json") == set()
-    assert "DEPRECATION" not in words(done.output)
-    figure(f"from {LAST} to today: {done.total('changed')} changes, restarts of Kafka {planned}, of others {restarted}")
 
-    again = playbook("site.yml")
-    assert (again.code, again.total("changed")) == (0, 0), again.output
+def test_nothing_is_lost_and_only_what_the_plan_names_restarts(live, tmp_path):
+    """The canary keeps its topic and its password, and the firewalls keep their rules."""
+    before = live.at_once(STORED)
+    check_upgrade(live, tmp_path, RELEASE)
+    assert live.at_once(STORED) == before
+    since = time.time()
+
+    def is_served():
+        result = json.loads(live.run("monitor-1", f"cat {RESULT_FILE.format(live.cluster)}"))
+        return result["time"] > since and [probe["state"] for probe in result["probes"]] == ["ok"] * 3
+
+    wait_for("a new round of the canary without a failure", 120, is_served)

@@ -1,0 +1,19 @@
+---
+# A cluster of its own, because the second release sets it up: three combined nodes with the default security, and a monitoring host.
+shared_state: false
+ansible:
+  executor:
+    args:
+      ansible_playbook:
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/second_release/inventory
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/second-release/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
+  env:
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/second_release/inventory,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/second-release/connection.yml"
+scenario:
+  test_sequence:
+    - create
+    - converge
+    - verify
+    - destroy

@@ -1,0 +1,80 @@
+"""Clusters that an earlier release of the collection has set up."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+
+import pytest
+
+from tests.lab.change import Processes, wait_until_whole, words
+from tests.lab.live import ROOT, figure, playbook
+from tests.lab.traffic import Traffic
+from tools.releases import FIXTURES, has_release
+
+# The ids of the cluster, the node and its directories, and the authorities that it trusts.
+IDENTITY = "grep -v '^#' /var/lib/kafka/*/meta.properties | sort; cat /etc/kafka/tls/trust.pem 2>/dev/null || true"
+
+
+def list_keys(path):
+    """The keys that programs read in a report."""
+    report = json.loads(path.read_text())
+    cluster = report["clusters"]["orders"]
+    node = next(iter(cluster["nodes"].values()))
+    return {
+        f"format {report['format']}",
+        *report,
+        *(f"cluster {key}" for key in cluster),
+        *(f"node {key}" for key in node),
+    }
+
+
+def needs_release(commit):
+    """Return the mark of a test that needs a commit of the history."""
+    return pytest.mark.skipif(not has_release(commit), reason=f"this clone lacks {commit}: run `git fetch --unshallow`")
+
+
+def run_release(commit, book, *arguments):
+    """Run a playbook of a release on the inventory of the scenario; a failure fails the test."""
+    artifacts = f"@{os.environ['KRAFTOPS_ARTIFACTS']}/vars.yml"
+    command = [sys.executable, "-m", "tools.releases", commit, book, "-e", artifacts, *arguments]
+    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+def check_upgrade(live, tmp_path, commit):
+    """Run today's site.yml under traffic: nothing is lost, only what the plan names restarts, and a second run changes nothing."""
+    wait_until_whole(live)
+    kafka, others, identities = Processes(live), live.processes(), live.everywhere(IDENTITY, live.nodes)
+    plan = playbook("playbooks/plan.yml", "-e", f"kafka_plan_file={tmp_path}/plan.json")
+    assert plan.code == 0, plan.output
+    phases = json.loads((tmp_path / "plan.json").read_text())["clusters"]["orders"]["phases"]
+    planned = [restart for phase in phases for restart in phase["restart"]]
+    assert [restart for restart in planned if not restart["reasons"]] == []
+
+    with Traffic(live) as traffic:
+        done = playbook("site.yml", "-e", f"kafka_report_file={tmp_path}/report.json")
+    assert done.code == 0, done.output
+    traffic.check(f"from {commit} to today")
+    traffic.remove()
+
+    assert kafka.restarted(Processes(live)) == {restart["host"]: 1 for restart in planned}, plan.output
+    restarted = [key for key, state in live.processes().items() if state != others[key] and key[1] != "kafka.service"]
+    components = [(host, unit.removeprefix("kafka_").removesuffix(".service")) for host, unit in restarted]
+    heads = [line.split(": ")[:2] for line in plan.output.splitlines() if line.count(": ") >= 2]
+    shown = {(host.strip(), component) for hosts, component in heads for host in hosts.split(",")}
+    assert [component for component in components if component not in shown] == [], plan.output
+    reports = FIXTURES.glob("*/stored/report/report.json")
+    assert set().union(*map(list_keys, reports)) - list_keys(tmp_path / "report.json") == set()
+    assert live.everywhere(IDENTITY, live.nodes) == identities
+    assert "DEPRECATION" not in words(done.output)
+    figure(
+        f"from {commit} to today: {done.total('changed')} changes, restarts of Kafka {planned}, of others {restarted}"
+    )
+
+    again = playbook("site.yml")
+    assert (again.code, again.total("changed")) == (0, 0), again.output
+    status = playbook("playbooks/status.yml")
+    assert status.code == 0, status.output
