@@ -354,7 +354,7 @@ claims:
     affected_by: &stored [tools/releases.py, tests/lab/releases.py, plugins/module_utils/_steps/*, plugins/module_utils/_planning/*, roles/kafka/*]
     shows: >-
       today's `site.yml` on a cluster of the first release (66ae3f4), while messages flow: none is lost, only what the plan names restarts, and a
-      second run changes nothing; an inventory that relies on the old default of `kafka_security` changes nothing, and is told what to set
+      second run changes nothing; the inventory relies on the old defaults, so the cluster stays without TLS and gets the newer patch of Kafka
   second_release:
     cluster: K31
     minutes: 7

@@ -313,6 +313,7 @@ stage:
       - {component: kafka_exporter, version: "1.9.0"}
       - {component: grafana, version: "13.2.3"}
       - {component: kafka, version: "3.9.2", for: tests}
+      - {component: kafka, version: "4.3.1", for: tests}  # the default of the first release
       - {component: kafka, version: "4.4.0", for: tests}
       - {component: alertmanager, version: "0.34.1"}
       - {component: opensearch, version: "2.19.3", for: tests}
@@ -327,6 +328,7 @@ stage:
       - {component: prometheus, version: "3.13.4"}
       - {component: klag_exporter, version: "0.1.29"}
       - {component: kafka, version: "3.9.2", for: tests}
+      - {component: kafka, version: "4.3.1", for: tests}  # the default of the first release
       - {component: kafka, version: "4.4.0", for: tests}
       - {component: alertmanager, version: "0.34.1"}
       - {component: kafka_exporter, version: "1.9.0"}

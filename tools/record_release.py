@@ -1,7 +1,7 @@
 """Record what a release offers and stores, for tests/unit/releases: `python -m tools.record_release <commit>`.
 
-The release sets up one node in a container, changes a dynamic property, takes a backup, and restarts the node. All keys in the result are thrown away
-with that node. The names of this machine and of its temporary folder are replaced in text files.
+The release sets up one node in a container, changes a dynamic property, takes a backup, and restarts the node. All keys in the result
+are thrown away with that node. The names of this machine and of its temporary folder are replaced in text files.
 """
 
 from __future__ import annotations

@@ -45,7 +45,10 @@ def run_release(commit, book, *arguments):
 
 
 def check_upgrade(live, tmp_path, commit):
-    """Run today's site.yml under traffic: nothing is lost, only what the plan names restarts, and a second run changes nothing."""
+    """Run today's site.yml under traffic: nothing is lost, only what the plan names restarts, and a second run changes nothing.
+
+    Return the first run, and the nodes that it has restarted.
+    """
     wait_until_whole(live)
     kafka, others, identities = Processes(live), live.processes(), live.everywhere(IDENTITY, live.nodes)
     plan = playbook("playbooks/plan.yml", "-e", f"kafka_plan_file={tmp_path}/plan.json")
@@ -78,3 +81,4 @@ def check_upgrade(live, tmp_path, commit):
     assert (again.code, again.total("changed")) == (0, 0), again.output
     status = playbook("playbooks/status.yml")
     assert status.code == 0, status.output
+    return done, {restart["host"] for restart in planned}

@@ -13,10 +13,7 @@ kafka:
         broker-3: { kafka_node_id: 13, kafka_rack: c }
   vars:
     kafka_cluster_name: orders
-    kafka_security: plaintext # the default of that release
-    # Staged for the tests, unlike the default of that release.
-    kafka_version: 4.3.2
-    kafka_artifacts_catalogue: { kafka: { versions: { 4.3.2: {} } } }
+    kafka_security: plaintext # the default of that release; the test leaves it out for today's playbooks
     kafka_log_levels: { state.change.logger: WARN }
     kafka_properties: { log.retention.ms: 864000000 }
     kafka_topics: [{ name: orders, partitions: 3 }]
