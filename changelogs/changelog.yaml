@@ -1,36 +1,97 @@
----
 ancestor: null
 releases:
   0.1.0:
     changes:
       breaking_changes:
-      - Confirmations such as ``kafka_confirm_data_loss`` count only on the command line or in a play, not in the inventory.
-      - The playbooks ``site`` and ``kafka`` create the topics of ``kafka_topics`` that are missing. Remove those that should not exist.
-      - In ``kafka_log_file_size``, ``100MB`` is 100,000,000 bytes. Write ``100MiB`` for 104,857,600.
-      - Settings that cannot work are refused, such as ACLs that match nothing, permissions of an absent user, mapping rules that rename nodes, and one
-        advertised address for several brokers.
-      - A run in an AWX or CI job creates no CA; run ``create_authority`` first. ``adopt`` refuses clusters with TLS, an authorizer, several listeners or
-        NAT.
+      - A run in an AWX or CI job creates no CA; run ``create_authority`` first. ``adopt``
+        refuses clusters with TLS, an authorizer, several listeners or NAT.
+      - Confirmations such as ``kafka_confirm_data_loss`` count only on the command
+        line or in a play, not in the inventory.
+      - In ``kafka_log_file_size``, ``100MB`` is 100,000,000 bytes. Write ``100MiB``
+        for 104,857,600.
+      - Settings that cannot work are refused, such as ACLs that match nothing, permissions
+        of an absent user, mapping rules that rename nodes, and one advertised address
+        for several brokers.
       - The default lag exporter is scraped every 45 s instead of every 15 s.
+      - The playbooks ``site`` and ``kafka`` create the topics of ``kafka_topics``
+        that are missing. Remove those that should not exist.
       major_changes:
-      - Sets up Kafka 3.9 to 4.4 on Debian and Ubuntu, with dedicated or combined controllers, spread over racks. One inventory may hold several clusters,
-        whose lag exporters get different ports automatically.
-      - Checks the inventory and the hosts before any change, and lists all problems at once.
-      - Plans every change. Dynamic properties are set live; for other changes, nodes restart one at a time, when partitions and quorum can spare them,
-        and are rolled back if they do not return.
-      - Refuses what would lose data or a node's identity, unless it is confirmed by name for that run. One guard decides for all playbooks.
-      - Secures new clusters with TLS, SCRAM or client certificates, ACLs and quotas. Takes running clusters from plaintext to TLS, renews certificates
-        without a restart, and replaces the CA.
-      - Changes log levels live on all nodes, also for a limited time, and limits the disk space of Kafka's own logs.
-      - Manages declared topics, and evens out replicas, bytes and leaders with few moves.
-      - Adds, replaces and removes nodes, upgrades and downgrades Kafka, reboots hosts, and uninstalls a cluster.
-      - Backs up configuration and metadata, recovers a quorum whose majority has lost its disks, and brings back offline partitions from their best surviving
-        copy.
+      - Adds, replaces and removes nodes, upgrades and downgrades Kafka, reboots hosts,
+        and uninstalls a cluster.
       - Adopts running KRaft clusters that were set up in another way.
-      - Installs exporters, Prometheus, Alertmanager and Grafana, or writes the files for existing ones, with dashboards and a runbook for every alert.
-      - Collects the logs of all nodes for an incident, counts log events, and ships logs to Elasticsearch or OpenSearch.
-      - Installs software from the official addresses, a mirror or a folder, and verifies its checksums.
-      - Prints short output with the callback ``kraftops.kafka.short``, and ends a first start with what applications need to connect.
-      release_summary: The first release. It turns an inventory into a secured, monitored Apache Kafka cluster in KRaft mode, and operates it. The porting
-        guide is for inventories that were written for a development version.
+      - Backs up configuration and metadata, recovers a quorum whose majority has
+        lost its disks, and brings back offline partitions from their best surviving
+        copy.
+      - Changes log levels live on all nodes, also for a limited time, and limits
+        the disk space of Kafka's own logs.
+      - Checks the inventory and the hosts before any change, and lists all problems
+        at once.
+      - Collects the logs of all nodes for an incident, counts log events, and ships
+        logs to Elasticsearch or OpenSearch.
+      - Installs exporters, Prometheus, Alertmanager and Grafana, or writes the files
+        for existing ones, with dashboards and a runbook for every alert.
+      - Installs software from the official addresses, a mirror or a folder, and verifies
+        its checksums.
+      - Manages declared topics, and evens out replicas, bytes and leaders with few
+        moves.
+      - Plans every change. Dynamic properties are set live; for other changes, nodes
+        restart one at a time, when partitions and quorum can spare them, and are
+        rolled back if they do not return.
+      - Prints short output with the callback ``kraftops.kafka.short``, and ends a
+        first start with what applications need to connect.
+      - Refuses what would lose data or a node's identity, unless it is confirmed
+        by name for that run. One guard decides for all playbooks.
+      - Secures new clusters with TLS, SCRAM or client certificates, ACLs and quotas.
+        Takes running clusters from plaintext to TLS, renews certificates without
+        a restart, and replaces the CA.
+      - Sets up Kafka 3.9 to 4.4 on Debian and Ubuntu, with dedicated or combined
+        controllers, spread over racks. One inventory may hold several clusters, whose
+        lag exporters get different ports automatically.
+      release_summary: The first release. It turns an inventory into a secured, monitored
+        Apache Kafka cluster in KRaft mode, and operates it. The porting guide is
+        for inventories that were written for a development version.
     release_date: '2026-12-25'
+  0.2.0:
+    changes:
+      breaking_changes:
+      - Clusters with tiered storage, or on Amazon Linux, may need a rolling restart.
+        The plan names the nodes.
+      - The inventory check refuses two garbage collectors, and tiered storage that
+        cannot work.
+      - The threshold ``lag_ignored`` is 10 instead of 1, and many alert texts are
+        reworded. Check routes that match on text or on the severity of consumer alerts.
+      bugfixes:
+      - A run fails if ``--limit`` or maintenance keeps it from doing what it was
+        asked for, instead of succeeding without doing anything.
+      - Consumer alerts are quiet for healthy applications, such as Kafka Streams
+        and transactional ones.
+      - No run starts a broker that would lead with a shorter copy than another replica
+        has, which deleted messages on the other brokers.
+      - The last controller that a broker knows is not removed or moved until that
+        broker has restarted.
+      major_changes:
+      - A run can open its ports in firewalld and ufw. The RHEL family and Amazon
+        Linux are implemented, but untested.
+      - A run that is refused ends with the commands that lead out. Runs also drop,
+        swap and move disks, and turn combined nodes into brokers.
+      - Clients can log in with SCRAM-SHA-256, PLAIN and OAuth, and a listener can
+        have its own certificate.
+      - The playbook ``adopt`` takes over secured clusters as they are. The group
+        ``kafka_external`` only monitors a cluster.
+      - The playbook ``doctor`` names the cause of a fault and the next command, ``what_if``
+        predicts the loss of a rack, and a canary tests every broker.
+      - With ``kafka_roll_batch_size``, the brokers of a rack restart together. ``kafka_plugins``
+        installs plug-ins, such as those for tiered storage.
+      - You can add your own rules, scrape jobs, remote writes and dashboards. Consumer
+        alerts follow ``kafka_consumer_policies``.
+      release_summary: This release helps you find faults, gives refusals a way out,
+        and works with what you already have. Inventories and stored data of version
+        0.1.0 keep working. To upgrade, run ``plan`` and then ``site`` (docs/upgrading.md).
+      security_fixes:
+      - A user with ``state`` set to ``absent`` also loses a SCRAM-SHA-256 password
+        that was set by hand.
+      - Errors quote no part of a secret, logins do not follow redirects to other
+        servers, and backups leave out the key files of other installations.
+    fragments:
+    - 0.2.0.yml
+    release_date: '2026-12-29'
