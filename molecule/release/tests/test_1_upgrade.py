@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import time
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._base.canary import RESULT_FILE
+from ansible_collections.kraftops.kafka.plugins.module_utils._canary.result import RESULT_FILE
 from tests.lab.change import Processes, wait_until_whole, words
 from tests.lab.live import playbook, wait_for
 from tests.lab.releases import check_upgrade, needs_release, run_release
