@@ -74,7 +74,7 @@ def check_upgrade(live, tmp_path, commit):
     assert live.everywhere(IDENTITY, live.nodes) == identities
     assert "DEPRECATION" not in words(done.output)
     figure(
-        f"from {commit} to today: {done.total('changed')} changes, restarts of Kafka {planned}, of others {restarted}"
+        f"from {commit} to today: {done.total('changed')} changes, {len(planned)} restarts of Kafka, of others {restarted}"
     )
 
     again = playbook("site.yml")
