@@ -72,7 +72,8 @@ def collect_files(work: Path, release: Path) -> dict[str, bytes]:
         run_release(work, "kraftops.kafka.topics")
         run_release(work, "kraftops.kafka.backup", "-e", f"kafka_backup_dir={work}/backup")
     if (release / "plugins/module_utils/_host/restart_requests.py").exists():
-        files["requests.json"] = run_release(work, "kraftops.kafka.rolling_restart", watched=REQUESTS)
+        same = json.dumps({"kafka_properties": change["kafka_properties"]})
+        files["requests.json"] = run_release(work, "kraftops.kafka.rolling_restart", "-e", same, watched=REQUESTS)
     for name, folder in {"report": "report", "backup": "backup", "authority": "inventory/.kafka_tls/orders"}.items():
         found = [path for path in (work / folder).rglob("*") if path.is_file()]
         files.update({f"{name}/{path.relative_to(work / folder)}": path.read_bytes() for path in found})
