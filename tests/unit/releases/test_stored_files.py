@@ -13,6 +13,7 @@ import time
 import pytest
 import yaml
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._host import restart_requests
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.process_state import read_dynamic_keys
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.storage import meta_properties, read_manifest
 from ansible_collections.kraftops.kafka.plugins.module_utils._recovery.backups import find_expired, name_backup
@@ -24,11 +25,9 @@ from ansible_collections.kraftops.kafka.plugins.plugin_utils._authority import r
 from tests.unit.plugins.conftest import Fleet
 from tools.releases import FIXTURES, RELEASES
 
-# The files of this release are not recorded yet. Recording them needs Docker.
-RECORDED = [release for release in RELEASES if release != "7d460eab"]
-every_release = pytest.mark.parametrize("stored", RECORDED, indirect=True)
+every_release = pytest.mark.parametrize("stored", RELEASES, indirect=True)
 # The first release had no TLS, no backups, and no key for its reports.
-later_releases = pytest.mark.parametrize("stored", RECORDED[1:], indirect=True)
+later_releases = pytest.mark.parametrize("stored", RELEASES[1:], indirect=True)
 
 
 @pytest.fixture
@@ -100,3 +99,12 @@ def test_the_backup(stored, tmp_path, monkeypatch):
     assert b"orders" in b"".join(path.read_bytes() for path in (tmp_path / "log").glob("*.log"))
     [name] = [part for part in folder.parts if part.endswith("-manual")]
     assert find_expired({name, name_backup("99991231T000000Z", "manual")}, 1) == [name]
+
+
+@pytest.mark.parametrize("stored", RELEASES[RELEASES.index("7d460eab") :], indirect=True)
+def test_a_requested_restart_is_served_by_the_next_start(stored, monkeypatch):
+    monkeypatch.setattr(restart_requests, "FILE", str(stored / "requests.json"))
+    note = json.loads((stored / "requests.json").read_text())["restart"]
+    requests = restart_requests.read_requests(note["since"] + 60)
+    served = [restart_requests.find_served(requests, {"restart": mark}) for mark in (note["mark"], "another start")]
+    assert served == [{}, {"restart": note["since"]}]
