@@ -98,8 +98,9 @@ class Record:
                 return execute(step, limit)
             digest, commit = self.make_digest(step), self.run_git("describe", "--always", "--dirty").strip()
             result = execute(step, limit)
+            is_cut_off = result.word == FAILED and limit < step.limit and result.seconds >= int(limit * 60)
             # If a file has changed meanwhile, nobody knows which code has run.
-            if result.word not in (PASSED, FAILED) or digest != self.make_digest(step):
+            if is_cut_off or result.word not in (PASSED, FAILED) or digest != self.make_digest(step):
                 return result
             entry = self.add(step.name, Entry(digest, commit, result.word, result.seconds, time.time()))
             return replace(result, note=describe_entry(entry))

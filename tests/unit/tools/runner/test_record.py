@@ -30,7 +30,7 @@ class Checkout:
         (self.root / name).parent.mkdir(parents=True, exist_ok=True)
         (self.root / name).write_text(text)
 
-    def run(self, **endings):
+    def run(self, limit=100, **endings):
         """Return the checks that have run. An ending is a word, or a function that returns one."""
 
         def execute(step, _limit):
@@ -39,7 +39,7 @@ class Checkout:
 
         self.monkeypatch.setattr(runner, "execute", execute)
         self.steps, run, earlier = runner.continue_long(PLAN, ["playbooks", "long"], PARTS, self.record)
-        self.results = {result.step.name: result for result in [*(run(step, 1) for step in self.steps), *earlier]}
+        self.results = {result.step.name: result for result in [*(run(step, limit) for step in self.steps), *earlier]}
         return [step.name for step in self.steps if step.name in CHECKS]
 
 
@@ -105,6 +105,12 @@ def test_a_pass_after_a_failure_on_the_same_code_is_pointed_out(checkout, word):
     assert checkout.run() == ["upgrade"]
     checkout.run()
     assert ("FAILED" in checkout.results["upgrade"].note) is (word == FAILED)
+
+
+def test_a_step_that_the_end_of_the_run_has_stopped_has_not_failed(checkout):
+    checkout.run(limit=1.5, upgrade=FAILED)
+    assert checkout.run() == ["upgrade"]
+    assert "FAILED" not in checkout.results["upgrade"].note
 
 
 def test_a_step_during_which_a_file_changed_has_shown_nothing(checkout):
