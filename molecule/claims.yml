@@ -18,7 +18,7 @@ grace: 10
 
 clusters:
   K1: {hosts: "`inventories/example`, Debian 13, with TLS, logins and ACLs; hardened: umask 077, `noexec`, needrestart, held packages, a busy dpkg",
-       shared: true, minutes: 4}
+       shared: true, minutes: 5}
   K2: {hosts: "`inventories/combined` and one host more, Debian 13"}
   K3: {hosts: "`inventories/kafka39`, Debian 12"}
   K4: {hosts: "`inventories/five_controllers`, Debian 13"}
@@ -335,7 +335,7 @@ claims:
       the recovery say so
   release:
     cluster: K16
-    minutes: 9
+    minutes: 8
     limit: 35
     fresh: true
     affected_by:
@@ -348,7 +348,7 @@ claims:
       move the lag exporter's port
   first_release:
     cluster: K30
-    minutes: 9
+    minutes: 7
     limit: 35
     fresh: true
     affected_by: &stored [tools/releases.py, tests/lab/releases.py, plugins/module_utils/_steps/*, plugins/module_utils/_planning/*, roles/kafka/*]
@@ -357,7 +357,7 @@ claims:
       second run changes nothing; the inventory relies on the old defaults, so the cluster stays without TLS and gets the newer patch of Kafka
   second_release:
     cluster: K31
-    minutes: 7
+    minutes: 4
     limit: 35
     fresh: true
     affected_by: *stored
