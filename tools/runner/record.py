@@ -18,15 +18,19 @@ from tools.runner.schedule import FAILED, PASSED, Execute, Result, Step
 
 # Of these, a scenario reads only its own tests, and what `affected_by` names in molecule/claims.yml.
 NOT_FOR_SCENARIOS = (
-    *(".ci/*", ".github/*", "CHANGELOG.md", "CONTRIBUTING.md", "README.md", "changelogs/*", "docs/*"),
-    *(
-        "molecule/README.md",
-        "molecule/claims.yml",
-        "molecule/*/tests/*",
-        "tests/grafana/*",
-        "tests/unit/*",
-        "tools/runner/*",
-    ),
+    ".ci/*",
+    ".github/*",
+    "CHANGELOG.md",
+    "CONTRIBUTING.md",
+    "README.md",
+    "changelogs/*",
+    "docs/*",
+    "molecule/README.md",
+    "molecule/claims.yml",
+    "molecule/*/tests/*",
+    "tests/grafana/*",
+    "tests/unit/*",
+    "tools/runner/*",
 )
 RUNBOOKS = "docs/runbooks/"  # part of the product: alerts and the doctor lead to them
 
@@ -99,7 +103,7 @@ class Record:
             digest, commit = self.make_digest(step), self.run_git("describe", "--always", "--dirty").strip()
             result = execute(step, limit)
             is_cut_off = result.word == FAILED and limit < step.limit and result.seconds >= int(limit * 60)
-            # If a file has changed meanwhile, nobody knows which code has run.
+            # Record nothing if the run's time limit stopped the step, or if a file changed while it ran.
             if is_cut_off or result.word not in (PASSED, FAILED) or digest != self.make_digest(step):
                 return result
             entry = self.add(step.name, Entry(digest, commit, result.word, result.seconds, time.time()))

@@ -105,7 +105,7 @@ def _cheap_steps() -> list[Step]:
 
 def _pytest_step(name: str, group: str, *arguments: str) -> Step:
     """Return a step that runs tests on both cores."""
-    return Step(name, group, venv_command("pytest", "-n", "2", *arguments), 60, ("artifacts",), PYTEST)
+    return Step(name, group, venv_command("pytest", "-n", "2", *arguments), 40, ("artifacts",), PYTEST)
 
 
 def _sanity_steps(turn: int, every_core: bool) -> list[Step]:

@@ -17,7 +17,7 @@ CHECKS = ["playbook tests", *WANTED]
 
 
 class Checkout:
-    """A repository in which `make long` runs steps that end as they are told."""
+    """A git repository for `make long`. The test sets the result of each step."""
 
     def __init__(self, root, monkeypatch):
         self.root, self.record, self.monkeypatch = root / "clone", root / "cache/long.json", monkeypatch
