@@ -12,7 +12,7 @@ from types import FrameType
 
 from tools.docker_cli import CACHE
 from tools.runner.claims import ROOT
-from tools.runner.schedule import FAILED, PASSED, POSTPONED, Result, Step
+from tools.runner.schedule import FAILED, NO_TIME, PASSED, POSTPONED, Result, Step
 
 OUTPUT = CACHE / "run" / "test"  # one file a step
 WIDE = {**os.environ, "COLUMNS": "240"}  # or Molecule breaks the lines of pytest
@@ -43,9 +43,10 @@ def execute(step: Step, limit: float) -> Result:
         file.seek(0)
         lines = tuple(DECORATION.sub("", line).rstrip() for line in file)
     # The end of the run says nothing about a step; its own limit does, and so does a test that had failed by then.
-    cut_off = code == TIMED_OUT and step.can_wait and limit < step.limit and not any(map(FAILURE.search, lines))
-    result = Result(step, POSTPONED if cut_off else FAILED if code else PASSED, time.monotonic() - started, lines)
-    shown = [line for line in lines if result.word == FAILED or FIGURE.match(line)]
+    cut_off = code == TIMED_OUT and limit < step.limit and not any(map(FAILURE.search, lines))
+    unfinished = POSTPONED if step.can_wait else NO_TIME
+    result = Result(step, unfinished if cut_off else FAILED if code else PASSED, time.monotonic() - started, lines)
+    shown = [line for line in lines if result.word in (FAILED, NO_TIME) or FIGURE.match(line)]
     say(*shown, f"=== {step.name}: {result.word} after {result.seconds:.0f} s{_explain(code, limit)} ({path})")
     return result
 

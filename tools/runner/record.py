@@ -18,8 +18,10 @@ from tools.runner.schedule import FAILED, PASSED, Execute, Result, Step
 
 # Of these, a scenario reads only its own tests, and what `affected_by` names in molecule/claims.yml.
 NOT_FOR_SCENARIOS = (
+    ".ansible-lint",
     ".ci/*",
     ".github/*",
+    ".yamllint",
     "CHANGELOG.md",
     "CONTRIBUTING.md",
     "README.md",
@@ -30,6 +32,10 @@ NOT_FOR_SCENARIOS = (
     "molecule/*/tests/*",
     "tests/grafana/*",
     "tests/unit/*",
+    "tools/bench_*",
+    "tools/check_sanity.py",
+    "tools/check_tarball.py",
+    "tools/promtool-check",
     "tools/runner/*",
 )
 RUNBOOKS = "docs/runbooks/"  # part of the product: alerts and the doctor lead to them
@@ -102,9 +108,8 @@ class Record:
                 return execute(step, limit)
             digest, commit = self.make_digest(step), self.run_git("describe", "--always", "--dirty").strip()
             result = execute(step, limit)
-            is_cut_off = result.word == FAILED and limit < step.limit and result.seconds >= int(limit * 60)
             # Record nothing if the run's time limit stopped the step, or if a file changed while it ran.
-            if is_cut_off or result.word not in (PASSED, FAILED) or digest != self.make_digest(step):
+            if result.word not in (PASSED, FAILED) or digest != self.make_digest(step):
                 return result
             entry = self.add(step.name, Entry(digest, commit, result.word, result.seconds, time.time()))
             return replace(result, note=describe_entry(entry))

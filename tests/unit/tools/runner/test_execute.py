@@ -10,7 +10,7 @@ from tools.runner import execute as module
 from tools.runner.claims import read_plan
 from tools.runner.execute import execute
 from tools.runner.repeat import plan_repetitions, tell
-from tools.runner.schedule import FAILED, PASSED, POSTPONED, Step
+from tools.runner.schedule import FAILED, NO_TIME, PASSED, POSTPONED, Step
 
 
 @pytest.fixture(autouse=True)
@@ -39,7 +39,7 @@ def test_of_a_step_that_fails_everything_is_shown(capsys: pytest.CaptureFixture[
 
 
 def test_a_step_is_stopped_at_its_limit(capsys: pytest.CaptureFixture[str]) -> None:
-    result = execute(Step("a", "test", ["sleep", "60"]), 0.1 / 60)
+    result = execute(Step("a", "test", ["sleep", "60"], limit=0.1 / 60), 0.1 / 60)
     assert result.word == FAILED
     assert "stopped at its limit of 0 minutes" in capsys.readouterr().out
 
@@ -50,6 +50,11 @@ def test_a_step_is_stopped_at_its_limit(capsys: pytest.CaptureFixture[str]) -> N
 def test_the_end_of_the_run_is_no_failure_of_a_scenario_that_was_going_well(printed, own_limit, word):
     step = Step("a", "test", ["sh", "-c", f"echo {printed}; sleep 60"], limit=own_limit, can_wait=True)
     assert execute(step, 2 / 60).word == word
+
+
+def test_a_step_that_cannot_wait_and_is_stopped_by_the_end_of_the_run_had_no_time(capsys):
+    assert execute(Step("a", "test", ["sh", "-c", "echo so far; sleep 60"]), 2 / 60).word == NO_TIME
+    assert "so far" in capsys.readouterr().out
 
 
 def test_a_claim_is_repeated_on_a_kept_cluster_unless_it_needs_a_new_one() -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from tools.runner import __main__ as runner
 from tools.runner.claims import LONG, REST, read_plan
-from tools.runner.schedule import FAILED, PASSED, POSTPONED, Result
+from tools.runner.schedule import FAILED, NO_TIME, PASSED, POSTPONED, Result
 
 PLAN = read_plan()
 WANTED = ("cluster", "cluster long", "getting_started", "upgrade")
@@ -30,7 +30,7 @@ class Checkout:
         (self.root / name).parent.mkdir(parents=True, exist_ok=True)
         (self.root / name).write_text(text)
 
-    def run(self, limit=100, **endings):
+    def run(self, **endings):
         """Return the checks that have run. An ending is a word, or a function that returns one."""
 
         def execute(step, _limit):
@@ -39,7 +39,7 @@ class Checkout:
 
         self.monkeypatch.setattr(runner, "execute", execute)
         self.steps, run, earlier = runner.continue_long(PLAN, ["playbooks", "long"], PARTS, self.record)
-        self.results = {result.step.name: result for result in [*(run(step, limit) for step in self.steps), *earlier]}
+        self.results = {result.step.name: result for result in [*(run(step, 100) for step in self.steps), *earlier]}
         return [step.name for step in self.steps if step.name in CHECKS]
 
 
@@ -78,6 +78,7 @@ def test_a_killed_run_is_continued_on_a_shared_cluster_that_is_set_up_again(chec
         ("docs/getting_started.md", ["getting_started"]),
         ("docs/performance.md", []),
         ("molecule/claims.yml", []),
+        ("tools/bench_runs.py", []),
     ],
 )
 def test_a_change_repeats_the_steps_that_read_the_file(checkout, file, again):
@@ -99,18 +100,12 @@ def test_after_a_fix_the_failed_scenario_comes_first(checkout):
     assert "FAILED" not in checkout.results["upgrade"].note
 
 
-@pytest.mark.parametrize("word", [FAILED, POSTPONED])
+@pytest.mark.parametrize("word", [FAILED, NO_TIME, POSTPONED])
 def test_a_pass_after_a_failure_on_the_same_code_is_pointed_out(checkout, word):
     checkout.run(upgrade=word)
     assert checkout.run() == ["upgrade"]
     checkout.run()
     assert ("FAILED" in checkout.results["upgrade"].note) is (word == FAILED)
-
-
-def test_a_step_that_the_end_of_the_run_has_stopped_has_not_failed(checkout):
-    checkout.run(limit=1.5, upgrade=FAILED)
-    assert checkout.run() == ["upgrade"]
-    assert "FAILED" not in checkout.results["upgrade"].note
 
 
 def test_a_step_during_which_a_file_changed_has_shown_nothing(checkout):
