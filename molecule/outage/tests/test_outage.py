@@ -14,7 +14,7 @@ import pytest
 from tests.lab.change import wait_until_whole
 from tests.lab.live import Live, figure, wait_for
 from tests.lab.metrics import Prometheus
-from tests.lab.outage import GRAPHS, OUTAGES, READ_SECONDS, STEP, TOPIC, WINDOW, Truth, compare_graphs
+from tests.lab.outage import FRESH, GRAPHS, OUTAGES, READ_SECONDS, STEP, TOPIC, WINDOW, Truth, compare_graphs
 from tests.lab.recording import save_recording
 from tests.lab.rehearsal import Demo, start_again
 
@@ -29,8 +29,8 @@ def truth(live: Live, prometheus: Prometheus, demo: Demo) -> Iterator[Truth]:
     wait_until_whole(live)
     reader = Truth(live)
     reader.start()
-    # Rates look back over this period.
-    time.sleep(WINDOW + 2 * STEP)
+    # The first value that is compared may be FRESH seconds old, and its window must not begin before the traffic and the readings did.
+    time.sleep(WINDOW + FRESH + 2 * STEP)
     for graph, query in GRAPHS.items():
         wait_for(graph, 120, partial(prometheus.query, query))
     yield reader
