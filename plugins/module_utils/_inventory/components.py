@@ -243,7 +243,7 @@ def find_services(
             and (not component.security or settings(host, "kafka_security") in component.security)
         ]
         if component.each_cluster:
-            for host in hosts[:1]:
+            for host in sorted(hosts)[:1]:
                 services[host] += _cluster_services(component, addresses[host], clusters)
             continue
         installed = {host: not component.switch or bool(settings(host, component.switch)) for host in hosts}

@@ -45,6 +45,13 @@ def test_monitoring_on_a_broker(make: Any) -> None:
     assert list(found["prometheus"]) == ["broker-1:9090"]
 
 
+def test_the_lag_exporter_is_scraped_on_the_first_monitoring_host_by_name(make):
+    inventory = make(monitoring=False)
+    inventory.groups["monitoring"] = ["broker-1", "a-monitor"]
+    inventory.hostvars["a-monitor"] = {}
+    assert list(jobs(inventory)["kafka_exporter"]) == ["a-monitor:9308"]
+
+
 def test_two_clusters_and_two_monitoring_hosts(inventory: Any) -> None:
     inventory.groups["monitoring"].append("monitor-2")
     inventory.hostvars["monitor-2"] = {}
