@@ -63,6 +63,8 @@ releases:
       bugfixes:
       - A run fails if ``--limit`` or maintenance keeps it from doing what it was
         asked for, instead of succeeding without doing anything.
+      - Alertmanager accepts Jira, VictorOps and Slack buttons, and a rejected configuration
+        leaves the running one intact.
       - Consumer alerts are quiet for healthy applications, such as Kafka Streams
         and transactional ones.
       - No run starts a broker that would lead with a shorter copy than another replica
@@ -90,6 +92,9 @@ releases:
       security_fixes:
       - A user with ``state`` set to ``absent`` also loses a SCRAM-SHA-256 password
         that was set by hand.
+      - Alertmanager's bearer tokens, TLS keys, AWS keys and proxy logins are not
+        readable by other users. A diff of the upgrade shows their old lines one last
+        time.
       - Errors quote no part of a secret, logins do not follow redirects to other
         servers, and backups leave out the key files of other installations.
     fragments:

@@ -13,7 +13,8 @@ author: The kraftops.kafka maintainers (@kraftops)
 description:
   - Routes alerts by severity to the matching receivers, and the alert Watchdog to a separate receiver. Inhibits alerts that only follow
     from others.
-  - Moves every secret from the configuration to a separate file, so that a diff of the configuration shows none.
+  - Moves each secret to a separate file if Alertmanager can read it from one. In the text of the configuration, it marks the other
+    secrets, so that a diff hides them.
   - Does not fail on invalid receivers; they are reported and omitted.
 options:
   _input:
@@ -42,12 +43,14 @@ EXAMPLES = r"""
   kraftops.kafka.config_files:
     files:
       - path: /etc/alertmanager/alertmanager.yml
-        content: "{{ (alertmanager_receivers | kraftops.kafka.alertmanager_config).config | to_nice_yaml }}"
+        content: "{{ (alertmanager_receivers | kraftops.kafka.alertmanager_config).text }}"
 """
 
 RETURN = r"""
 _value:
-  description: C(config); C(secrets), files with C(path) and C(content); C(problems) and C(warnings); C(lines) for people.
+  description: >-
+    C(config); C(text), the same as YAML; C(private), whether that text has secrets; C(secrets), files with C(path) and C(content);
+    C(problems) and C(warnings); C(lines) for people.
   type: dict
 """
 
@@ -55,16 +58,20 @@ from typing import Any
 
 from ..module_utils._base.problems import Findings, format_finding
 from ..module_utils._base.untag import untag_value
+from ..module_utils._files.marked_yaml import has_secrets, write_mapping
 from ..module_utils._monitoring.alertmanager import Wishes, build_configuration
+from ..module_utils._monitoring.config_secrets import is_secret
 
 
 def alertmanager_config(receivers: Any, **wishes: Any) -> dict[str, Any]:
     """Return configuration and secrets; see DOCUMENTATION."""
     findings = Findings()
     config, secrets = build_configuration(Wishes(untag_value(receivers), **untag_value(wishes)), findings)
-    messages = findings.plain()
+    messages, text = findings.plain(), write_mapping(config, is_secret)
     return {
         "config": config,
+        "text": text,
+        "private": has_secrets(text),
         "secrets": secrets,
         "lines": [format_finding(problem) for problem in messages["problems"]],
         **messages,

@@ -14,12 +14,13 @@
     - name: Create the user alertmanager
       account: {name: alertmanager, home: "{{ alertmanager_data_dir }}"}
 
-    # The secrets come before the configuration, because its validation reads them.
-    - name: Write Alertmanager's secrets
+    # One step writes all of them, so that a configuration that amtool rejects leaves the secrets of the running one as they are.
+    - name: Write Alertmanager's secrets, configuration and unit
       config_files:
         directories:
           - {path: /etc/alertmanager}
           - {path: "{{ __alertmanager_secrets_dir }}", owner: alertmanager, group: alertmanager, mode: "0700"}
+          - {path: "{{ alertmanager_data_dir }}", owner: alertmanager, group: alertmanager, mode: "0750"}
         files:
           - loop: "{{ __alertmanager_made.secrets }}"
             path: "{{ item.path }}"
@@ -28,17 +29,13 @@
             group: alertmanager
             mode: "0600"
             sensitive: true
-        absent_globs: ["{{ __alertmanager_secrets_dir }}/*"]
-
-    - name: Write Alertmanager's configuration and unit
-      config_files:
-        directories:
-          - {path: "{{ alertmanager_data_dir }}", owner: alertmanager, group: alertmanager, mode: "0750"}
-        files:
           - path: /etc/alertmanager/alertmanager.yml
             template: alertmanager.yml.j2
+            group: "{{ 'alertmanager' if __alertmanager_made.private else 'root' }}"
+            mode: "{{ '0640' if __alertmanager_made.private else '0644' }}"
             validate: "{{ __alertmanager_home }}/amtool check-config %s"
           - {path: /etc/systemd/system/alertmanager.service, template: alertmanager.service.j2}
+        absent_globs: ["{{ __alertmanager_secrets_dir }}/*"]
 
     - name: Run Alertmanager
       systemd_units:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import secrets
 import shlex
 from collections.abc import Iterator
 
@@ -12,6 +13,7 @@ from tests.lab.change import words
 from tests.lab.live import Live, playbook, wait_for
 from tests.lab.receiver import Receiver
 
+PASSWORD = secrets.token_hex(8)
 CURL = "curl --silent --fail --cacert /etc/monitoring_tls/trust.pem --cert /etc/monitoring_tls/host.pem"
 
 
@@ -82,6 +84,32 @@ def test_an_alert_arrives_while_one_is_stopped(live: Live, receivers: list[Recei
     finally:
         live.run(stopped, "systemctl start alertmanager")
     wait_for("both again", 30, lambda: count_peers(live, other) == 2)
+
+
+def test_a_configuration_that_amtool_rejects_changes_no_file_and_shows_no_secret(live):
+    digest = "find /etc/alertmanager -type f | sort | xargs sha256sum"
+    before = [live.run(host, digest) for host in live.monitors]
+    hook = {
+        "url": "http://127.0.0.1:9199/pager",
+        "http_config": {"proxy_url": f"http://user:{PASSWORD}@127.0.0.1:9199"},
+    }
+
+    def roll_out(**more):
+        receivers = {"alertmanager_receivers": [{"name": "pager", "webhook_configs": [{**hook, **more}]}]}
+        play = playbook("playbooks/monitoring.yml", "--diff", "-e", json.dumps(receivers))
+        assert PASSWORD not in play.output
+        return play
+
+    try:
+        assert "field bogus not found" in words(roll_out(bogus=1).output)
+        assert [live.run(host, digest) for host in live.monitors] == before
+        assert roll_out().code == 0
+        readable = live.run(live.monitors[0], f"grep -rl {PASSWORD} /etc/alertmanager | xargs stat -c '%a %G %n'")
+        assert readable.strip() == "640 alertmanager /etc/alertmanager/alertmanager.yml"
+    finally:
+        back = playbook("playbooks/monitoring.yml", "--diff")
+    assert (back.code, PASSWORD in back.output) == (0, False), back.output
+    assert [live.run(host, digest) for host in live.monitors] == before
 
 
 def test_a_service_that_ends_at_every_start_fails_every_run(live: Live) -> None:

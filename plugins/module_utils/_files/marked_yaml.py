@@ -29,6 +29,11 @@ def write_entries(entries: list[dict[str, Any]], indent: int, is_secret: IsSecre
     return "".join(f"{' ' * indent}{line}\n" for line in _write_items(entries, (), is_secret))
 
 
+def write_mapping(mapping: dict[str, Any], is_secret: IsSecret) -> str:
+    """Return a mapping as a whole document."""
+    return "".join(f"{line}\n" for line in _write_mapping(mapping, (), is_secret))
+
+
 def _write_items(entries: list[dict[str, Any]], keys: tuple[str, ...], is_secret: IsSecret) -> Iterator[str]:
     for entry in entries:
         first, *rest = list(_write_mapping(entry, keys, is_secret)) or ["{}"]
@@ -54,7 +59,7 @@ def _write_flow(value: Any) -> str:
         return f"[{', '.join(map(_write_flow, value))}]"
     if isinstance(value, dict):
         return "{" + ", ".join(f"{yaml_string(str(key))}: {_write_flow(item)}" for key, item in value.items()) + "}"
-    return yaml_string(value) if isinstance(value, str) else json.dumps(value)
+    return yaml_string(value) if isinstance(value, str) else json.dumps(value, default=str)
 
 
 def has_secrets(text: str) -> bool:

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from .._base.problems import Findings
+from .alertmanager_secrets import Secrets
 from .patterns import find_fault
 
 SEVERITIES = ("critical", "warning", "info")
@@ -68,29 +69,6 @@ NEEDED = {
 ADDRESSES = ("url", "webhook_url", "api_url")
 MATCHER = re.compile(r"""\{?\s*("[^"]+"|[^\s=!~"{}]+)\s*(=~|!~|!=|=)\s*(.*?)\}?""", re.DOTALL)
 OWN_KEYS = frozenset(("name", "severities", "matchers"))
-# Alertmanager reads each of these from a file if its name ends with _file.
-SECRETS = frozenset(
-    (
-        "api_key",
-        "api_secret",
-        "api_url",
-        "app_token",
-        "auth_password",
-        "auth_secret",
-        "bot_token",
-        "client_secret",
-        "credentials",
-        "password",
-        "routing_key",
-        "service_key",
-        "token",
-        "url",
-        "user_key",
-        "webhook_url",
-    )
-)
-# Addresses that are not secret, or that Alertmanager cannot read from a file.
-OPEN = frozenset((("opsgenie_configs", "api_url"), ("victorops_configs", "api_url"), ("telegram_configs", "api_url")))
 
 
 @dataclass(frozen=True)
@@ -105,31 +83,6 @@ class Wishes:
     secrets_dir: str = "/etc/alertmanager/secrets"
 
 
-class Secrets:
-    """Moves secrets out of the configuration into files, and refers to these."""
-
-    def __init__(self, folder: str) -> None:
-        """Start without secrets."""
-        self._folder = folder
-        self.files: list[dict[str, str]] = []
-
-    def without(self, name: str, kind: str, value: Any) -> Any:
-        """Return a value with a file's path in place of each secret."""
-        if isinstance(value, list):
-            return [self.without(f"{name}-{index}", kind, item) for index, item in enumerate(value)]
-        if not isinstance(value, dict):
-            return value
-        return dict(self._entry(name, kind, key, item) for key, item in value.items())
-
-    def _entry(self, name: str, kind: str, key: str, item: Any) -> tuple[str, Any]:
-        plain = key.removeprefix("smtp_")
-        if plain in SECRETS and (kind, key) not in OPEN and isinstance(item, (str, int)):
-            path = f"{self._folder}/{name}-{key}"
-            self.files.append({"path": path, "content": str(item)})
-            return f"{key}_file", path
-        return key, self.without(f"{name}-{key}", kind, item)
-
-
 def build_configuration(wishes: Wishes, findings: Findings) -> tuple[dict[str, Any], list[dict[str, str]]]:
     """Return the configuration, and the files of its secrets with their content."""
     good = list(_checked(wishes, findings))
@@ -138,7 +91,7 @@ def build_configuration(wishes: Wishes, findings: Findings) -> tuple[dict[str, A
     receivers += [{"name": receiver["name"], **_targets(receiver["name"], receiver, secrets)} for receiver in good]
     smtp = {f"smtp_{key}": value for key, value in wishes.smtp.items()}
     config = {
-        "global": secrets.without("global", "", smtp),
+        "global": secrets.without("global", ("global",), smtp),
         "route": _routes(good, wishes.timings),
         "inhibit_rules": [_inhibition(inhibition) for inhibition in wishes.inhibitions],
         "receivers": receivers,
@@ -149,7 +102,7 @@ def build_configuration(wishes: Wishes, findings: Findings) -> tuple[dict[str, A
 def _targets(name: str, receiver: Mapping[str, Any], secrets: Secrets) -> dict[str, Any]:
     kinds = {key: value for key, value in receiver.items() if key not in OWN_KEYS}
     return {
-        kind: secrets.without(f"{name}-{kind.removesuffix('_configs')}", kind, settings)
+        kind: secrets.without(f"{name}-{kind.removesuffix('_configs')}", (kind,), settings)
         for kind, settings in kinds.items()
     }
 

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Tell which values of a scrape job or a remote write of Prometheus are secret."""
+"""Tell which values of a scrape job, a remote write or a receiver of Alertmanager are secret."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _TOKEN_IN_PATH = re.compile(r"(?<![:/])/(?=[\w=-]*\d)[\w=-]{16,}")
 
 
 def is_secret(keys: tuple[str, ...], value: Any) -> bool:
-    """Return whether a value must be hidden; `keys` lead to it from its job or remote write."""
+    """Return whether a value must be hidden; `keys` lead to it."""
     if value is None or isinstance(value, bool) or value in ("", [], {}):
         return False
     if isinstance(value, dict):

@@ -47,7 +47,7 @@ argument_specs:
         description:
           - "Receivers of alerts, such as C([{name: oncall, severities: [critical], webhook_configs: [{url: ...}]}])."
           - The lists are Alertmanager's own (C(email_configs), C(slack_configs), ...); C(severities) defaults to critical and warning,
-            C(matchers) restricts it. Every secret is written to a separate file that only Alertmanager can read. Store secrets in a vault.
+            C(matchers) restricts it. Secrets are written to files that only Alertmanager and root can read. Store secrets in a vault.
         default: []
       alertmanager_watchdog:
         type: dict

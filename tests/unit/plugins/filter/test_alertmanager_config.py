@@ -12,6 +12,7 @@ import pytest
 import yaml
 
 from ansible_collections.kraftops.kafka.plugins.filter.alertmanager_config import FilterModule, alertmanager_config
+from ansible_collections.kraftops.kafka.plugins.module_utils._files.marked_yaml import hide_marked
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.silences import NEVER
 from tests.unit.plugins.staged import staged
 
@@ -155,6 +156,73 @@ def test_secrets_of_mail_and_watchdog() -> None:
         "webhook_configs": [{"url_file": "/d/watchdog-webhook-0-url"}],
     }
     assert SECRET not in json.dumps(found["config"])
+
+
+URL, HIDDEN_URL = "https://example.com/api/", f"https://example.com/{SECRET}"
+OAUTH = {"client_id": "a", "token_url": URL}
+# Every integration, with each key that holds a secret or has the name of one.
+FULL = {
+    "discord": {"webhook_url": HIDDEN_URL},
+    "email": {"to": "a@example.com", "auth_password": SECRET, "auth_secret": SECRET},
+    "incidentio": {"url": HIDDEN_URL, "alert_source_token": SECRET},
+    "jira": {"api_url": URL, "project": "A", "issue_type": "Bug"},
+    "mattermost": {"webhook_url": HIDDEN_URL},
+    "msteams": {"webhook_url": HIDDEN_URL},
+    "msteamsv2": {"webhook_url": HIDDEN_URL},
+    "opsgenie": {"api_url": URL, "api_key": SECRET},
+    "pagerduty": {"url": URL, "routing_key": SECRET},
+    "pushover": {"url": URL, "user_key": SECRET, "token": SECRET},
+    "rocketchat": {"api_url": URL, "token": SECRET, "token_id": SECRET},
+    "slack": {"api_url": HIDDEN_URL, "actions": [{"type": "button", "text": "Runbook", "url": URL}]},
+    "sns": {"api_url": URL, "topic_arn": "a", "sigv4": {"region": "a", "access_key": "a", "secret_key": SECRET}},
+    "telegram": {"api_url": URL, "bot_token": SECRET, "chat_id": 5},
+    "victorops": {"api_url": URL, "api_key": SECRET, "routing_key": "kafka"},
+    "webex": {"api_url": URL, "room_id": "a", "http_config": {"authorization": {"credentials": SECRET}}},
+    "webhook": {"url": HIDDEN_URL},
+    "wechat": {"api_url": URL, "api_secret": SECRET, "corp_id": "a"},
+}
+CLIENTS = [
+    {"bearer_token": SECRET},
+    {"tls_config": {"cert": "a", "key": SECRET}},
+    {"oauth2": {**OAUTH, "client_secret": SECRET}},
+    {
+        "oauth2": {
+            **OAUTH,
+            "grant_type": "urn:ietf:params:oauth:grant-type:jwt-bearer",
+            "client_certificate_key": SECRET,
+        }
+    },
+    {"http_headers": {"X-Key": {"secrets": [SECRET]}}},
+    {"proxy_url": f"http://user:{SECRET}@proxy:3128"},
+    {"proxy_url": "http://proxy:3128", "proxy_connect_header": {"X-Login": [SECRET]}},
+]
+
+
+@pytest.mark.parametrize(
+    ("kind", "item"), [*FULL.items(), *(("webhook", {"url": URL, "http_config": client}) for client in CLIENTS)]
+)
+def test_alertmanager_accepts_each_integration_and_no_secret_is_shown(tmp_path, kind, item):
+    """The files of the secrets do not exist here, because the role validates the configuration before it writes anything."""
+    smtp = {"smarthost": "mail:25", "from": "k@example.com"}
+    made = alertmanager_config([{"name": "a", f"{kind}_configs": [item]}], smtp=smtp, secrets_dir=str(tmp_path))
+    assert made["problems"] == []
+    (tmp_path / "alertmanager.yml").write_text(made["text"])
+    command = [staged("alertmanager", "amtool"), "check-config", str(tmp_path / "alertmanager.yml")]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout
+    assert yaml.safe_load(made["text"]) == made["config"]
+    assert SECRET not in hide_marked(made["text"])
+    assert made["private"] or SECRET not in made["text"]
+
+
+def test_the_users_own_keys_keep_their_names():
+    details = {"url": URL, "token": "none"}
+    made = alertmanager_config([{"name": "a", "pagerduty_configs": [{"routing_key": SECRET, "details": details}]}])
+    assert made["config"]["receivers"][2]["pagerduty_configs"][0]["details"] == details
+
+
+def test_a_configuration_without_secrets_is_not_private():
+    assert not alertmanager_config([{"name": "a", **HOOK}], inhibitions=INHIBITIONS)["private"]
 
 
 REFUSED: list[tuple[dict[str, Any], str]] = [
