@@ -302,7 +302,8 @@ claims:
     affected_by: [roles/alertmanager/*, roles/prometheus/*, roles/monitoring/*, roles/kafka_exporter/*, plugins/module_utils/_steps/systemd_units.py]
     shows: >-
       two monitoring hosts send an alert once, also while one of them is stopped; a service that ends at every start fails every run; a proxy
-      serves Prometheus and Alertmanager under a path; another Prometheus receives the remote write; a rejected rule or receiver changes nothing
+      serves Prometheus and Alertmanager under a path; another Prometheus receives the remote write; a rejected rule or receiver changes nothing;
+      `monitoring_tls` is switched off and on
   accidents:
     cluster: K15
     minutes: 22

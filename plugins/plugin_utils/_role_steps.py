@@ -80,7 +80,7 @@ def keep_files(steps: list[Any], paths: Collection[str]) -> list[Any]:
     pruned = []
     for step in (step for step in steps if "config_files" in step):
         given = step["config_files"]
-        if files := [file for file in given["files"] if isinstance(file, dict) and file.get("path") in paths]:
+        if files := [file for file in given.get("files", []) if isinstance(file, dict) and file.get("path") in paths]:
             pruned.append({**step, "cache": [], "config_files": {"files": files}})
     return pruned
 

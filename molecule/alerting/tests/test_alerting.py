@@ -112,6 +112,18 @@ def test_a_configuration_that_amtool_rejects_changes_no_file_and_shows_no_secret
     assert [live.run(host, digest) for host in live.monitors] == before
 
 
+def test_monitoring_tls_is_switched_off_and_on_again(live):
+    try:
+        play = playbook("site.yml", "-e", json.dumps({"monitoring_tls": False}))
+        assert play.code == 0, play.output
+        for host in live.monitors:
+            assert live.run(host, f"curl --silent --fail http://{host}:9093/-/ready").strip() == "OK"
+    finally:
+        back = playbook("site.yml")
+    assert back.code == 0, back.output
+    wait_for("two peers", 60, lambda: [count_peers(live, host) for host in live.monitors] == [2, 2])
+
+
 def test_a_service_that_ends_at_every_start_fails_every_run(live: Live) -> None:
     """What comes after the lag exporter is still set up."""
     wrong = ("playbooks/monitoring.yml", "-e", '{"kafka_exporter_arguments": ["--nonsense"]}')

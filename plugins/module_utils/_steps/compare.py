@@ -130,7 +130,7 @@ KINDS = {
     "grafana_password": Kind(
         grafana_password.ARGUMENTS,
         grafana_password.set_password,
-        lambda arguments, result: [f"set the password of {arguments.get('user', 'admin')}: {result['login']}"],
+        lambda arguments, result: [f"set the password of {arguments['user']}: {result['login']}"],
         halts=lambda result: result["login"] not in ("accepted", "refused, then set", grafana_password.NOT_TRIED),
     ),
     "grafana_secret_key": Kind(
@@ -199,7 +199,8 @@ def compare_component(module: AnsibleModule, steps: Iterable[Mapping[str, Any]])
     found: Result = {"changed": False, "lines": [], "steps": {}}
     for step, name in ((entry, key) for entry in steps for key in entry if key != "register"):
         try:
-            result = compare_step(module, name, step[name])
+            arguments = complete_arguments(name, step[name])
+            result = compare_step(module, name, arguments)
         except StepError as problem:
             # The role meets the same problem, and reports it where it can say what it means for the run.
             found["changed"] = True
@@ -208,7 +209,7 @@ def compare_component(module: AnsibleModule, steps: Iterable[Mapping[str, Any]])
             continue
         if result["changed"]:
             found["changed"] = True
-            found["lines"] += KINDS[name].describe(step[name], result)
+            found["lines"] += KINDS[name].describe(arguments, result)
         if result["changed"] or result.get("held"):
             add_details(found["steps"].setdefault(name, {}), result)
         if "register" in step:
@@ -225,15 +226,20 @@ def add_details(known: Result, result: Result) -> None:
         known[key] = [*known.get(key, []), *value] if isinstance(value, list) else known.get(key) or value
 
 
-def compare_step(module: AnsibleModule, name: str, arguments: Mapping[str, Any]) -> Result:
-    """Return the result of a step in check mode; raise StepError if it would fail."""
+def complete_arguments(name: str, arguments: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the arguments of a step with the defaults of its module; raise StepError if they are not valid."""
     if name not in KINDS:
         raise StepError(f"unknown step {name}; the steps are {', '.join(KINDS)}")
     checked = ArgumentSpecValidator(KINDS[name].options).validate(dict(arguments))
     if checked.error_messages:
         raise StepError(f"{name}: {'; '.join(checked.error_messages)}")
+    return dict(checked.validated_parameters)
+
+
+def compare_step(module: AnsibleModule, name: str, arguments: dict[str, Any]) -> Result:
+    """Return the result of a step in check mode; raise StepError if it would fail."""
     try:
-        return KINDS[name].compare(ComparedStep(module, checked.validated_parameters))
+        return KINDS[name].compare(ComparedStep(module, arguments))
     except (InputError, InstallError) as problem:
         raise StepError(str(problem)) from problem
     except OSError as problem:

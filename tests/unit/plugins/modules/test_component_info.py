@@ -65,6 +65,11 @@ def test_each_difference_is_said_and_nothing_is_changed(compare: Any, tmp_path: 
     assert (old.read_text(), new.exists(), stray.exists()) == (f"a=1\npassword={SECRET}\n", False, True)
 
 
+def test_a_step_that_only_removes_files_is_described(compare, tmp_path):
+    (tmp_path / "unit").write_text("x\n")
+    assert compare({"config_files": {"absent_globs": [f"{tmp_path}/unit"]}})["lines"] == [f"remove {tmp_path}/unit"]
+
+
 def test_contents_and_the_files_of_a_new_component_are_shown_only_with_diff(run_module, tmp_path):
     (tmp_path / "old").write_text(f"a=1\npassword={SECRET}\n")
     old, *new = [{"path": str(tmp_path / name), "content": "a=2\n", **OWNER} for name in ("old", "b", "c")]
