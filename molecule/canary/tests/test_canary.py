@@ -84,7 +84,10 @@ def test_a_blocked_port_for_clients_is_named_and_stops_a_rolling_restart(live: L
         refused = playbook("playbooks/rolling_restart.yml", "--limit", "node-1")
         firing = 'ALERTS{alertname="KafkaCanaryFailing", alertstate="firing"}'
         alerts = wait_for("the alert", 600, lambda: prometheus.query(firing))
-        first = prometheus.number(f"min_over_time(timestamp({firing})[10m:1s])")
+        # The subquery sees a new sample only from the next full second on.
+        since = f"min_over_time(timestamp({firing})[10m:1s])"
+        wait_for("the time of the alert", 10, lambda: prometheus.query(since))
+        first = prometheus.number(since)
         figure(f"canary: the alert fired {first - started:.0f} s after the port was blocked")
         assert [(alert["metric"]["instance"], alert["metric"]["stage"]) for alert in alerts] == [("node-2", "connect")]
         assert read_states(live) == {**ALL_OK, "node-2": "connect"}
