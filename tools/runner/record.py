@@ -76,13 +76,21 @@ class Record:
         """Return what git prints about the checkout."""
         return subprocess.run(["git", *arguments], cwd=self.root, capture_output=True, text=True, check=True).stdout
 
+    def hash_files(self, step: Step) -> dict[str, bytes]:
+        """Return a hash of each file that the step reads, committed or not."""
+        names = self.run_git("ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")
+        return {
+            name: hashlib.sha256((self.root / name).read_bytes()).digest()
+            for name in sorted(names)
+            if (self.root / name).is_file() and is_read(name, self.claims.get(step.name))
+        }
+
     def make_digest(self, step: Step) -> str:
-        """Return a digest of the step's command, the settings of the tests, and the files that it reads, committed or not."""
+        """Return a digest of the step's command, the settings of the tests, and the files that it reads."""
         settings = sorted(item for item in os.environ.items() if item[0].startswith(("KRAFTOPS_", "PYTEST_ADDOPTS")))
         digest = hashlib.sha256(json.dumps([step.command, settings]).encode())
-        for name in sorted(self.run_git("ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")):
-            if (self.root / name).is_file() and is_read(name, self.claims.get(step.name)):
-                digest.update(name.encode() + hashlib.sha256((self.root / name).read_bytes()).digest())
+        for name, content in self.hash_files(step).items():
+            digest.update(name.encode() + content)
         return digest.hexdigest()
 
     def find_passed(self, steps: Iterable[Step]) -> dict[str, Result]:
@@ -106,11 +114,13 @@ class Record:
         def run(step: Step, limit: float) -> Result:
             if step.name not in names:
                 return execute(step, limit)
-            digest, commit = self.make_digest(step), self.run_git("describe", "--always", "--dirty").strip()
+            files, digest = self.hash_files(step), self.make_digest(step)
+            commit = self.run_git("describe", "--always", "--dirty").strip()
             result = execute(step, limit)
-            # Record nothing if the run's time limit stopped the step, or if a file changed while it ran.
-            if result.word not in (PASSED, FAILED) or digest != self.make_digest(step):
+            if result.word not in (PASSED, FAILED):  # the run's time limit has stopped it
                 return result
+            if changed := sorted({name for name, _ in files.items() ^ self.hash_files(step).items()}):
+                return replace(result, note=f"NOT RECORDED, because these files changed: {', '.join(changed)}")
             entry = self.add(step.name, Entry(digest, commit, result.word, result.seconds, time.time()))
             return replace(result, note=describe_entry(entry))
 

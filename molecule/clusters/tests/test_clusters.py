@@ -76,8 +76,9 @@ def test_only_the_limit_chooses_a_cluster() -> None:
 
 
 @pytest.mark.parametrize("name", BOOKS)
-def test_a_playbook_copes_with_two_clusters(name: str) -> None:
-    run = playbook(f"playbooks/{name}.yml")
+def test_a_playbook_copes_with_two_clusters(name: str, tmp_path: Path) -> None:
+    # By default, the playbook logs would leave its file in the checkout.
+    run = playbook(f"playbooks/{name}.yml", "-e", f"kafka_logs_file={tmp_path}/all.log")
     assert run.code == 0, run.output
 
 

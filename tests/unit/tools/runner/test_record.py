@@ -110,8 +110,14 @@ def test_a_pass_after_a_failure_on_the_same_code_is_pointed_out(checkout, word):
 
 def test_a_step_during_which_a_file_changed_has_shown_nothing(checkout):
     checkout.run(upgrade=lambda: checkout.write("roles/kafka/steps.yml", "b") or PASSED)
+    assert checkout.results["upgrade"].note == "NOT RECORDED, because these files changed: roles/kafka/steps.yml"
     checkout.write("roles/kafka/steps.yml")
     assert checkout.run() == ["upgrade"]
+
+
+def test_a_file_that_a_step_leaves_in_the_checkout_is_named(checkout):
+    checkout.run(upgrade=lambda: checkout.write("left.log") or PASSED)
+    assert checkout.results["upgrade"].note == "NOT RECORDED, because these files changed: left.log"
 
 
 def test_a_damaged_record_counts_as_none(checkout):
