@@ -145,7 +145,7 @@ claims:
       loses its disk for good, and gets its metadata back from the broker, which serves all the time
   combined:
     cluster: K2
-    minutes: 8
+    minutes: 12
     limit: 30
     fresh: true
     affected_by:
@@ -157,7 +157,7 @@ claims:
       two cluster ids are refused; a replaced disk is formatted once confirmed; one new broker joins by `--limit`
   secure:
     cluster: K5
-    minutes: 23
+    minutes: 21
     limit: 45
     affected_by:
       [playbooks/certificates.yml, playbooks/*_authority.yml, playbooks/reboot.yml, roles/kafka_tls/*, roles/kafka_users/*,
@@ -171,7 +171,7 @@ claims:
       and hosts are rebooted, all while messages flow, and none is lost; the way out of an expired authority keeps messages and users
   five_controllers:
     cluster: K4
-    minutes: 11
+    minutes: 9
     limit: 30
     fresh: true
     affected_by: [roles/kafka_roll/*, plugins/module_utils/_rolling/*, plugins/module_utils/_planning/bootstrap_servers.py]
@@ -180,7 +180,7 @@ claims:
       broker knows moves or leaves only after that broker's restart, and the broker finds the next active one
   upgrade:
     cluster: K6
-    minutes: 8
+    minutes: 11
     limit: 45
     fresh: true
     affected_by: [playbooks/upgrade.yml, playbooks/finalize.yml, roles/kafka_features/*, packaging/catalogue.yml, plugins/module_utils/_planning/upgrade*]
@@ -192,7 +192,7 @@ claims:
   migrate:
     cluster: K7
     core: newest
-    minutes: 17
+    minutes: 14
     limit: 60
     affected_by: [playbooks/security.yml, plugins/module_utils/_config/listeners.py, plugins/module_utils/_preflight/security.py]
     shows: >-
@@ -202,7 +202,7 @@ claims:
   lifecycle:
     cluster: K8
     core: oldest
-    minutes: 11
+    minutes: 14
     limit: 45
     fresh: true
     affected_by:
@@ -215,7 +215,7 @@ claims:
       a controller moves to another address, two at once are refused
   recover:
     cluster: K9
-    minutes: 8
+    minutes: 9
     limit: 45
     affected_by: [playbooks/backup.yml, playbooks/recover_quorum.yml, roles/kafka_backup/*, roles/kafka_recovery/*, plugins/module_utils/_recovery/*]
     shows: >-
@@ -223,7 +223,7 @@ claims:
       messages flow: runs that are killed at five points are finished by the next, voters and topics are the same, and no message is lost
   adopt:
     cluster: K10
-    minutes: 14
+    minutes: 15
     limit: 45
     fresh: true
     affected_by: [playbooks/adopt.yml, roles/kafka_adoption/*, plugins/module_utils/_adoption/*]
@@ -259,7 +259,7 @@ claims:
       restart; librdkafka, Java and Python lose nothing in a roll and an upgrade
   alone:
     cluster: K17
-    minutes: 12
+    minutes: 8
     limit: 30
     fresh: true
     affected_by:
@@ -272,7 +272,7 @@ claims:
       host and monitoring role works on a bare host, also in check mode and a second time
   clusters:
     cluster: K11
-    minutes: 5
+    minutes: 6
     limit: 25
     affected_by: [playbooks/*.yml, plugins/module_utils/_model/*, plugins/module_utils/_inventory/topology.py]
     shows: >-
@@ -281,14 +281,14 @@ claims:
       and does not reach the second; a cluster is changed while the other one cannot be reached
   default:
     cluster: K12
-    minutes: 6
+    minutes: 4
     limit: 30
     affected_by: [.config/molecule/*, molecule/shared/*, tools/containers, tools/image, tools/prepare]
     shows: >-
       what `molecule test` runs: set-up, Molecule's check of idempotence, a message, and a scrape of every node
   getting_started:
     cluster: K13
-    minutes: 7
+    minutes: 6
     limit: 35
     fresh: true
     affected_by: [README.md, docs/getting_started.md, plugins/callback/*, plugins/plugin_utils/_output.py, plugins/module_utils/_run/closing.py]
@@ -297,7 +297,7 @@ claims:
       log level; the output is short, and ends with what an application needs
   alerting:
     cluster: K14
-    minutes: 6
+    minutes: 10
     limit: 25
     affected_by: [roles/alertmanager/*, roles/prometheus/*, roles/monitoring/*, roles/kafka_exporter/*, plugins/module_utils/_steps/systemd_units.py]
     shows: >-
@@ -306,7 +306,7 @@ claims:
       `monitoring_tls` is switched off and on
   accidents:
     cluster: K15
-    minutes: 22
+    minutes: 20
     limit: 60
     fresh: true
     affected_by:
@@ -366,7 +366,7 @@ claims:
       the same upgrade from the second release (99717142), whose certificate authority and logins stay valid
   doctor:
     cluster: K21
-    minutes: 22
+    minutes: 16
     limit: 60
     affected_by:
       [playbooks/doctor.yml, playbooks/what_if.yml, roles/kafka_doctor/*, roles/kafka_what_if/*, plugins/module_utils/_doctor/*,
