@@ -30,6 +30,7 @@ build_ignore:
   - "*__pycache__*"
   - Makefile
   - kafka-doctor.json
+  - kafka-logs-*.log
   - changelogs/fragments
   - molecule
   - pyproject.toml
