@@ -8,7 +8,7 @@ import os
 import subprocess
 import threading
 import time
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from fnmatch import fnmatch
 from pathlib import Path
@@ -60,6 +60,15 @@ def is_read(file: str, claim: Claim | None) -> bool:
     return not any(fnmatch(file, pattern) for pattern in NOT_FOR_SCENARIOS)
 
 
+def make_digest(step: Step, files: Mapping[str, bytes]) -> str:
+    """Return a digest of the step's command, the settings of the tests, and the hashes of the files that it reads."""
+    settings = sorted(item for item in os.environ.items() if item[0].startswith(("KRAFTOPS_", "PYTEST_ADDOPTS")))
+    digest = hashlib.sha256(json.dumps([step.command, settings]).encode())
+    for name, content in files.items():
+        digest.update(name.encode() + content)
+    return digest.hexdigest()
+
+
 class Record:
     """The last result of each step, with a digest of the files and settings that it ran on."""
 
@@ -85,14 +94,6 @@ class Record:
             if (self.root / name).is_file() and is_read(name, self.claims.get(step.name))
         }
 
-    def make_digest(self, step: Step) -> str:
-        """Return a digest of the step's command, the settings of the tests, and the files that it reads."""
-        settings = sorted(item for item in os.environ.items() if item[0].startswith(("KRAFTOPS_", "PYTEST_ADDOPTS")))
-        digest = hashlib.sha256(json.dumps([step.command, settings]).encode())
-        for name, content in self.hash_files(step).items():
-            digest.update(name.encode() + content)
-        return digest.hexdigest()
-
     def find_passed(self, steps: Iterable[Step]) -> dict[str, Result]:
         """Return the earlier results of the steps that have passed on the same code."""
         return {
@@ -100,7 +101,7 @@ class Record:
             for step in steps
             if (entry := self.entries.get(step.name))
             and entry.word == PASSED
-            and entry.digest == self.make_digest(step)
+            and entry.digest == make_digest(step, self.hash_files(step))
         }
 
     def order_parts(self, parts: Sequence[Part]) -> list[Part]:
@@ -114,14 +115,15 @@ class Record:
         def run(step: Step, limit: float) -> Result:
             if step.name not in names:
                 return execute(step, limit)
-            files, digest = self.hash_files(step), self.make_digest(step)
-            commit = self.run_git("describe", "--always", "--dirty").strip()
+            files, commit = self.hash_files(step), self.run_git("describe", "--always", "--dirty").strip()
             result = execute(step, limit)
             if result.word not in (PASSED, FAILED):  # the run's time limit has stopped it
                 return result
             if changed := sorted({name for name, _ in files.items() ^ self.hash_files(step).items()}):
                 return replace(result, note=f"NOT RECORDED, because these files changed: {', '.join(changed)}")
-            entry = self.add(step.name, Entry(digest, commit, result.word, result.seconds, time.time()))
+            entry = self.add(
+                step.name, Entry(make_digest(step, files), commit, result.word, result.seconds, time.time())
+            )
             return replace(result, note=describe_entry(entry))
 
         return run
