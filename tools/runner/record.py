@@ -119,7 +119,7 @@ class Record:
             result = execute(step, limit)
             if result.word not in (PASSED, FAILED):  # the run's time limit has stopped it
                 return result
-            if changed := sorted({name for name, _ in files.items() ^ self.hash_files(step).items()}):
+            if changed := sorted(dict(files.items() ^ self.hash_files(step).items())):
                 return replace(result, note=f"NOT RECORDED, because these files changed: {', '.join(changed)}")
             entry = self.add(
                 step.name, Entry(make_digest(step, files), commit, result.word, result.seconds, time.time())
