@@ -319,8 +319,8 @@ claims:
       acknowledged message is lost
   disks:
     cluster: K24
-    minutes: 26
-    long_minutes: 25
+    minutes: 22
+    long_minutes: 20
     limit: 75
     fresh: true
     affected_by:
@@ -349,7 +349,7 @@ claims:
       move the lag exporter's port
   first_release:
     cluster: K30
-    minutes: 7
+    minutes: 8
     limit: 35
     fresh: true
     affected_by: &stored [tools/releases.py, tests/lab/releases.py, plugins/module_utils/_steps/*, plugins/module_utils/_planning/*, roles/kafka/*]
@@ -358,7 +358,7 @@ claims:
       second run changes nothing; the inventory relies on the old defaults, so the cluster stays without TLS and gets the newer patch of Kafka
   second_release:
     cluster: K31
-    minutes: 4
+    minutes: 6
     limit: 35
     fresh: true
     affected_by: *stored
@@ -428,7 +428,7 @@ claims:
       an upgrade and two steps towards TLS take four turns each
   tiered:
     cluster: K29
-    minutes: 9
+    minutes: 11
     limit: 35
     fresh: true
     affected_by:
