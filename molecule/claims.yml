@@ -234,17 +234,18 @@ claims:
       is lost; one combined node of Kafka 4.x with a dynamic quorum, and a dedicated controller and broker of 3.9.2, are taken over too
   found:
     cluster: K27
-    minutes: 29
+    minutes: 22
+    long_minutes: 14
     limit: 60
     fresh: true
     affected_by:
       [plugins/module_utils/_adoption/*, plugins/module_utils/*/*found*.py, plugins/module_utils/_config/links.py,
        plugins/module_utils/_host/key_stores.py, plugins/modules/kafka_rights_info.py, tests/lab/old_clusters.py]
     shows: >-
-      three secured clusters, with JKS, PKCS#12 and PEM stores, PLAIN, SCRAM and client certificates, are taken over as they are, while
+      two secured clusters, one with JKS stores and PLAIN, are taken over as they are, while
       librdkafka, Java and Python send and lose nothing; a node returns to its old unit, and a killed run is finished; what was forbidden stays
-      forbidden, and what was open stays open; the daily playbooks, an upgrade and the lag exporter work; controllers are added;
-      no secret leaves its host
+      forbidden, and what was open stays open; the daily playbooks, an upgrade and the lag exporter work; no secret leaves its host;
+      *long:* so is a third, with PKCS#12 and PEM stores, SCRAM and client certificates; a lost broker is replaced, and controllers are added
   logins:
     cluster: K26
     minutes: 11

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import time
 
+import pytest
 import testinfra
 
 from tests.lab.applications import run_applications
@@ -12,6 +13,8 @@ from tests.lab.certificates import probe_metric
 from tests.lab.clients import write
 from tests.lab.live import wait_for
 from tests.lab.old_clusters import CLIENTS, HOME, OF_APP, Ledger
+
+pytestmark = pytest.mark.long
 
 CLUSTER = Ledger
 KAFKA = ("--tags", "host,exporters,kafka")
