@@ -105,7 +105,7 @@ claims:
       other rules, targets and other people's stacks restart nothing; *long:* the controllers stop, one and all
   outage:
     cluster: K1
-    minutes: 19
+    minutes: 20
     limit: 40
     affected_by: [templates/rules/offsets.yml, templates/dashboards/*, roles/kafka_exporter/*]
     shows: >-
@@ -113,7 +113,7 @@ claims:
       itself says, or nothing
   logs:
     cluster: K1
-    minutes: 9
+    minutes: 12
     limit: 35
     converge: true
     affected_by:
@@ -377,7 +377,7 @@ claims:
       the host; no planted secret is in the bundle; what `what_if.yml` predicts for a rack is what Kafka reports when it has died
   applications:
     cluster: K25
-    minutes: 17
+    minutes: 15
     long_minutes: 23
     limit: 60
     fresh: true
@@ -415,8 +415,8 @@ claims:
       rules along when it leaves; after an uninstall the firewalls are as they were
   racks:
     cluster: K28
-    minutes: 21
-    long_minutes: 24
+    minutes: 25
+    long_minutes: 29
     limit: 60
     fresh: true
     affected_by:
