@@ -245,7 +245,7 @@ claims:
       two secured clusters, one with JKS stores and PLAIN, are taken over as they are, while
       librdkafka, Java and Python send and lose nothing; a node returns to its old unit, and a killed run is finished; what was forbidden stays
       forbidden, and what was open stays open; the daily playbooks, an upgrade and the lag exporter work; no secret leaves its host;
-      *long:* so is a third, with PKCS#12 and PEM stores, SCRAM and client certificates; a lost broker is replaced, and controllers are added
+      *long:* a third, with PKCS#12 and PEM stores, SCRAM and client certificates, is taken over; a lost broker is replaced, and controllers are added
   logins:
     cluster: K26
     minutes: 11
