@@ -52,8 +52,8 @@ claims:
     cluster: K1
     main: [test_a_second_run_changes_nothing, test_4_monitoring]
     main_minutes: 2.5
-    minutes: 3.5
-    long_minutes: 4
+    minutes: 6
+    long_minutes: 4.5
     limit: 20
     affected_by:
       [playbooks/site.yml, playbooks/stages/*, roles/host/*, roles/kafka/*, roles/kafka_common/*, roles/*_exporter/*, plugins/module_utils/_steps/*,
@@ -68,8 +68,8 @@ claims:
     cluster: K1
     main: [test_1_declared]
     main_minutes: 2
-    minutes: 4
-    long_minutes: 2
+    minutes: 5.5
+    long_minutes: 2.5
     limit: 30
     affected_by: [playbooks/log_*, roles/kafka_log_levels/*, plugins/module_utils/_logging/*]
     shows: >-
@@ -81,8 +81,8 @@ claims:
     cluster: K1
     main: [test_a_read_only_property_restarts_each_node_once]
     main_minutes: 4
-    minutes: 4.5
-    long_minutes: 15
+    minutes: 7.5
+    long_minutes: 16.5
     limit: 45
     affected_by:
       [playbooks/stages/change.yml, playbooks/stages/tasks/*, roles/kafka_plan/*, roles/kafka_roll/*, roles/kafka_lock/*,
@@ -94,8 +94,8 @@ claims:
       cannot start gets its files back; maintenance, and a gate that says no; ill nodes go first
   monitoring:
     cluster: K1
-    minutes: 10
-    long_minutes: 2
+    minutes: 11
+    long_minutes: 3
     limit: 35
     affected_by: [templates/*, roles/prometheus/*, roles/alertmanager/*, roles/grafana/*, roles/*_exporter/*, plugins/module_utils/_monitoring/*]
     shows: >-
@@ -135,7 +135,7 @@ claims:
       move is reported, cancelled or resumed; a drain to zero replicas; a new broker is filled; no throttle is left
   kafka39:
     cluster: K3
-    minutes: 6
+    minutes: 5
     limit: 25
     affected_by: [roles/kafka/*, plugins/module_utils/_admin/*, plugins/module_utils/_config/*, plugins/module_utils/_logging/*]
     shows: >-
@@ -234,7 +234,7 @@ claims:
       is lost; one combined node of Kafka 4.x with a dynamic quorum, and a dedicated controller and broker of 3.9.2, are taken over too
   found:
     cluster: K27
-    minutes: 22
+    minutes: 12
     long_minutes: 14
     limit: 60
     fresh: true
