@@ -157,7 +157,7 @@ claims:
       two cluster ids are refused; a replaced disk is formatted once confirmed; one new broker joins by `--limit`
   secure:
     cluster: K5
-    minutes: 21
+    minutes: 19
     limit: 45
     affected_by:
       [playbooks/certificates.yml, playbooks/*_authority.yml, playbooks/reboot.yml, roles/kafka_tls/*, roles/kafka_users/*,
@@ -273,7 +273,7 @@ claims:
       host and monitoring role works on a bare host, also in check mode and a second time
   clusters:
     cluster: K11
-    minutes: 6
+    minutes: 5
     limit: 25
     affected_by: [playbooks/*.yml, plugins/module_utils/_model/*, plugins/module_utils/_inventory/topology.py]
     shows: >-
@@ -307,7 +307,7 @@ claims:
       `monitoring_tls` is switched off and on
   accidents:
     cluster: K15
-    minutes: 20
+    minutes: 19
     limit: 60
     fresh: true
     affected_by:
