@@ -171,7 +171,7 @@ claims:
       and hosts are rebooted, all while messages flow, and none is lost; the way out of an expired authority keeps messages and users
   five_controllers:
     cluster: K4
-    minutes: 9
+    minutes: 11
     limit: 30
     fresh: true
     affected_by: [roles/kafka_roll/*, plugins/module_utils/_rolling/*, plugins/module_utils/_planning/bootstrap_servers.py]
@@ -180,7 +180,7 @@ claims:
       broker knows moves or leaves only after that broker's restart, and the broker finds the next active one
   upgrade:
     cluster: K6
-    minutes: 11
+    minutes: 9
     limit: 45
     fresh: true
     affected_by: [playbooks/upgrade.yml, playbooks/finalize.yml, roles/kafka_features/*, packaging/catalogue.yml, plugins/module_utils/_planning/upgrade*]
@@ -192,7 +192,7 @@ claims:
   migrate:
     cluster: K7
     core: newest
-    minutes: 14
+    minutes: 15
     limit: 60
     affected_by: [playbooks/security.yml, plugins/module_utils/_config/listeners.py, plugins/module_utils/_preflight/security.py]
     shows: >-
@@ -202,7 +202,7 @@ claims:
   lifecycle:
     cluster: K8
     core: oldest
-    minutes: 14
+    minutes: 13
     limit: 45
     fresh: true
     affected_by:
@@ -215,7 +215,7 @@ claims:
       a controller moves to another address, two at once are refused
   recover:
     cluster: K9
-    minutes: 9
+    minutes: 6
     limit: 45
     affected_by: [playbooks/backup.yml, playbooks/recover_quorum.yml, roles/kafka_backup/*, roles/kafka_recovery/*, plugins/module_utils/_recovery/*]
     shows: >-
@@ -260,7 +260,7 @@ claims:
       restart; librdkafka, Java and Python lose nothing in a roll and an upgrade
   alone:
     cluster: K17
-    minutes: 8
+    minutes: 7
     limit: 30
     fresh: true
     affected_by:
@@ -367,7 +367,7 @@ claims:
       the same upgrade from the second release (99717142), whose certificate authority and logins stay valid
   doctor:
     cluster: K21
-    minutes: 16
+    minutes: 18
     limit: 60
     affected_by:
       [playbooks/doctor.yml, playbooks/what_if.yml, roles/kafka_doctor/*, roles/kafka_what_if/*, plugins/module_utils/_doctor/*,
@@ -391,7 +391,7 @@ claims:
       alert and its finding; *long:* a transaction, a denial, quotas, rebalances, garbage collection, a damaged segment and a throttle each come first
   canary:
     cluster: K22
-    minutes: 8
+    minutes: 7
     limit: 30
     affected_by:
       [playbooks/stages/set_up_canary.yml, playbooks/stages/tasks/take_turn.yml, roles/kafka_canary/*, roles/kafka_roll/*,
@@ -402,7 +402,7 @@ claims:
       a partition; switched off it is gone, and no node restarts
   systems:
     cluster: K23
-    minutes: 12
+    minutes: 11
     limit: 45
     fresh: true
     affected_by:
