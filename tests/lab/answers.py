@@ -153,7 +153,8 @@ def read_recording(name: str) -> tuple[dict[str, Any], list[Record]]:
 
 def read_lines(journal: Path) -> list[dict[str, Any]]:
     """Return what a run has written down, in order."""
-    return [json.loads(line) for line in journal.read_text("utf-8").splitlines()] if journal.exists() else []
+    # What follows the last line break is a line that another process is still writing.
+    return [json.loads(line) for line in journal.read_bytes().split(b"\n")[:-1]] if journal.exists() else []
 
 
 def read_calls(journal: Path) -> list[Call]:

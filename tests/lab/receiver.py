@@ -53,7 +53,8 @@ class Receiver:
 
     def alerts(self) -> Iterator[Alert]:
         """Every alert of every message so far, oldest first."""
-        for line in self.live.run(self.host, f"cat {FOLDER}/messages").splitlines():
+        # What follows the last line break is a message that the receiver is still writing.
+        for line in self.live.run(self.host, f"cat {FOLDER}/messages").split("\n")[:-1]:
             path, _blank, text = line.partition(" ")
             message: dict[str, Any] = json.loads(text)
             for alert in message["alerts"]:
