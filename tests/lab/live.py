@@ -6,6 +6,7 @@ Commands run on the hosts through testinfra (ssh, like Ansible); what is served 
 from __future__ import annotations
 
 import json
+import logging
 import os
 import re
 import shlex
@@ -28,6 +29,9 @@ from tools.access import borrow_certificate, find_endpoint, read_model
 
 ROOT = Path(__file__).resolve().parents[2]
 FIGURES: list[str] = []
+# Pytest shows this log with a failed test, so that an assertion on the exit code alone does not lose the reason.
+FAILED_RUNS = logging.getLogger("failed_runs")
+FAILED_RUNS.setLevel(logging.INFO)
 # A limit is what a quiet machine needs at most; a busy one may take so many times as long.
 PATIENCE = 5
 # Tests read Ansible's own output: the names of tasks, and the recap.
@@ -125,6 +129,8 @@ def playbook(*arguments: str, artifacts: bool = True, env: dict[str, str] | None
     output = process.stdout.read()
     _pid, status, usage = os.wait4(process.pid, 0)
     process.returncode = os.waitstatus_to_exitcode(status)
+    if process.returncode:
+        FAILED_RUNS.info("ansible-playbook ended with exit code %d:\n%s", process.returncode, output)
     words = ("ok", "changed", "unreachable", "failed", "skipped")
     recap = {row[0]: dict(zip(words, map(int, row[1:]))) for row in RECAP.findall(output)}
     return Play(process.returncode, output, time.monotonic() - started, usage.ru_utime + usage.ru_stime, recap)
