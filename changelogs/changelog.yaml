@@ -69,6 +69,8 @@ releases:
         and transactional ones.
       - No run starts a broker that would lead with a shorter copy than another replica
         has, which deleted messages on the other brokers.
+      - Removing a logger from ``kafka_log_levels`` does not fail when Kafka 4 reloads
+        its log configuration at the same moment.
       - The last controller that a broker knows is not removed or moved until that
         broker has restarted.
       major_changes:
@@ -99,4 +101,4 @@ releases:
         servers, and backups leave out the key files of other installations.
     fragments:
     - 0.2.0.yml
-    release_date: '2026-12-29'
+    release_date: '2026-12-30'

@@ -4,8 +4,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
+from .._admin.configs import RefusedError
 from .._admin.loggers import LoggersNode
-from .levels import Levels, plan_changes
+from .levels import Change, Levels, plan_changes
 
 # A logger with its own incorrect level shows only after its parent is corrected; three rounds have been enough for any tree.
 ROUNDS = 5
@@ -21,6 +24,22 @@ def apply_levels(node: LoggersNode, node_id: int, declared: Levels) -> dict[str,
         planned = plan_changes(live, declared)
         if not planned:
             break
-        node.set_log_levels(node_id, [(change.logger, change.value) for change in planned])
+        send_changes(node, node_id, planned)
         live = node.log_levels(node_id)
     return live
+
+
+def send_changes(node: LoggersNode, node_id: int, changes: Sequence[Change]) -> bool:
+    """Make all changes, or none; return False if they must be planned again because a logger has gone.
+
+    Kafka 4 can reload its file at any moment. That drops the loggers which only the old file named, and one unknown logger
+    makes the node refuse the whole request.
+    """
+    try:
+        node.set_log_levels(node_id, [(change.logger, change.value) for change in changes])
+    except RefusedError:
+        live = node.log_levels(node_id)
+        if all(change.logger in live for change in changes):
+            raise
+        return False
+    return True

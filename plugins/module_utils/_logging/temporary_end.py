@@ -16,7 +16,7 @@ from dataclasses import dataclass, field
 from .._admin.loggers import LoggersNode
 from .._host.node_file import HostNode
 from . import temporary as temporary_levels
-from .apply import ROUNDS
+from .apply import ROUNDS, send_changes
 from .levels import Levels, plan_changes
 
 # A template unit that the role writes; the part after the @ only distinguishes timers.
@@ -67,5 +67,5 @@ def _set_levels(node: HostNode, touched: Collection[str], declared: Levels, upda
             update.wrong = [f"{change.logger} is {change.live}, not {change.declared}" for change in changes]
             if not changes:
                 return
-            wire.set_log_levels(node.node_id, [(change.logger, change.value) for change in changes])
-            update.changed += [f"{change.logger}: {change.live} -> {change.declared}" for change in changes]
+            if send_changes(wire, node.node_id, changes):
+                update.changed += [f"{change.logger}: {change.live} -> {change.declared}" for change in changes]

@@ -14,10 +14,11 @@ NO_LOGGER, BAD_REQUEST = 40, 42
 class Loggers(LoggersNode):
     """Stands in for a connection; its answers are those of Kafka 4.3.1."""
 
-    def __init__(self, own: dict[str, str | None], stubborn: Iterable[str] = ()) -> None:
+    def __init__(self, own: dict[str, str | None], stubborn: Iterable[str] = (), dropped: Iterable[str] = ()) -> None:
+        """`dropped` are the loggers that a reload of the file removes just before the first change arrives."""
         self.endpoint = Endpoint("b-11", 9092)
         self.own = own
-        self.stubborn = set(stubborn)
+        self.stubborn, self.dropped = set(stubborn), set(dropped)
         self.requests: list[list[tuple[str, str | None]]] = []
 
     def __enter__(self) -> Loggers:
@@ -32,6 +33,8 @@ class Loggers(LoggersNode):
         return {name: self._effective(name) for name in self.own}
 
     def set_log_levels(self, node_id: int, operations: Iterable[tuple[str, str | None]]) -> None:
+        while self.dropped:
+            del self.own[self.dropped.pop()]
         wanted = list(operations)
         for name, level in wanted:
             if name not in self.own:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.configs import RefusedError
 from ansible_collections.kraftops.kafka.plugins.module_utils._logging.apply import apply_levels
 from tests.unit.plugins.running_loggers import Loggers
 
@@ -51,3 +52,20 @@ def test_a_node_that_keeps_its_level_is_not_asked_for_ever() -> None:
     node = Loggers(dict(OWN), stubborn=["kafka.server"])
     assert apply_levels(node, 11, {**FILE, "kafka.server": "DEBUG"})["kafka.server"] == "INFO"
     assert len(node.requests) == 5
+
+
+def test_a_logger_that_a_reload_drops_between_reading_and_setting_does_not_stop_the_others():
+    node = Loggers({**OWN, "a.b.C": "TRACE", "kafka.server": "DEBUG"}, dropped=["a.b.C"])
+    assert apply_levels(node, 11, FILE) == Loggers(dict(OWN)).log_levels(11)
+    assert node.requests == [[("kafka.server", None)]]
+
+
+def test_a_refusal_of_loggers_that_all_exist_is_raised(monkeypatch):
+    node = Loggers(dict(OWN))
+
+    def refuse(*_arguments):
+        raise RefusedError(node.endpoint, "Cluster authorization failed.", 31)
+
+    monkeypatch.setattr(node, "set_log_levels", refuse)
+    with pytest.raises(RefusedError, match="authorization failed"):
+        apply_levels(node, 11, {**FILE, "kafka.server": "DEBUG"})

@@ -44,7 +44,7 @@ class Host:
     def refresh(self, own: dict[str, Optional[str]], entries: dict[str, Temporary], **options: Any) -> Update:
         """Run once on a node whose loggers have these own levels."""
         live: dict[str, Optional[str]] = {**DECLARED, "kafka.server": None, "kafka.network": None, **own}
-        self.node = Loggers(live, options.pop("stubborn", ()))
+        self.node = Loggers(live, options.pop("stubborn", ()), options.pop("dropped", ()))
         write_state(entries, str(self.path))
         return refresh_temporary_levels(
             NODE, options.get("declared", DECLARED), options.get("start", START), NOW, str(self.path)
@@ -77,6 +77,13 @@ def test_each_timer_has_a_name_of_its_own() -> None:
 def test_a_logger_without_a_declared_level_inherits_again(host: Host) -> None:
     assert host.refresh({"kafka.server": "DEBUG"}, {"kafka.server": ENDED}) == Update(["kafka.server: DEBUG -> INFO"])
     assert host.node.requests == [[("kafka.server", None)]]
+    assert not host.path.exists()
+
+
+def test_a_logger_that_a_reload_drops_between_reading_and_setting_does_not_stop_the_others(host):
+    entries = {"a.b.C": ENDED, "kafka.server": ENDED}
+    update = host.refresh(dict.fromkeys(entries, "DEBUG"), entries, dropped=["a.b.C"])
+    assert update == Update(["kafka.server: DEBUG -> INFO"])
     assert not host.path.exists()
 
 
