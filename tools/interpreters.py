@@ -9,6 +9,7 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
+from tools.cache_folder import fill_once
 from tools.docker_cli import CACHE
 
 _TOOLS = Path(__file__).resolve().parent
@@ -34,14 +35,13 @@ def _real(candidate: Path) -> Path | None:
 
 def install(version: str) -> Path:
     """Return the folder of the cache's own Python of a version. It brings its libraries along, so it can be copied into an image."""
-    folder = CACHE / f"python-{version}"
-    if not (folder / ".complete").exists():
+
+    def fill(folder: Path) -> None:
         print(f"Python {version}: installing into {folder}", file=sys.stderr)
-        shutil.rmtree(folder, ignore_errors=True)
         venv = subprocess.check_output([_TOOLS / "venv", _TOOLS / "requirements-pythons.txt"], text=True).strip()
         subprocess.run([f"{venv}/bin/python", _TOOLS / "install_python.py", version, folder], check=True)
-        (folder / ".complete").touch()
-    return folder
+
+    return fill_once(CACHE / f"python-{version}", fill)
 
 
 def provide(version: str) -> Path:

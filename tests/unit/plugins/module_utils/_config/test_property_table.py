@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import shutil
 import subprocess
 import tarfile
 from collections.abc import Iterator
@@ -28,6 +27,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import
 from tests.unit.plugins.filter.conftest import Inventory
 from tests.unit.plugins.staged import CACHE
 from tools import property_table
+from tools.cache_folder import fill_once
 
 ARCHIVES = {
     path.name[len("kafka_2.13-") : -len(".tgz")]: path for path in CACHE.glob("artifacts/*/kafka-*/kafka_2.13-*.tgz")
@@ -39,18 +39,17 @@ STAGED = sorted(set(ARCHIVES) & set(table.VERSIONS))
 def libs(request: pytest.FixtureRequest) -> Path:
     """Unpack a version's jars beside its archive, once."""
     archive = ARCHIVES[request.param]
-    target = CACHE / "libs" / archive.parent.name
-    if not target.exists():
-        part = target.with_name(f"{target.name}.{os.getpid()}")
+
+    def unpack(folder: Path) -> None:
+        folder.mkdir()
         with tarfile.open(archive) as opened:
             for member in opened:
                 source = opened.extractfile(member) if member.name.endswith(".jar") else None
                 if source:
-                    part.mkdir(parents=True, exist_ok=True)
-                    (part / Path(member.name).name).write_bytes(source.read())
-        part.rename(target) if not target.exists() else shutil.rmtree(part)
-    (target / "version").write_text(request.param)
-    return target
+                    (folder / Path(member.name).name).write_bytes(source.read())
+        (folder / "version").write_text(request.param)
+
+    return fill_once(CACHE / "libs" / archive.parent.name, unpack)
 
 
 def version_of(libs: Path) -> str:
