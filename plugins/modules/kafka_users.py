@@ -12,6 +12,7 @@ version_added: 0.1.0
 description:
   - Creates users who log in with a password (SCRAM), changes passwords, grants permissions and sets quotas.
   - Tells whether a password is the declared one by logging in with it. An unchanged user takes one login.
+  - Disables the stored password of a user who is declared with a token or a certificate.
   - Never changes users, or ACLs of principals, that are not declared.
   - Reports undeclared ACLs of declared users, and removes them only with O(remove_acls).
   - Checks everything first. Reports all problems at once, and changes nothing if there is any.
@@ -134,7 +135,7 @@ def read_declared(module: KafkaModule) -> Access:
 
 def protect_nodes(plan: AccessPlan) -> None:
     """Raise InputError if the plan would end the login that the nodes of a found cluster use among themselves."""
-    affected = {*(user.name for user in (*plan.create, *plan.change)), *plan.lock_out}
+    affected = {*(user.name for user in (*plan.create, *plan.change)), *plan.disabled}
     for name in sorted(affected & {login.user for login in read_logins().values()}):
         raise InputError(
             f"nothing was changed: the nodes log in to each other as {name}. Remove that user from kafka_users"

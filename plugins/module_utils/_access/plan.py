@@ -41,10 +41,17 @@ class AccessPlan:
     """New values by entity; none for a quota to remove."""
     revoke: tuple[Acl, ...] = ()
     lock_out: tuple[str, ...] = ()
+    moved: tuple[User, ...] = ()
+    """The users who log in with a token or a certificate, and still have a password."""
     extra: tuple[Acl, ...] = ()
     """The undeclared ACLs of declared users that the plan leaves in place."""
     last: tuple[Acl, ...] = ()
     """The ACLs that are not revoked, because their resources would then be open to everyone."""
+
+    @property
+    def disabled(self) -> tuple[str, ...]:
+        """The users whose stored passwords stop working."""
+        return (*self.lock_out, *(user.name for user in self.moved))
 
     @property
     def lines(self) -> list[str]:
@@ -56,6 +63,10 @@ class AccessPlan:
             *(f"{name}: {key} = {_show(value)}" for name, keys in self.quotas.items() for key, value in keys.items()),
             *(f"revoke: {acl}" for acl in self.revoke),
             *(f"lock out user {name}" for name in self.lock_out),
+            *(
+                f"disable the password of {user.name}, who logs in with a {'token' if user.has_token else 'certificate'}"
+                for user in self.moved
+            ),
         ]
 
 
@@ -67,6 +78,7 @@ def plan_access(declared: Access, seen: Seen, remove_acls: bool = False) -> Acce
     """Compare the declared users with the existing ones."""
     present = [user for user in declared.users if user.state == PRESENT and user.has_password]
     present = present if seen.has_scram else []
+    without_password = [user for user in declared.users if user.state == PRESENT and not user.has_password]
     gone = [user.name for user in declared.users if user.state == ABSENT]
     locked_out, principals = {f"User:{name}" for name in gone}, declared.principals
     # A declared denial stays: it overrides wildcard grants for this certificate.
@@ -82,6 +94,7 @@ def plan_access(declared: Access, seen: Seen, remove_acls: bool = False) -> Acce
         # Permissions first, for the same reason.
         revoke=tuple(sorted(revoked, key=lambda acl: (acl.permission == DENY, acl))),
         lock_out=tuple(name for name in gone if name in seen.users),
+        moved=tuple(user for user in without_password if user.name in seen.users),
         extra=() if remove_acls else tuple(sorted(extra)),
     )
 

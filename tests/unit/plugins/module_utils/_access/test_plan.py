@@ -98,3 +98,16 @@ def test_only_declared_quotas_of_clients_and_addresses_change() -> None:
         "each user: producer_byte_rate = 10485761",
         "ip 192.0.2.7: connection_creation_rate = no limit",
     ]
+
+
+def test_a_user_who_moves_to_a_token_or_a_certificate_loses_the_password() -> None:
+    users = {"shop": {"oauth": True, "produce": ["orders"]}, "CN=web": {}, "never-had-one": {"oauth": True}}
+    # The brokers accept SCRAM until they restart, even if the inventory no longer has it.
+    for has_scram in (True, False):
+        seen = Seen(frozenset({"shop", "CN=web", "other"}), frozenset(), frozenset({WRITE}), has_scram=has_scram)
+        assert plan(users, seen).lines == [
+            "disable the password of shop, who logs in with a token",
+            "disable the password of CN=web, who logs in with a certificate",
+        ]
+        assert plan(users, seen).disabled == ("shop", "CN=web")
+    assert plan(users, Seen(frozenset({"other"}), frozenset(), frozenset({WRITE}))).lines == []
