@@ -12,8 +12,8 @@ version_added: 0.1.0
 description:
   - Checks the rules before writing them, because an invalid file makes the agent stop the JVM at its next start.
   - Writes the file atomically, owned by root and readable by everyone. The agent reloads it at the next scrape, without a restart.
-  - If the agent answers, the module scrapes it until it reports the reload. If the reload fails or does not happen, the module
-    restores the old file and fails.
+  - If an agent that was started with this file answers, the module scrapes it until it reports the reload. If the reload fails or
+    does not happen, the module restores the old file and fails.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   path: {description: The rules file., type: path, required: true}

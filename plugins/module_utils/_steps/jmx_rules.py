@@ -13,6 +13,7 @@ from .._base.waiting import Wait
 from .._files.atomic import replace_file
 from .._files.compare import read_text
 from .._files.directories import make_directory
+from .._host.installation import find_processes, read_start
 from .._monitoring import jmx_rules as _jmx_rules
 
 ARGUMENTS: dict[str, dict[str, Any]] = {
@@ -49,12 +50,15 @@ def reload_error(url: str, before: tuple[float, float], timeout: int) -> str:
     return f"the agent did not report a reload within {timeout} s"
 
 
-def write_text(module: AnsibleModule, content: Optional[str]) -> None:
-    """Replace the file atomically; None removes it."""
+def is_read_by_agent(path: str) -> bool:
+    """Return whether a running Kafka has an agent that was started with this file. No other agent would ever reload it."""
+    options = (option for pid, words in find_processes().items() for option in read_start(pid, words).options)
+    return any(option.startswith("-javaagent:") and option.endswith(f":{path}") for option in options)
+
+
+def write_text(module: AnsibleModule, content: str) -> None:
+    """Replace the file atomically."""
     path = module.params["path"]
-    if content is None:
-        os.remove(path)
-        return
     make_directory(os.path.dirname(path))
     mode = module.params["mode"]
     # A symbolic mode is set afterwards.
@@ -70,9 +74,15 @@ def apply_rules(module: AnsibleModule, old: Optional[str]) -> str:
     write_text(module, module.params["content"])
     if before is None:
         return "no agent answers; Kafka loads the rules at its next start"
+    if not is_read_by_agent(module.params["path"]):
+        return "the running agent reads another file; Kafka loads the rules at its next start"
     reason = reload_error(url, before, module.params["timeout"])
     if not reason:
         return "the agent reloaded the rules"
+    if old is None:
+        # Without `proof` the run ends here, because no rules are known with which Kafka starts.
+        module.fail_json(msg=f"{module.params['path']}: {reason}, and there are no previous rules to restore.")
+        return ""
     write_text(module, old)
     read_counters(url)
     module.fail_json(msg=f"{module.params['path']}: restored the previous rules: {reason}.", proof=reason)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -10,6 +11,7 @@ import pytest
 import yaml
 
 from ansible_collections.kraftops.kafka.plugins.modules import jmx_rules
+from tests.unit.plugins.kafka_process import run_as
 
 NOBODY = "http://127.0.0.1:1/metrics"
 OLD, NEW = "rules: []\n", "lowercaseOutputName: true\nrules: []\n"
@@ -49,6 +51,38 @@ class Agent:
         return 200, counters
 
 
+@pytest.fixture
+def kafka(tmp_path: Path) -> Iterator[None]:
+    """Run a Kafka whose agent was started with rules.yml, through a file of options as in the collection's unit."""
+    (tmp_path / "jvm.options").write_text(f"-javaagent:/opt/agent.jar=0.0.0.0:9404:{tmp_path}/rules.yml\n")
+    with run_as("java", f"@{tmp_path}/jvm.options", "kafka.Kafka"):
+        yield
+
+
+@pytest.mark.parametrize("earlier", [None, OLD], ids=["first run", "after an interrupted takeover"])
+def test_the_agent_of_another_installation_is_not_waited_for(
+    run_module: Any, tmp_path: Path, web: Any, earlier: str | None
+) -> None:
+    path, theirs = tmp_path / "rules.yml", tmp_path / "old-rules.yml"
+    theirs.write_text(OLD, encoding="utf-8")
+    if earlier:
+        path.write_text(earlier, encoding="utf-8")
+    web.answer = Agent(theirs, "all")
+    with run_as("java", f"-javaagent:/opt/agent.jar=7071:{theirs}", "kafka.Kafka"):
+        result = run_module(jmx_rules.main, arguments(path, f"{web.url}/metrics"))
+    assert result["proof"] == "the running agent reads another file; Kafka loads the rules at its next start"
+    assert path.read_text(encoding="utf-8") == NEW
+
+
+@pytest.mark.usefixtures("kafka")
+def test_a_file_that_was_missing_is_not_deleted_again(run_module: Any, tmp_path: Path, web: Any) -> None:
+    web.answer = lambda _request: (200, "jmx_config_reload_failure_total 0\njmx_config_reload_success_total 0\n")
+    result = run_module(jmx_rules.main, arguments(tmp_path / "rules.yml", f"{web.url}/metrics"))
+    assert "there are no previous rules to restore" in result["msg"]
+    assert "proof" not in result
+    assert (tmp_path / "rules.yml").read_text(encoding="utf-8") == NEW
+
+
 def test_without_an_agent_the_file_is_only_written(run_module: Any, tmp_path: Path) -> None:
     path = tmp_path / "etc" / "rules.yml"
     first = run_module(jmx_rules.main, arguments(path, NOBODY))
@@ -66,6 +100,7 @@ def test_check_mode_writes_nothing_and_shows_the_difference(run_module: Any, tmp
     assert not path.exists()
 
 
+@pytest.mark.usefixtures("kafka")
 def test_a_reload_is_proven(run_module: Any, tmp_path: Path, web: Any) -> None:
     path = tmp_path / "rules.yml"
     path.write_text(OLD, encoding="utf-8")
@@ -81,6 +116,7 @@ def test_a_reload_is_proven(run_module: Any, tmp_path: Path, web: Any) -> None:
         ("nothing", "the agent did not report a reload within 1 s"),
     ],
 )
+@pytest.mark.usefixtures("kafka")
 def test_rules_that_do_not_load_are_taken_back(
     run_module: Any, tmp_path: Path, web: Any, takes: str, reason: str
 ) -> None:

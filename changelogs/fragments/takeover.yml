@@ -1,0 +1,3 @@
+---
+bugfixes:
+  - The takeover of a cluster that already has a JMX agent no longer fails.
