@@ -30,6 +30,7 @@ RETURN = r"""
 summary:
   description:
     - The state of C(quorum), C(brokers) and C(partitions); empty if no broker answered.
+    - C(tiered) has the C(topics) with tiered storage, and the C(metadata_partitions) of the topic C(__remote_log_metadata).
     - From metadata.version 33 (Kafka 4.4) on, C(controllers) has the ids of the registered controllers, if one of them answered.
   returned: always
   type: dict
@@ -44,6 +45,7 @@ from ..module_utils._admin.features import list_controllers
 from ..module_utils._admin.module import NODES, KafkaModule
 from ..module_utils._admin.node import AdminError
 from ..module_utils._admin.registration import UNREGISTERS_CONTROLLERS
+from ..module_utils._admin.tiered import read_tiered_use
 from ..module_utils._base.versions import METADATA
 from ..module_utils._rolling.collect import NoViewError, Peers, Probe
 from ..module_utils._rolling.gates import Question
@@ -57,9 +59,10 @@ def read_cluster(module: KafkaModule) -> dict[str, Any]:
         with Probe(Peers(module.read_listeners("broker"), {}), Question(unavailable=unavailable)) as probe:
             snapshot = probe.sample().snapshot
             features = probe.broker.features() if probe.broker else {}
+            tiered = read_tiered_use(probe.broker, snapshot.partitions) if probe.broker else None
     except (AdminError, NoViewError) as problem:
         return {"changed": False, "summary": {}, "features": {}, "reason": str(problem)}
-    summary = summarize_snapshot(snapshot)
+    summary = {**summarize_snapshot(snapshot), "tiered": tiered}
     if features.get(METADATA, 0) >= UNREGISTERS_CONTROLLERS:  # before that, nothing can be done about a registration
         controllers = module.read_listeners("controller")
         with suppress(AdminError):

@@ -32,7 +32,12 @@ _CONNECTS = re.compile(
 
 def is_enabled(node: Node) -> bool:
     """Return whether the inventory enables tiered storage on a node."""
-    return node.properties.get(ENABLED) == "true"
+    return has_switch(node.properties)
+
+
+def has_switch(properties: Mapping[str, str]) -> bool:
+    """Return whether these properties enable tiered storage."""
+    return properties.get(ENABLED, "").strip().lower() == "true"
 
 
 def find_prefix(properties: Mapping[str, str], key: str) -> str:

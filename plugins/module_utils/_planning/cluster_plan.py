@@ -32,6 +32,7 @@ from .phase import Phase
 from .roles import plan_roles
 from .spare_replicas import find_unsafe_minimum
 from .staged_files import stage_files
+from .tiered_storage import describe_tiering, find_unsafe_tiering
 from .upgrade import Upgrade, plan_upgrade
 
 ELR_FEATURE = "eligible.leader.replicas.version"
@@ -61,6 +62,10 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
     )
     roles = plan_roles(model, state, results, options)
     plan = plan_changes(replace(state, obstacles=obstacles), [desired], options, roles)
+    tiered = health.get("summary", {}).get("tiered")
+    restarting = [restart.host for restart in plan.phases[0].restarts]
+    if not options.settle and (unsafe := tuple(find_unsafe_tiering(state, tiered, restarting, options.confirmed))):
+        plan = plan_changes(replace(state, obstacles=obstacles + unsafe), [desired], options, roles)
     plan = replace(plan, in_batches=model.clusters[name].batch_size != 1)
     phase = plan.phases[0]
     ours = state.managed - (CLEARS_ELR if state.elr else frozenset())  # with ELR, Kafka manages that key itself
@@ -89,6 +94,7 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
                 *_format_reach(plan, state),
                 *([] if plan.refused else upgrade.lines),
                 *lines,
+                *describe_tiering(state, tiered),
             ],
         },
         "staged": {} if options.settle else stage_files(phase, on_disk, open_to_change),

@@ -30,6 +30,7 @@ class Cluster:
         self.question = Question()
         self.errors: list[Exception] = []
         self.broker = self
+        self.tiered = "false"
 
     def __call__(self, peers: Peers, question: Question) -> Cluster:
         self.peers, self.question = peers, question
@@ -43,6 +44,9 @@ class Cluster:
 
     def sample(self) -> Sample:
         return Sample(snapshot(partition("11,12,13")), {})
+
+    def topic_settings(self, topics, keys):
+        return {topic: dict.fromkeys(keys, (self.tiered, True)) for topic in topics}
 
     def features(self) -> dict[str, int]:
         for error in self.errors:
@@ -78,3 +82,10 @@ def test_registered_controllers_are_listed_where_kafka_can_remove_them(cluster, 
     assert "controllers" not in run_module(kafka_cluster_info.main, {"nodes": NODES})["summary"]
     monkeypatch.setattr(cluster, "features", lambda: {"metadata.version": 33})
     assert run_module(kafka_cluster_info.main, {"nodes": NODES})["summary"]["controllers"] == [1]
+
+
+@pytest.mark.parametrize(("value", "topics"), [("false", []), ("true", [partition("11").topic])])
+def test_tiered_topics_are_listed(cluster, run_module, value, topics):
+    cluster.tiered = value
+    summary = run_module(kafka_cluster_info.main, {"nodes": NODES})["summary"]
+    assert summary["tiered"] == {"topics": topics, "metadata_partitions": 0}
