@@ -11,6 +11,16 @@ from ansible.plugins.action import ActionBase
 from ..module_utils._base.text_block import text_block
 from ..module_utils._base.untag import untag_value
 
+try:
+    from ansible.module_utils.secrets import mask_secrets
+except ImportError:  # before ansible-core 2.22, which hides nothing in printed text
+    mask_secrets = str
+
+MASKED = (
+    "Ansible has hidden parts of the text above, because they equal a password or a value in a file that Ansible Vault encrypts. "
+    "Keep only secrets in such files, and use no ordinary word as a password. This affects only what is printed."
+)
+
 
 class ActionModule(ActionBase):
     """Documented with the module of the same name."""
@@ -28,7 +38,10 @@ class ActionModule(ActionBase):
         wanted = untag_value(given["lines"], templated=False)
         lines = [wanted] if isinstance(wanted, str) else [str(line) for line in wanted]
         if lines:
+            text = text_block(lines, str(given["title"]))
             # Separated from the result of the previous task, which may be right above.
-            self._display.display("\n" + text_block(lines, str(given["title"])))
+            self._display.display("\n" + text)
+            if mask_secrets(text) != text:
+                self._display.warning(MASKED)
         # With -v, the callbacks would print the lines again in their own format.
         return {**result, "changed": False, "_ansible_verbose_override": True}

@@ -53,18 +53,17 @@ components:
     node_exporter: {changed: true, lines: [restart node_exporter.service], steps: {systemd_units: {changed: true}}}
 """
 
-from ansible.module_utils.basic import AnsibleModule
-
 from ..module_utils._base.secrets import use_key
+from ..module_utils._base.unlogged import UnloggedOptionModule
 from ..module_utils._steps.compare import compare_component
 
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
-        # The arguments contain whole files, some with secrets.
+    module = UnloggedOptionModule(
+        unlogged="components",  # has whole files, some with secrets
         argument_spec={
-            "components": {"type": "dict", "default": {}, "no_log": True},
+            "components": {"type": "dict", "default": {}},
             # For the action plugin.
             "roles": {"type": "list", "elements": "str", "default": []},
             "stage": {"type": "list", "elements": "str", "default": []},
@@ -73,13 +72,9 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    components, key = module.params["components"], module.params["digest_key"]
-    # Ansible masks all no_log values in results, where paths and changed lines must be readable; the comparison hides secrets itself.
-    module.no_log_values.intersection_update({key})
-    module.params = {}
-    use_key(key)
+    use_key(module.params["digest_key"])
     module.exit_json(
-        changed=False, components={name: compare_component(module, steps) for name, steps in components.items()}
+        changed=False, components={name: compare_component(module, steps) for name, steps in module.unlogged.items()}
     )
 
 

@@ -144,22 +144,10 @@ held:
 
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
 from ..module_utils._base.secrets import use_key
+from ..module_utils._base.unlogged import UnloggedOptionModule
 from ..module_utils._steps.config_files import ARGUMENTS, write_files
 from ..module_utils._steps.step import finish_step
-
-
-def log_paths(module: AnsibleModule) -> None:
-    """Log the paths of the files on the host, but not their content, because that log is kept.
-
-    Ansible has logged all arguments except `files`, which is no_log as a whole. no_log on `content` alone is not enough: the log gets
-    the Python representation of the list, in which multi-line text is not recognized. Ansible also masks no_log values in results,
-    where paths, owners and diffs must be readable, so only the key remains no_log.
-    """
-    module.no_log_values.intersection_update({module.params["digest_key"]})
-    module.log(f"Invoked with files={[entry['path'] for entry in module.params['files']]}")
 
 
 def without_contents(params: dict[str, Any]) -> dict[str, Any]:
@@ -170,10 +158,11 @@ def without_contents(params: dict[str, Any]) -> dict[str, Any]:
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(argument_spec=ARGUMENTS, supports_check_mode=True)
-    log_paths(module)
+    module = UnloggedOptionModule(argument_spec=ARGUMENTS, unlogged="files", supports_check_mode=True)
+    module.log(f"Invoked with files={[entry['path'] for entry in module.unlogged]}")
     use_key(module.params["digest_key"])
-    params, module.params = module.params, without_contents(module.params)
+    params = {**module.params, "files": module.unlogged}
+    module.params = without_contents(params)
     finish_step(module, lambda step: write_files(step, params))
 
 

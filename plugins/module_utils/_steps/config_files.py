@@ -48,7 +48,7 @@ FILE = {
 DIRECTORY = {**COMMON, "mode": {"type": "str", "default": "0755"}}
 ARGUMENTS = {
     "directories": {"type": "list", "elements": "dict", "default": [], "options": DIRECTORY},
-    "files": {"type": "list", "elements": "dict", "default": [], "options": FILE, "no_log": True},
+    "files": {"type": "list", "elements": "dict", "default": [], "options": FILE},
     "absent_globs": {"type": "list", "elements": "str", "default": []},
     "absent_marked": {"type": "dict", "default": {}},
     "keep": {"type": "path"},
