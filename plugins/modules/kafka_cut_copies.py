@@ -45,7 +45,7 @@ from ..module_utils._base.text import shorten_names
 from ..module_utils._base.waiting import Wait
 from ..module_utils._guard.starts import must_fetch_again
 from ..module_utils._host.cut_copies import find_cut_copies, set_aside
-from ..module_utils._host.storage import CONFIG, read_layout
+from ..module_utils._host.storage import CONFIG, has_tiered_storage, read_layout
 from ..module_utils._steps.step import report_errors
 
 OPTIONS = {
@@ -80,7 +80,8 @@ def read_leaders(module: KafkaModule, names: Collection[str]) -> dict[Partition,
 def renew_copies(module: KafkaModule) -> dict[str, Any]:
     """Set the copies aside. The only broker of a cluster has nothing to fetch."""
     broker, (_metadata, directories) = module.params["node_id"], read_layout(module.params["config"])
-    is_cut = bool(module.params["bootstrap"] and find_cut_copies(directories))
+    is_tiered = has_tiered_storage(module.params["config"])
+    is_cut = bool(module.params["bootstrap"] and not is_tiered and find_cut_copies(directories))
     if module.check_mode or not is_cut:
         return {"changed": is_cut, "set_aside": []}
     with report_errors(module):

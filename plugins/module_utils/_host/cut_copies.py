@@ -10,7 +10,7 @@ import uuid
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from .kafka_files import CLEAN_SHUTDOWN, has_tiered_storage, list_replicas
+from .kafka_files import CLEAN_SHUTDOWN, list_replicas
 from .partition_log import read_beginning
 
 LONGEST_NAME = 255
@@ -24,9 +24,7 @@ class CutCopy(NamedTuple):
 
 
 def find_cut_copies(directories: Sequence[str]) -> dict[str, CutCopy]:
-    """Return them by partition. With tiered storage, Kafka itself deletes local segments that are still part of the log."""
-    if has_tiered_storage(directories):
-        return {}
+    """Return them by partition. With tiered storage, healthy copies look the same."""
     found = {}
     for path in directories:
         with contextlib.suppress(OSError):  # a failed disk

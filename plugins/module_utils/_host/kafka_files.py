@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterable
 
 from .metadata_log import FOLDER
 from .partition_names import LOST_FOUND, PASSED_OVER, SUFFIXES, is_partition
@@ -66,8 +65,3 @@ def list_partitions(path: str) -> list[str]:
 def list_replicas(path: str) -> list[str]:
     """Return the same without the metadata log."""
     return [name for name in list_partitions(path) if name != FOLDER]
-
-
-def has_tiered_storage(directories: Iterable[str]) -> bool:
-    """Return whether a broker uses tiered storage, which has its cache in the first data directory only."""
-    return any(os.path.isdir(os.path.join(path, PASSED_OVER)) for path in directories)

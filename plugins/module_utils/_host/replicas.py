@@ -10,9 +10,9 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from .._guard.actions import Copy, Disks
-from .kafka_files import CLEAN_SHUTDOWN, has_tiered_storage
+from .kafka_files import CLEAN_SHUTDOWN
 from .partition_log import read_copies
-from .storage import list_former, meta_properties, read_layout
+from .storage import has_tiered_storage, list_former, meta_properties, read_layout
 
 
 def read_replicas(directories: list[str], names: Collection[str], cluster_id: str) -> dict[str, Any]:
@@ -20,7 +20,7 @@ def read_replicas(directories: list[str], names: Collection[str], cluster_id: st
     copies: dict[str, Copy] = {}
     formatted = []
     paths = [*directories, *list_former(directories)]
-    is_tiered = has_tiered_storage(paths)
+    is_tiered = has_tiered_storage()
     for path in paths:
         with contextlib.suppress(OSError):  # a failed disk
             if (meta_properties(path) or {}).get("cluster_id") == cluster_id:

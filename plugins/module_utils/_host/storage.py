@@ -175,6 +175,11 @@ def read_layout(config: str = CONFIG) -> tuple[str, list[str]]:
     return properties.get("metadata.log.dir", ""), data
 
 
+def has_tiered_storage(config: str = CONFIG) -> bool:
+    """Return whether Kafka would start with tiered storage, with which it deletes local segments that are still part of a log."""
+    return parse_properties(read_text(config)).get("remote.log.storage.system.enable", "").strip().lower() == "true"
+
+
 def list_former(paths: list[str]) -> list[str]:
     """Return the directories that the manifest lists besides these: they have left the inventory."""
     return [path for path in (read_manifest() or {}).get("directories", {}) if path not in paths]

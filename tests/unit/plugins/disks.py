@@ -52,3 +52,7 @@ def write_layout(file, metadata, *data):
 
 def read_files(folder):
     return {str(path.relative_to(folder)): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+def enable_tiering(config):
+    config.write_text(f"{config.read_text()}\nremote.log.storage.system.enable=true\n")

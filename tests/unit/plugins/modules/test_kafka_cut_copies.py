@@ -10,10 +10,10 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError, Registration
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Metadata, Partition
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.kafka_files import CLEAN_SHUTDOWN, list_partitions
-from ansible_collections.kraftops.kafka.plugins.module_utils._host.partition_names import PASSED_OVER, is_partition
+from ansible_collections.kraftops.kafka.plugins.module_utils._host.partition_names import is_partition
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_cut_copies
 from tests.unit.plugins.clock import Clock
-from tests.unit.plugins.disks import read_files, write_layout, write_log
+from tests.unit.plugins.disks import enable_tiering, read_files, write_layout, write_log
 from tests.unit.plugins.programs import answer_programs
 
 LED = Partition("cut", 0, 12, (11, 12), (12,))
@@ -69,7 +69,7 @@ def test_nothing_stops_for_whole_copies_in_check_mode_or_with_tiered_storage(run
     whole = run()
     write_log(data / "cut-0", 100, 200)
     checked = run(check=True)
-    (data / PASSED_OVER).mkdir()
+    enable_tiering(data.parent / "server.properties")
     outcomes = [(result.changed, result.stopped) for result in (whole, checked, run())]
     assert outcomes == [(False, False), (True, False), (False, False)]
 

@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import Copy, Disks
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import storage
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.replicas import parse_disks, read_replicas
-from tests.unit.plugins.disks import format_directory, write_layout, write_log, write_manifest
+from tests.unit.plugins.disks import enable_tiering, format_directory, write_layout, write_log, write_manifest
 
 
 @pytest.fixture
@@ -20,6 +20,7 @@ def disks(tmp_path, monkeypatch):
     write_layout(tmp_path / "server.properties", tmp_path / "metadata", *paths)
     monkeypatch.setattr(storage.read_manifest, "__defaults__", (str(tmp_path / "manifest.json"),))
     monkeypatch.setattr(storage.read_layout, "__defaults__", (str(tmp_path / "server.properties"),))
+    monkeypatch.setattr(storage.has_tiered_storage, "__defaults__", storage.read_layout.__defaults__)
     return paths
 
 
@@ -67,14 +68,16 @@ def test_a_broker_is_ready_only_if_kafka_would_start_with_these_directories(disk
 
 @pytest.mark.parametrize("place", [0, 1])
 def test_tiered_storage_deletes_the_oldest_segments_on_every_disk(disks, place):
-    """Its cache is only in the first directory."""
+    """Its cache proves nothing: it is only in the first directory, and stays when tiered storage is switched off."""
+    (disks[0] / "remote-log-index-cache").mkdir()
     write_log(disks[place] / "t-0", 100, 200)
     assert read_copies(*disks)["t-0"].is_cut
-    (disks[0] / "remote-log-index-cache").mkdir()
+    (disks[0] / "remote-log-index-cache").rmdir()
+    enable_tiering(disks[0].parent / "server.properties")
     assert read_copies(*disks) == {"t-0": Copy(1, 300, 100)}
 
 
 def test_tiered_storage_deletes_none_in_the_middle(disks):
     write_log(disks[0] / "t-0", 100, 300)
-    (disks[0] / "remote-log-index-cache").mkdir()
+    enable_tiering(disks[0].parent / "server.properties")
     assert read_copies(*disks) == {"t-0": Copy(1, 400, 300, True)}
