@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import posixpath
 import re
 from collections.abc import Iterator
 
@@ -22,14 +23,12 @@ _DIRECTORY_KEY = re.compile(r"cache.*(path|dir)$|[._](root|dir|directory)$")
 
 def check_tiered_storage(model: Model, findings: Findings) -> None:
     """Report what keeps the brokers that have tiered storage from using it."""
-    for node in (node for node in model.nodes.values() if node.is_broker):
-        for key, value, why, fix in _find_problems(node) if tiered.is_enabled(node) else ():
+    for node in (node for node in model.nodes.values() if node.is_broker and tiered.is_enabled(node)):
+        for key, value, why, fix in _find_problems(node):
             findings.problem((node.name, key), value, why, fix)
-        for key, path in _find_read_only(node) if tiered.is_enabled(node) else ():
-            why = "names a directory that is read-only for kafka.service"
-            # A plug-in certainly writes to its cache. It may only read another directory.
-            report = findings.problem if "cache" in key else findings.warning
-            report((node.name, key), path, why, f"Add that directory to {DIRECTORIES}")
+        for key, path in _list_paths(node):
+            if _DIRECTORY_KEY.search(key) and not HIDDEN_DIRECTORIES.match(path):
+                _check_directory(node, key, path, findings)
 
 
 def _find_problems(node: Node) -> Iterator[tuple[str, str | None, str, str]]:
@@ -67,13 +66,29 @@ def _find_problems(node: Node) -> Iterator[tuple[str, str | None, str, str]]:
 
 
 def _list_paths(node: Node) -> Iterator[tuple[str, str]]:
-    prefix = tiered.find_prefix(node.properties, tiered.STORAGE_PREFIX)
-    return (item for item in node.properties.items() if item[0].startswith(prefix) and item[1].startswith("/"))
+    prefixes = tuple(tiered.find_prefix(node.properties, key) for key in tiered.PREFIXES)
+    for key, value in node.properties.items():
+        if key.startswith(prefixes) and value.startswith("/"):
+            yield key, posixpath.normpath(f"/{value.lstrip('/')}")
 
 
-def _find_read_only(node: Node) -> Iterator[tuple[str, str]]:
+def _check_directory(node: Node, key: str, path: str, findings: Findings) -> None:
+    where, is_cache, declare = (node.name, key), "cache" in key, f"Add that directory to {DIRECTORIES}"
     writable = (*WRITABLE, *node.plugin_dirs, *node.log_dirs, node.metadata_log_dir, node.app_log_dir)
-    for key, path in _list_paths(node):
-        is_usable = any(is_within(path, directory) for directory in writable)
-        if _DIRECTORY_KEY.search(key) and not is_usable and not HIDDEN_DIRECTORIES.match(path):
-            yield key, path
+    if is_cache and (shared := _find_overlaps(node, path)):
+        why = f"overlaps {', '.join(shared)}, and a plug-in may empty its cache at every start"
+        findings.problem(where, path, why, f"Give the cache a directory of its own, and add that to {DIRECTORIES}")
+    elif not any(is_within(path, directory) for directory in writable):
+        # A plug-in certainly writes to its cache. It may only read another directory.
+        report = findings.problem if is_cache else findings.warning
+        report(where, path, "names a directory that is read-only for kafka.service", declare)
+    elif is_cache and path not in (*WRITABLE, *node.plugin_dirs):
+        findings.warning(where, path, "names a directory that the collection does not create", declare)
+
+
+def _find_overlaps(node: Node, cache: str) -> list[str]:
+    """Return what would be deleted with the content of a cache, and the data directories that it lies in."""
+    data = (*node.log_dirs, node.metadata_log_dir)
+    others = (node.app_log_dir, *(path for key, path in _list_paths(node) if "cache" not in key))
+    inside = {path for path in (*data, *others) if is_within(path, cache)}
+    return sorted(inside | {path for path in data if is_within(cache, path)})

@@ -7,13 +7,13 @@ from __future__ import annotations
 from collections.abc import Container, Mapping
 from functools import partial
 
+from .._admin.tiered import REMOTE
 from .._base.errors import InputError
 from .._base.problems import Findings, list_hosts
 from .._config.property_types import whole_number
 from .._config.tiered_storage import is_enabled
 from .._model.model import Cluster, Model
 from .._topics import declared as _topics
-from .._topics.plan import REMOTE
 from .reader import HostReader
 
 VARIABLE = "kafka_topics"

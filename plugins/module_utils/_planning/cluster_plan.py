@@ -24,6 +24,7 @@ from .controller_addresses import describe_moved, find_unsafe_moves
 from .difference import RESTART
 from .disks import DiskChange, find_disk_change
 from .dynamic_keys import find_claims, find_dynamic_keys
+from .former_plugins import describe_former_plugins
 from .membership import describe_held, describe_joining, find_unsafe_starts, find_verdict
 from .node_input import ClusterState, NodeState, read_node_state
 from .operation import CLUSTER, DELETE
@@ -94,6 +95,7 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
                 *_format_reach(plan, state),
                 *([] if plan.refused else upgrade.lines),
                 *lines,
+                *([] if plan.refused else describe_former_plugins(model, results)),
                 *describe_tiering(state, tiered),
             ],
         },

@@ -13,6 +13,7 @@ from .._config.property_types import split_list, whole_number
 from .._config.synonyms import FAMILIES, head_of
 
 CONFIRM = "kafka_confirm_data_loss"
+REMOTE_UNCOUNTED = "the remote tier is not counted, and is deleted first"
 _TIMES = ("log.retention.ms", "log.local.retention.ms")
 _SIZES = ("log.retention.bytes", "log.local.retention.bytes")
 # At -2, the limit of the local copy follows the limit of all copies.
@@ -32,15 +33,17 @@ class Beyond:
     of: int
     own: frozenset[str] = frozenset()
     silent: tuple[str, ...] = ()
+    is_tiered: bool = False
 
     def words(self, key: str) -> str:
         """Return it as text. A time limit is estimated from file times; a size limit is exact."""
         what, about = ("older than that, by file time", "about ") if key in _TIMES else ("over that limit", "")
-        lost = f"{about}{format_limit(self.bytes)}" if self.bytes else "none"
+        lost = f"{about}{format_limit(self.bytes)}" if self.bytes or self.is_tiered else "none"
         loss = f"{what}: {lost} of the {format_limit(self.of)} in log segments (all replicas)"
         if self.own:
             loss += f" (excluding topics with their own limits: {shorten_names(sorted(self.own))})"
-        return loss + (f", not counting {shorten_names(self.silent)}" if self.silent else "")
+        loss += f", not counting {shorten_names(self.silent)}" if self.silent else ""
+        return f"{REMOTE_UNCOUNTED}; on the brokers' disks, {loss}" if self.is_tiered else loss
 
 
 def add_sizes(parts: Mapping[str, Optional[Beyond]]) -> Optional[Beyond]:
@@ -50,7 +53,8 @@ def add_sizes(parts: Mapping[str, Optional[Beyond]]) -> Optional[Beyond]:
         return None
     own = frozenset(topic for part in known for topic in part.own)
     silent = tuple(sorted(host for host, part in parts.items() if part is None))
-    return Beyond(sum(part.bytes for part in known), sum(part.of for part in known), own, silent)
+    is_tiered = any(part.is_tiered for part in known)
+    return Beyond(sum(part.bytes for part in known), sum(part.of for part in known), own, silent, is_tiered)
 
 
 Values = Mapping[str, Optional[str]]

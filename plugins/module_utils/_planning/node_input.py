@@ -16,6 +16,7 @@ from .._config.synonyms import (
     stated_value,
     static_value,
 )
+from .._config.tiered_storage import has_switch
 from .._config.update_mode import cluster_wide, ignored_by
 from .._rolling.order import RollNode
 from .data_loss import Beyond, add_sizes
@@ -235,7 +236,7 @@ def find_fallback(key: str, node: NodeState) -> Optional[str]:
 
 def read_node_state(data: Mapping[str, Any]) -> NodeState:
     """Read a node from plain data; see planner_input."""
-    live = data.get("live")
+    live, is_tiered = data.get("live"), has_switch(data.get("loaded") or data.get("file") or {})
     return NodeState(
         host=str(data["host"]),
         role=str(data["role"]),
@@ -252,7 +253,7 @@ def read_node_state(data: Mapping[str, Any]) -> NodeState:
         found_cluster_id=str(data.get("found_cluster_id") or ""),
         replicas=data.get("replicas") or {},
         beyond={
-            key: Beyond(int(size["bytes"]), int(size["of"]), frozenset(size["own"]))
+            key: Beyond(int(size["bytes"]), int(size["of"]), frozenset(size["own"]), is_tiered=is_tiered)
             for key, size in (data.get("beyond") or {}).items()
         },
         disks=data.get("disks") or DiskChange(),

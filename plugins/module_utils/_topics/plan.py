@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Optional
 
+from .._admin.tiered import REMOTE
 from .._base.internal_topics import KAFKA_TOPICS
 from .._base.next_step import AGAIN, NextStep, join_variables
 from .._config.property_types import TOPIC, normalize_value, whole_number
@@ -24,7 +25,6 @@ DANGEROUS = {
     MIN_ISR: "min.insync.replicas",
     "unclean.leader.election.enable": "unclean.leader.election.enable",
 }
-REMOTE = "remote.storage.enable"
 INTERNAL = "__"
 ALLOW_DELETE = "kafka_topics_allow_delete"
 
@@ -103,13 +103,15 @@ def find_next_step(plan: TopicPlan, cluster: str) -> NextStep:
 
 def _delete(plan: TopicPlan, topic: Declared, seen: Seen, allowed: Permissions) -> None:
     plan.delete.append(topic.name)
-    holds = data_loss.format_limit(seen.bytes.get(topic.name, 0))
+    holds = f"{data_loss.format_limit(seen.bytes.get(topic.name, 0))} of messages"
+    if _is_tiered(seen.topics[topic.name]):
+        holds += " on the brokers' disks; the remote tier is not counted, and is deleted too"
     if topic.name.startswith(INTERNAL):
         plan.problems.append(f"{topic.name}: Kafka's own topics are never deleted. Remove it from kafka_topics")
     elif not allowed.delete and topic.name not in allowed.deletable:
-        plan.ask_confirmation(ALLOW_DELETE, topic.name, f"would be deleted with {holds} of messages")
+        plan.ask_confirmation(ALLOW_DELETE, topic.name, f"would be deleted with {holds}")
     else:
-        plan.warnings.append(f"{topic.name}: deleted with {holds} of messages")
+        plan.warnings.append(f"{topic.name}: deleted with {holds}")
 
 
 def _judge_replicas(plan: TopicPlan, topic: Declared, there: Optional[Existing], seen: Seen) -> None:
@@ -189,6 +191,9 @@ def _about_keys(topic: Declared, there: Existing) -> str:
 def _at_stake(topic: str, key: str, seen: Seen) -> str:
     """Return the size of the topic, and how much of it is beyond a new limit, if known."""
     holds, beyond = data_loss.format_limit(seen.bytes.get(topic, 0)), seen.beyond.get(topic, {}).get(key)
+    if _is_tiered(seen.topics[topic]):
+        remote = data_loss.REMOTE_UNCOUNTED if key.startswith("retention.") else "the remote tier is not counted"
+        return f"the topic holds {holds} on the brokers' disks; {remote}"
     if beyond is None:
         return f"the topic holds {holds}"
     return f"over that limit: {data_loss.format_limit(beyond) if beyond else 'none'} of the {holds} in the topic"
@@ -217,11 +222,14 @@ def _dangers(topic: Declared, there: Existing, seen: Seen, allowed: Permissions)
     ]
 
 
+def _is_tiered(there: Existing) -> bool:
+    return (there.configs.get(REMOTE) or "").lower() == "true"
+
+
 def _describe_remote(topic: Declared, there: Existing) -> str:
     """Describe the loss if tiered storage is switched off. Kafka accepts that only together with the deletion of the remote tier."""
-    was_on = (there.configs.get(REMOTE) or "").lower() == "true"
     stays_on = REMOTE not in topic.configs or (topic.configs[REMOTE] or "").strip().lower() == "true"
-    return "all messages in the remote tier would be deleted" if was_on and not stays_on else ""
+    return "all messages in the remote tier would be deleted" if _is_tiered(there) and not stays_on else ""
 
 
 def show_value(value: Optional[str]) -> str:

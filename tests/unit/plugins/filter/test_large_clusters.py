@@ -76,6 +76,18 @@ def find_client(properties):
         ),
         (tiered(**{"rsm.config.credentials.file": "/root/key"}), "systemd hides from kafka.service"),
         (tiered(**{"rsm.config.fetch.chunk.cache.path": "/data/cache"}), "Add that directory to kafka_plugin_dirs"),
+        (tiered(**{f"{CLIENT}ssl.keystore.location": "/home/ops/a.jks"}), "systemd hides from kafka.service"),
+        *(
+            (tiered(**{"rsm.config.fetch.chunk.cache.path": path}), "a plug-in may empty its cache at every start")
+            for path in ("/var/lib/kafka/data/", "/var/lib/kafka/data/a", "/srv/../var/lib/kafka", "/var/log/kafka")
+        ),
+        (
+            {
+                **tiered(**{"rsm.config.fetch.chunk.cache.path": "/srv/a", "rsm.config.storage.root": "/srv/a/remote"}),
+                "kafka_plugin_dirs": ["/srv/a"],
+            },
+            "overlaps /srv/a/remote",
+        ),
         (tiered(**{"remote.log.metadata.common.client.ssl.protocol": "TLS"}), f"Use {CLIENT}ssl.protocol"),
         (
             {
@@ -110,6 +122,14 @@ def test_the_way_out_is_accepted(variables):
 def test_a_directory_that_the_plug_in_may_only_read_gets_a_warning():
     found = check(**tiered(**{"rsm.config.storage.root": "/mnt/remote"}))
     assert (describe(found), "is read-only for kafka.service" in describe(found, "warnings")) == ("", True)
+
+
+@pytest.mark.parametrize("listed", [[], ["/var/cache/kafka/chunks"]])
+def test_a_cache_that_no_run_creates_gets_a_warning(listed):
+    found = check(
+        **tiered(**{"rsm.config.fetch.chunk.cache.path": "/var/cache/kafka/chunks"}), kafka_plugin_dirs=listed
+    )
+    assert (describe(found), "does not create" in describe(found, "warnings")) == ("", not listed)
 
 
 def test_the_metadata_client_connects_as_the_broker_does():

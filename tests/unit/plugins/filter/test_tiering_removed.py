@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.unit.plugins.filter.test_cluster_plans import BROKERS, CONTROLLERS, Site, operations_of
+from tests.unit.plugins.filter.test_cluster_plans import BROKERS, CONTROLLERS, UNIT, Site, compared, operations_of
 from tests.unit.plugins.filter.test_higher_minimum import stop
 
 SWITCH, COUNT = "remote.log.storage.system.enable", "rlmm.config.remote.log.metadata.topic.num.partitions"
@@ -79,3 +79,25 @@ def test_a_tiered_cluster_that_stays_as_it_is_gets_no_line(site):
     site.inventory.set("all", kafka_broker_properties={**TIERED, **EXTRA})
     assert site.plan()["lines"] == ["orders: no differences, nothing to do."]
     assert not site.plan(everything=True)["refused"]
+
+
+def test_the_folders_of_removed_plug_ins_are_named(site):
+    answer(site)
+    lines = ["-RequiresMountsFor=/var/lib/kafka/data /srv/cache /srv/kept", "+RequiresMountsFor=/srv/kept"]
+    site.inventory.set("all", kafka_plugin_dirs=["/srv/kept"])
+    site.hostvars["broker-3"]["__kafka_compared"] = compared({"held": [{"path": UNIT, "lines": lines}]})
+    site.state("broker-3")["kafka"]["class_path"] += ":/opt/kafka/plugin/plugin-a.jar-12/*"
+    site.state("broker-3")["properties"]["remote.log.storage.manager.class.path"] = (
+        "/opt/kafka/plugin/plugin-b.tar-34/*"
+    )
+    (line,) = [line for line in site.plan()["lines"] if "plug-ins" in line]
+    assert line.startswith("broker-3: these folders of plug-ins stay")
+    assert ": /opt/kafka/plugin/plugin-a.jar-12, /opt/kafka/plugin/plugin-b.tar-34, /srv/cache. " in line
+
+
+def test_a_shorter_retention_never_says_that_nothing_is_at_stake(site):
+    site.inventory.set("all", kafka_broker_properties={**TIERED, **EXTRA, "log.retention.ms": 1000})
+    for host in BROKERS:
+        site.hostvars[host]["__kafka_data"] = {"beyond": {"log.retention.ms": {"bytes": 0, "of": 100, "own": []}}}
+    line = site.plan()["lines"][0]
+    assert ("none" in line, "the remote tier is not counted, and is deleted first" in line) == (False, True)
