@@ -127,6 +127,7 @@ internal:
     - kafka_restart_request
     - kafka_retention_info
     - kafka_rights_info
+    - kafka_start_info
     - kafka_state_info
     - kafka_stop
     - kafka_storage
@@ -182,6 +183,7 @@ internal:
     - log_drift
     - log_levels_report
     - log_window
+    - login_check
     - logs_link
     - minimum_rises
     - moved_controllers

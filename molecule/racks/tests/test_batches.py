@@ -140,7 +140,7 @@ def test_only_a_broker_that_cannot_start_is_rolled_back(live, core):
     folder = subprocess.check_output(
         [sys.executable, "tools/check_core_versions.py", "--path", core], cwd=ROOT, text=True
     )
-    broken = {"kafka_jmx_agent": "{{ '-javaagent:/missing.jar' if inventory_hostname == 'b-2' else '' }}"}
+    broken = {"kafka_jmx_agent": "{{ '-javaagent:/etc/os-release' if inventory_hostname == 'b-2' else '' }}"}
     with keep_writing(live, f"a broker that cannot start, {core} ansible-core"):
         before, path = Processes(live), {"PATH": f"{folder.strip()}:{os.environ['PATH']}"}
         done = playbook("site.yml", "--tags", "kafka", *arguments, *SOME, "-e", json.dumps(broken), env=path)

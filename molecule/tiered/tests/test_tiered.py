@@ -1,19 +1,23 @@
-"""A secured cluster gets plug-ins and tiered storage, and keeps them through changes, mistakes and an upgrade."""
+"""A secured cluster gets plug-ins and tiered storage, and keeps them through changes, mistakes and an upgrade, until they are taken out."""
 
 from __future__ import annotations
 
 import json
+import re
 import time
 from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
+import yaml
 
 from tests.lab.change import Processes, wait_until_whole, words
 from tests.lab.dashboards import Boards
-from tests.lab.live import Live, Play, figure, playbook, wait_for
+from tests.lab.live import SHORT, Live, Play, figure, playbook, wait_for
 from tests.lab.metrics import Prometheus, series
+from tests.lab.next_steps import read_commands
 from tests.lab.plugins import build_jar, pack_jar, pack_tar, publish_file
+from tests.lab.traffic import Traffic
 
 REMOTE, MARKER = "/mnt/shared/remote", "/srv/reporter/loaded"
 NEWEST, PARTITIONS, MESSAGES = "4.3.2", 3, 12_000
@@ -31,6 +35,11 @@ class Declared:
     def run(self, book: str, *arguments: str, **more: object) -> Play:
         """Run a playbook; `more` are variables for this run only."""
         return playbook(book, "-e", json.dumps({**self.variables, **more}), *arguments)
+
+    def write(self, variables: dict) -> list[str]:
+        """Put variables into a file, which printed commands name too; return the arguments for it."""
+        (self.folder / "variables.json").write_text(json.dumps(variables))
+        return ["-e", f"@{self.folder}/variables.json"]
 
 
 @pytest.fixture(scope="session")
@@ -171,3 +180,62 @@ def test_options_that_java_refuses_stop_no_node(live, declared):
     assert [option for option in options if f"kafka_java_options = {option}: Java on this host" in said] == options[::2]
     assert "Unrecognized VM option 'PrintGCDateStamps'" in said
     assert before.restarted(Processes(live)) == {}
+
+
+def follow(command: list[str]) -> str:
+    """Run a printed command, which must succeed."""
+    done = playbook(*command[1:], artifacts=False, env=SHORT)
+    assert done.code == 0, done.output
+    return words(done.output)
+
+
+def test_no_node_stops_while_a_file_of_its_start_is_missing(live, declared):
+    wait_until_whole(live)
+    before = Processes(live)
+    live.run("node-1", "rm /opt/jmx_exporter/*/jmx_prometheus_javaagent.jar /etc/kafka/jmx_exporter.yml")
+    done = playbook(
+        "kraftops.kafka.rolling_restart", *declared.write(declared.variables), "--limit", "node-1", env=SHORT
+    )
+    assert (done.code, before.restarted(Processes(live))) == (2, {}), done.output
+    for name in ("jmx_prometheus_javaagent.jar", "/etc/kafka/jmx_exporter.yml"):
+        assert f"{name} does not exist (named by -javaagent)" in words(done.output)
+    for command in read_commands(done.output):
+        follow(command)
+    assert list(before.restarted(Processes(live))) == ["node-1"]
+
+
+def test_a_revert_loses_only_the_messages_whose_loss_is_confirmed(live, declared, topic):
+    """This comes last, because it leaves the cluster without plug-ins."""
+    send(live, topic)
+    wait_for("the deletion of the local segments", 120, lambda: has_left_the_disks(live, topic))
+    before, everything = Processes(live), list(range(MESSAGES))
+    reverted = {key: value for key, value in declared.variables.items() if key == "kafka_version"}
+    with Traffic(live) as traffic:
+        for run in (["kraftops.kafka.rolling_restart", "--limit", "node-3"], ["kraftops.kafka.site"]):
+            refused = playbook(*run, *declared.write(reverted), env=SHORT)
+            assert (refused.code, before.restarted(Processes(live))) == (2, {}), refused.output
+            assert "would start without tiered storage" in words(refused.output)
+        again, give_up = read_commands(refused.output)
+        # The manual's first step: from here on, new messages stay on the disks.
+        paused = {"remote.log.copy.disable": True, "local.retention.ms": -2, "local.retention.bytes": -2}
+        done = declared.run("playbooks/topics.yml", kafka_topics=[{"name": topic, "config": paused}])
+        assert done.code == 0, done.output
+        send(live, topic)
+        assert read_back(live, topic) == sorted(everything * 2)
+
+        names = re.findall(r"orders:([\w-]+)", " ".join(give_up))
+        config = yaml.safe_load(re.search(r"`(config: .*?)`", words(refused.output))[1])
+        declared.write({**reverted, "kafka_topics": [{"name": name, **config} for name in names]})
+        follow(give_up)
+        said = follow(again)
+    traffic.check("tiered storage is switched off")
+    assert before.restarted(Processes(live)) == dict.fromkeys(live.nodes, 1)
+    assert "the topic __remote_log_metadata and any objects in the remote storage stay" in said
+    assert f"no longer use them: {REMOTE}, /opt/kafka/plugin/plugin-reporter-1.jar" in said
+    assert "lost the oldest segments" not in said
+    left = read_back(live, topic)
+    assert (sorted(set(left)), len(left) < 2 * MESSAGES) == (everything, True)
+    figure(f"of {2 * MESSAGES} tiered messages, {2 * MESSAGES - len(left)} remote ones were given up by a confirmation")
+    live.run("node-1", "kafka-topics --delete --topic __remote_log_metadata")
+    done = playbook("site.yml", *declared.write(reverted))
+    assert (done.code, done.total("changed")) == (0, 0), done.output

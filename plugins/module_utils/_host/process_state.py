@@ -223,7 +223,7 @@ def unit_state(loaded: Optional[dict[str, Any]], displayed: dict[str, str], proc
     if loaded is not None and loaded["need_daemon_reload"] != "unknown":
         result["process_read_older"] = loaded["need_daemon_reload"] == "yes"
         then = {path: value for path, value in loaded["files"].items() if _is_unit_file(path, fragment)}
-        now = {path: file_digest(path) for path in [fragment, *_own_drop_ins(fragment)] if path}
+        now = {path: file_digest(path) for path in [fragment, *list_drop_ins(fragment)] if path}
         result["changed_since_start"] = sorted(
             path for path in {*then, *now} if then.get(path) != now.get(path, file_digest(path))
         )
@@ -231,7 +231,7 @@ def unit_state(loaded: Optional[dict[str, Any]], displayed: dict[str, str], proc
     return result
 
 
-def _own_drop_ins(fragment: str) -> list[str]:
+def list_drop_ins(fragment: str) -> list[str]:
     """Return the drop-ins that kafka-loaded records at start, including those that systemd has not read."""
     folders = [f"{fragment}.d", f"/run/systemd/system/{os.path.basename(fragment)}.d"] if fragment else []
     return [path for folder in folders for path in glob.glob(os.path.join(glob.escape(folder), "*.conf"))]

@@ -78,11 +78,13 @@ class HostResults:
     live_noted = Registered()
     live_written = Registered()
     users_done = Registered()
+    users_loaded = Registered()
     topics_created = Registered()
     # A node's turn.
     progress = Registered()
     drained = Registered()
     gate_before = Registered()
+    start_files = Registered()
     turn = Registered()
     restart = Registered()
     rebooted = Registered()

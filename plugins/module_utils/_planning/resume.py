@@ -39,6 +39,9 @@ def advise_turn(results: RunResults, cluster: Collection[str]) -> list[NextStep]
     )
     if own := [NextStep(**step) for answer in answers for step in answer.get("next_steps", ())]:
         return own
+    if lacking := [host for host in cluster if host in results and results[host].start_files.get("problems")]:
+        text = "Restore your own files among these, or remove the settings that name them. To restore the files of the collection"
+        return [NextStep(text, "site", limit=",".join(lacking)), NextStep("Then resume", AGAIN)]
     stopped = find_stopped(results, cluster)
     waiting = [host for host in cluster if host in results and results[host].gate_before.get("deadlocked")]
     first = advise_start(stopped) if stopped else advise_pause(waiting[0]) if waiting else DIAGNOSE

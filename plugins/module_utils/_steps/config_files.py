@@ -6,7 +6,6 @@ from __future__ import annotations
 import glob
 import json
 import os
-import pwd
 import re
 import shlex
 import shutil
@@ -20,10 +19,13 @@ from ansible.module_utils.basic import AnsibleModule
 from .._base.programs import run_program
 from .._files import directories
 from .._files.atomic import owner_ids, replace_file
+from .._files.closed_folder import protect_entries
 from .._files.compare import Difference, compare_file, read_bytes, read_text
 from .._files.marked_yaml import has_secrets, hide_marked, hide_quoted
+from .._host.access import has_access
 from .._host.comments import rewrite_comments
 from .._host.info import group_name, user_name
+from .._host.old_files import CONFIG
 
 OCTAL = re.compile("[0-7]{3,5}")
 # Beside the backups: for which process they are, and how to restore them.
@@ -77,6 +79,9 @@ def make_directory(module: AnsibleModule, entry: dict[str, Any]) -> bool:
     if os.path.exists(path) and not os.path.isdir(path):
         module.fail_json(msg=f"{path}: must be a directory but is a file. Move the file away.")
     missing = not os.path.isdir(path)
+    # Until the node has a manifest, all files there but the JMX rules are those of another installation.
+    if path == CONFIG and not missing and not module.check_mode and not os.path.exists(f"{path}/manifest.json"):
+        protect_entries(path, own=["jmx_exporter.yml"])
     if missing and not module.check_mode:
         directories.make_directory(path, 0o700)
     return set_attributes(module, entry) or missing
@@ -165,14 +170,7 @@ def check_needs(module: AnsibleModule, entry: dict[str, Any]) -> None:
 
 def can_read(user: str | None, path: str) -> bool:
     """Return whether a user can read a file; only whether it exists if the user does not, or if this process is not root's."""
-    try:
-        account = pwd.getpwnam(user or "")
-    except KeyError:
-        account = None
-    if account is None or os.geteuid() != 0 or not os.path.isfile(path):
-        return os.path.isfile(path)
-    groups = os.getgrouplist(account.pw_name, account.pw_gid)
-    return not run_program("test", "-r", path, user=account.pw_uid, group=account.pw_gid, extra_groups=groups).code
+    return os.path.isfile(path) and has_access(user, "r", path)
 
 
 def checker_is_there(entry: dict[str, Any]) -> bool:

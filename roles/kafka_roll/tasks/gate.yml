@@ -29,6 +29,12 @@
   delegate_to: "{{ __kafka_gate_host }}"
   register: __kafka_gate_before
 
+- name: Check that the node can start again
+  ansible.builtin.import_role:
+    name: kraftops.kafka.kafka
+    tasks_from: check_start.yml
+  when: not ansible_check_mode # the set-up has then installed nothing
+
 - name: Gate | Load the keys of the token issuer, as the node will at its start
   kraftops.kafka.kafka_oauth_check:
     sources: "{{ __kafka_oauth.sources }}"

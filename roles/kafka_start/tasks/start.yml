@@ -1,4 +1,16 @@
 ---
+- name: Start | Check the files that the start needs
+  kraftops.kafka.kafka_start_info:
+  register: __kafka_start_files
+  when: __kafka_controller_address | length > 0
+
+- name: Start | Fail if the controller could not start again
+  kraftops.kafka.refuse:
+    msg: >-
+      Kafka on {{ inventory_hostname }} was not stopped, because it could not start again: {{ __kafka_start_files.problems | join('; ') }}.
+    next_steps: [{text: "Restore your own files among these, or remove the settings that name them. Then set the node up", playbook: site}]
+  when: __kafka_start_files.problems | default([]) | length > 0
+
 - name: Start | Stop the node, if it runs as a controller
   kraftops.kafka.kafka_stop:
 
