@@ -4,6 +4,7 @@
 - name: Check the options
   hosts: all:localhost
   gather_facts: false
+  strategy: linear
   become: false
   any_errors_fatal: true
   tasks:
@@ -29,6 +30,7 @@
   hosts: "{{ kafka_adopt_hosts | default([], true) }}"
   become: true
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Adoption
       ansible.builtin.import_role:

@@ -10,6 +10,7 @@
 - name: Select the nodes that answered
   hosts: kafka
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Backup | Continue with the nodes that answered
       ansible.builtin.group_by:
@@ -21,6 +22,7 @@
   hosts: "{{ groups['kafka_found'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Backup
       ansible.builtin.import_role:
@@ -29,6 +31,7 @@
 - name: Name the nodes that are missing
   hosts: kafka
   gather_facts: false
+  strategy: linear
   vars:
     __kafka_backup_missing: "{{ ansible_play_hosts | difference(groups['kafka_found'] | default([])) }}"
   tasks:

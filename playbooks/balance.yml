@@ -14,6 +14,7 @@
 - name: Report and plan, and move partitions if requested
   hosts: kafka_reached
   gather_facts: false
+  strategy: linear
   become: true
   tags: [kafka]
   tasks:

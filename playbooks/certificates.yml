@@ -13,6 +13,7 @@
 - name: Show the certificates
   hosts: kafka
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Certificates | Show them
       kraftops.kafka.show_text:
@@ -42,6 +43,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   serial: 1
   any_errors_fatal: true
   tags: [kafka]
@@ -67,6 +69,7 @@
 - name: Say what was done
   hosts: "{{ groups['kafka_checked'] | default([]) }}"
   gather_facts: false
+  strategy: linear
   tags: [kafka]
   vars:
     __kafka_renewed: >-
@@ -83,6 +86,7 @@
 - name: Name the nodes that are missing
   hosts: kafka
   gather_facts: false
+  strategy: linear
   tags: [kafka]
   vars:
     __kafka_missed: "{{ __kafka_model | kraftops.kafka.run_report(hostvars, groups['kafka_checked'] | default([])) }}"

@@ -6,6 +6,7 @@
 - name: Create the CAs
   hosts: kafka:monitoring
   gather_facts: false
+  strategy: linear
   become: false
   any_errors_fatal: true
   vars:

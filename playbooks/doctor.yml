@@ -8,6 +8,7 @@
   hosts: kafka:monitoring
   become: true
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Doctor
       ansible.builtin.import_role:

@@ -15,6 +15,7 @@
   hosts: kafka_checked
   become: true
   gather_facts: false
+  strategy: linear
   tags: [kafka]
   tasks:
     - name: Features

@@ -18,6 +18,7 @@
   hosts: kafka
   become: true
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Read the levels
       ansible.builtin.import_role:
@@ -45,6 +46,7 @@
   hosts: kafka_levels_read
   become: true
   gather_facts: false
+  strategy: linear
   # With --list-tasks there are no results to read it from.
   serial: "{{ hostvars[groups['kafka_levels_read'][0]].__kafka_check.log_levels.serial | default(1) }}"
   tasks:
@@ -63,6 +65,7 @@
 - name: Report
   hosts: kafka
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Report
       ansible.builtin.import_role:

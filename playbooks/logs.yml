@@ -8,6 +8,7 @@
   hosts: kafka
   become: true
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Logs
       ansible.builtin.import_role:

@@ -25,6 +25,7 @@
 - name: Say that nothing was changed
   hosts: kafka:monitoring
   gather_facts: false
+  strategy: linear
   become: false
   tags: [always]
   tasks:

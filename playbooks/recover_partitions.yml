@@ -16,6 +16,7 @@
   hosts: "{{ groups['kafka_reached'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:

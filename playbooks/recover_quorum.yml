@@ -9,6 +9,7 @@
   hosts: kafka
   become: true
   gather_facts: false
+  strategy: linear
   tags: [kafka]
   tasks:
     - name: Recovery
@@ -32,6 +33,7 @@
   hosts: "{{ groups['kafka_recovering'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -52,6 +54,7 @@
 - name: Show the next step
   hosts: kafka
   gather_facts: false
+  strategy: linear
   become: false
   tags: [kafka]
   tasks:

@@ -16,6 +16,7 @@
   hosts: kafka_checked
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -32,6 +33,7 @@
   hosts: kafka_checked
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -47,6 +49,7 @@
   hosts: kafka_checked
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -60,6 +63,7 @@
   hosts: "{{ groups['kafka_leaving'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -77,6 +81,7 @@
   hosts: kafka_checked
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -90,6 +95,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   tags: [kafka]
   tasks:
     - name: Close

@@ -4,6 +4,7 @@
 - name: Check which node is replaced
   hosts: all:localhost
   gather_facts: false
+  strategy: linear
   become: false
   any_errors_fatal: true
   tags: [always]
@@ -25,6 +26,7 @@
 - name: Check which nodes take part
   hosts: kafka:monitoring
   gather_facts: false
+  strategy: linear
   become: false
   any_errors_fatal: true
   tags: [always]
@@ -57,6 +59,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | select('in', groups['kafka_replaced'] | default([])) | list }}"
   become: true
   gather_facts: false
+  strategy: linear
   tags: [kafka]
   tasks:
     - name: Wait until the node is back

@@ -13,6 +13,7 @@
 - name: Decide about the next step
   hosts: kafka_checked
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   vars:
     __kafka_clusters: "{{ __kafka_preflight.certificates.values() | selectattr('in_run') | list }}"
@@ -35,6 +36,7 @@
 - name: Replace the certificate authority
   hosts: kafka_checked
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks:
     - name: Authority | Take the step on the control node

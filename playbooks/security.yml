@@ -9,6 +9,7 @@
 - name: Say what comes next
   hosts: kafka
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Security | Say what comes next
       kraftops.kafka.show_text:

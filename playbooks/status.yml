@@ -11,6 +11,7 @@
 - name: Select the nodes that answered
   hosts: kafka
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Status | Continue with the nodes that answered
       ansible.builtin.add_host:
@@ -24,6 +25,7 @@
   hosts: kafka_seen
   become: true
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Status | Compare Kafka's files
       kraftops.kafka.component_info:
@@ -49,6 +51,7 @@
 - name: Read the clusters
   hosts: "{{ (groups['kafka'] | default([]) | kraftops.kafka.status_hosts(hostvars | default({}))).readers }}"
   gather_facts: false
+  strategy: linear
   become: true
   tasks:
     - name: Read
@@ -59,6 +62,7 @@
 - name: Show the clusters
   hosts: kafka
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Status
       ansible.builtin.import_role:

@@ -12,6 +12,7 @@
 - name: Manage the declared topics
   hosts: kafka_reached
   gather_facts: false
+  strategy: linear
   become: true
   tags: [kafka]
   tasks:

@@ -15,6 +15,7 @@
 - name: Find the hosts of the cluster
   hosts: kafka_checked
   gather_facts: false
+  strategy: linear
   become: false
   any_errors_fatal: true
   tags: [kafka]
@@ -83,6 +84,7 @@
   hosts: "{{ (groups['kafka_retired_first'] | default([]))[:1] }}"
   become: true
   gather_facts: false
+  strategy: linear
   tags: [kafka]
   tasks:
     - name: Remove
@@ -95,6 +97,7 @@
   hosts: "{{ groups['kafka_retired_first'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -107,6 +110,7 @@
   hosts: "{{ groups['kafka_retired_last'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -119,6 +123,7 @@
   hosts: "{{ groups['kafka_retired_first'] | default([]) + groups['kafka_retired_last'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:

@@ -9,6 +9,7 @@
 - name: Say that the inventory is valid
   hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_external'] | default([]) }}"
   gather_facts: false
+  strategy: linear
   become: false
   tasks:
     # Only here: every further fact costs time in each task of the other playbooks.

@@ -8,6 +8,7 @@
   hosts: kafka_brokers
   become: true
   gather_facts: false
+  strategy: linear
   tasks:
     - name: What if
       ansible.builtin.import_role:

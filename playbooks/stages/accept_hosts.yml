@@ -3,6 +3,7 @@
 - name: Preflight
   hosts: kafka:monitoring
   gather_facts: false
+  strategy: linear
   become: false
   tags: [always]
   tasks:

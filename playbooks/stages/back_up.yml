@@ -4,6 +4,7 @@
   hosts: kafka_checked
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:

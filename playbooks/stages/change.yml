@@ -4,6 +4,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.changing_hosts(hostvars | default({})) }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -39,6 +40,7 @@
   hosts: "{{ groups['kafka_roll_first'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   serial: 1
   any_errors_fatal: true
   tags: [kafka]
@@ -50,6 +52,7 @@
   hosts: "{{ groups['kafka_roll_deferred'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   serial: 1
   any_errors_fatal: true
   tags: [kafka]
@@ -61,6 +64,7 @@
   hosts: "{{ groups['kafka_roll_last'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   serial: 1
   any_errors_fatal: true
   tags: [kafka]
@@ -72,6 +76,7 @@
   hosts: "{{ groups['kafka_roll_together'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   # Ansible repeats the last size, and would take 0 for all remaining hosts.
   serial: >-
     {{ (hostvars[groups['kafka_roll_together'][0]].__kafka_turns.batches | map(attribute='hosts') | map('length') | list
@@ -87,6 +92,7 @@
   hosts: "{{ groups['kafka_roll_apart'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   serial: 1
   any_errors_fatal: true
   tags: [kafka]

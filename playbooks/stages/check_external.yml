@@ -4,6 +4,7 @@
   hosts: "{{ groups['kafka_external'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   tags: [always]
   tasks:
     - name: Check

@@ -5,6 +5,7 @@
   # This pattern matches even without any host in the inventory, and with every --limit.
   hosts: all:localhost
   gather_facts: false
+  strategy: linear
   become: false
   any_errors_fatal: true
   tags: always
@@ -27,6 +28,7 @@
   # collection again, which takes 0.2 s of CPU time.
   hosts: "{{ (['kafka', 'monitoring'] + groups['kafka_external'] | default([])) | kraftops.kafka.running_first({}) }}"
   gather_facts: false
+  strategy: linear
   become: false
   any_errors_fatal: true
   tags: always
@@ -79,6 +81,7 @@
 - name: Check the alert settings
   hosts: monitoring
   gather_facts: false
+  strategy: linear
   become: false
   any_errors_fatal: true
   tags: always

@@ -7,6 +7,7 @@
        | kraftops.kafka.firewall_hosts(hostvars | default({}), 'held') }}
   become: true
   gather_facts: false
+  strategy: linear
   tags: [always] # the tags of the run choose the components
   tasks:
     - name: Close the ports of this host

@@ -4,6 +4,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.differing_hosts(hostvars | default({})) }}"
   become: true
   gather_facts: false
+  strategy: linear
   tags: [always] # the tags of the run choose the components
   tasks:
     - name: Compare

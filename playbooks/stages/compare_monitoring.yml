@@ -7,6 +7,7 @@
        if groups['monitoring'] | default([]) else [] }}
   become: true
   gather_facts: false
+  strategy: linear
   tags: [exporters, monitoring]
   tasks:
     # Included, because a skipped task would replace the result of the idle Kafka node.

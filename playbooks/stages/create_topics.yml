@@ -7,6 +7,7 @@
        | selectattr('kafka_topics', 'defined') | selectattr('kafka_topics') | map(attribute='inventory_hostname') | list }}
   become: true
   gather_facts: false
+  strategy: linear
   tags: [kafka]
   tasks:
     - name: Topics

@@ -4,6 +4,7 @@
 - name: Find the ports of the lag exporters
   hosts: kafka:monitoring
   gather_facts: false
+  strategy: linear
   become: true
   tags: [exporters, monitoring]
   tasks:

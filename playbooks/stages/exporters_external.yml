@@ -4,6 +4,7 @@
   hosts: "{{ groups['kafka_external'] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   tags: [exporters]
   tasks:
     - name: External | Fail if the host did not answer

@@ -4,6 +4,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.joining_controllers(hostvars | default({})) }}"
   become: true
   gather_facts: false
+  strategy: linear
   serial: 1
   any_errors_fatal: true
   tags: [kafka]

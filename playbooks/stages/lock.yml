@@ -5,6 +5,7 @@
   hosts: kafka:monitoring
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [always]
   tasks:

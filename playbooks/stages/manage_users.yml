@@ -4,6 +4,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.secured_brokers(hostvars | default({})) }}"
   become: true
   gather_facts: false
+  strategy: linear
   tags: [kafka]
   tasks:
     - name: Users

@@ -7,6 +7,7 @@
        if __kafka_request | default(lookup('kraftops.kafka.confirmed', 'kafka_restart_all')) in ['restart', 'reboot', true] else [] }}
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:

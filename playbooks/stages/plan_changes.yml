@@ -5,6 +5,7 @@
   hosts: kafka_checked
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [always] # the tags of the run choose the components; with them here, skipping one would skip all
   tasks:
@@ -17,6 +18,7 @@
   hosts: kafka_checked
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:

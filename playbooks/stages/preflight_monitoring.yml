@@ -7,6 +7,7 @@
 - name: Read the monitoring hosts
   hosts: monitoring
   gather_facts: false
+  strategy: linear
   become: true
   tags: [exporters, monitoring]
   tasks:

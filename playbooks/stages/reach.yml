@@ -3,6 +3,7 @@
 - name: Check that the limit has a broker
   hosts: "{{ ['kafka', 'monitoring'] if ansible_limit is defined else [] }}"
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [always]
   tasks:
@@ -17,6 +18,7 @@
 - name: Find the brokers that answer
   hosts: kafka_brokers
   gather_facts: false
+  strategy: linear
   become: true
   tags: [always]
   tasks:

@@ -4,6 +4,7 @@
 - name: Read the Kafka hosts
   hosts: kafka
   gather_facts: false
+  strategy: linear
   become: true
   # Without any_errors_fatal, which would end the play at the first unreachable host, although that is ignored here and reported below.
   tags: [always]
@@ -16,6 +17,7 @@
 - name: Read the hosts outside the limit
   hosts: "{{ groups['kafka'] if ansible_limit is defined else [] }}"
   gather_facts: false
+  strategy: linear
   become: true
   tags: [always]
   tasks:
@@ -28,6 +30,7 @@
 - name: Check the hosts
   hosts: kafka:monitoring
   gather_facts: false
+  strategy: linear
   become: false
   tags: [always]
   tasks:

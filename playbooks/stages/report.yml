@@ -4,6 +4,7 @@
   # On all hosts, because a run without any answer is an error too.
   hosts: kafka:monitoring
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [always]
   tasks:

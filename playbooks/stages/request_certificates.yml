@@ -7,6 +7,7 @@
        | kraftops.kafka.requesting_hosts(hostvars | default({})) }}
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:

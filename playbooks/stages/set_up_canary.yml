@@ -4,6 +4,7 @@
   hosts: "{{ __kafka_canary_hosts.all }}"
   become: true
   gather_facts: false
+  strategy: linear
   tags: [exporters, monitoring]
   vars:
     __kafka_canary_hosts: >-

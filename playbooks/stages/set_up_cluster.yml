@@ -7,6 +7,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.differing_hosts(hostvars | default({}), 'host') }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [host]
   tasks:
@@ -19,6 +20,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.firewall_hosts(hostvars | default({}), 'changed') }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [firewall]
   tasks:
@@ -32,6 +34,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.differing_hosts(hostvars | default({}), 'jmx_exporter') }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [exporters, kafka]
   tasks:
@@ -60,6 +63,7 @@
        | kraftops.kafka.differing_hosts(hostvars | default({}), *__kafka_exporters) }}
   become: true
   gather_facts: false
+  strategy: linear
   tags: [exporters]
   vars:
     __kafka_exporters: "{{ 'kafka' | kraftops.kafka.tagged_components(['exporters'], ['kafka']) }}"
@@ -80,6 +84,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.differing_hosts(hostvars | default({}), 'kafka_tls') }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -91,6 +96,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.differing_hosts(hostvars | default({}), 'kafka') }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -108,6 +114,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.differing_hosts(hostvars | default({}), 'kafka') }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -122,6 +129,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.differing_hosts(hostvars | default({}), 'kafka') }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -138,6 +146,7 @@
        | kraftops.kafka.differing_hosts(hostvars | default({}), 'kafka') }}
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -152,6 +161,7 @@
        | kraftops.kafka.differing_hosts(hostvars | default({}), 'kafka') }}
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:
@@ -164,6 +174,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | select('in', groups['kafka_held'] | default([])) | list }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:

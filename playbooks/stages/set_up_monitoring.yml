@@ -7,6 +7,7 @@
        if groups['monitoring'] | default([]) else [] }}
   become: true
   gather_facts: false
+  strategy: linear
   vars:
     __kafka_differing: >-
       {{ 'monitoring' | kraftops.kafka.tagged_components(['all']) | reject('eq', 'kafka_canary') | list

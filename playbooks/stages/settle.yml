@@ -3,6 +3,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.changing_hosts(hostvars | default({})) }}"
   become: true
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tags: [kafka]
   tasks:

@@ -5,6 +5,7 @@
   hosts: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.differing_hosts(hostvars | default({}), 'log_shipper') }}"
   become: true
   gather_facts: false
+  strategy: linear
   tags: [log_shipper]
   tasks:
     - name: Ship the logs of this host

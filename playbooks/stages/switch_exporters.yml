@@ -6,6 +6,7 @@
     {{ (groups['monitoring'] | default([]) + __kafka_switching) | unique if __kafka_switching else [] }}
   become: true
   gather_facts: false
+  strategy: linear
   vars:
     __kafka_switching: "{{ groups['kafka_checked'] | default([]) | kraftops.kafka.differing_hosts(hostvars | default({}), 'monitoring') }}"
   tasks:

@@ -3,6 +3,7 @@
   hosts: kafka:monitoring
   become: true
   gather_facts: false
+  strategy: linear
   tags: [always]
   tasks:
     - name: Release the locks

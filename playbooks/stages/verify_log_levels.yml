@@ -5,6 +5,7 @@
   hosts: "{{ groups[__kafka_levels_group | default('kafka_checked')] | default([]) }}"
   become: true
   gather_facts: false
+  strategy: linear
   tags: [kafka]
   tasks:
     - name: Verify the levels
