@@ -11,6 +11,7 @@ import locale
 import os
 import secrets
 import signal
+import socket
 import sys
 from collections.abc import Callable
 from typing import Any
@@ -21,6 +22,7 @@ from ansible.module_utils import basic
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin import tls
 from ansible_collections.kraftops.kafka.plugins.module_utils._base import secrets as digests
 from ansible_collections.kraftops.kafka.plugins.module_utils._model import model
+from tests.unit.plugins.clock import HANG
 
 SEED = "KRAFTOPS_TEST_SEED"
 SIGNALS = (signal.SIGHUP, signal.SIGINT, signal.SIGTERM)
@@ -64,6 +66,21 @@ def restore_process():
         signal.signal(number, handler)
     for cached in CACHES:
         cached.cache_clear()
+
+
+@pytest.fixture(autouse=True)
+def patient_connections():
+    """The collection gives a server a few seconds, which a test's server may exceed. To test a time-out, set one below a second."""
+    connect = socket.create_connection
+
+    def connect_patiently(address, timeout=None, *arguments, **options):
+        if address[0] in ("127.0.0.1", "::1", "localhost") and isinstance(timeout, (int, float)) and timeout >= 1:
+            timeout = HANG
+        return connect(address, timeout, *arguments, **options)
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(socket, "create_connection", connect_patiently)
+        yield
 
 
 @pytest.fixture

@@ -9,7 +9,6 @@ import subprocess
 import sys
 import tarfile
 import threading
-import time
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +19,8 @@ from ansible_collections.kraftops.kafka.packaging import recipes, store, tools
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact import catalogue
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.archive import unpack_archive
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.catalogue import ArtifactError
+from ansible_collections.kraftops.kafka.plugins.module_utils._run.owner import read_start
+from tests.unit.plugins.clock import wait_until
 
 ROOT = Path(__file__).resolve().parents[3]
 COMPONENTS: dict[str, Any] = yaml.safe_load((ROOT / "packaging" / "catalogue.yml").read_text(encoding="utf-8"))[
@@ -175,13 +176,10 @@ def test_tool_output(tmp_path: Path) -> None:
 
 
 def test_a_killed_build_takes_its_children_with_it(tmp_path: Path) -> None:
-    script = (
-        "import subprocess, sys; print(subprocess.Popen(['sleep', '60']).pid, flush=True); import time; time.sleep(60)"
-    )
+    script = "import subprocess, sys; print(subprocess.Popen(['sleep', '3600']).pid, flush=True); import time; time.sleep(3600)"
 
     def kill() -> None:
-        while not any(path.read_text().strip() for path in tmp_path.glob(".stdout.*")):  # the tool has its child
-            time.sleep(0.02)
+        wait_until(lambda: any(path.read_text().strip() for path in tmp_path.glob(".stdout.*")))  # it has its child
         tools.kill_running()
 
     killer = threading.Thread(target=kill)
@@ -190,15 +188,7 @@ def test_a_killed_build_takes_its_children_with_it(tmp_path: Path) -> None:
         tools.Tools(tmp_path / "log").run([sys.executable, "-c", script], tmp_path)
     killer.join()
     child = str(raised.value).splitlines()[-1]
-    assert _gone(Path(f"/proc/{child}/stat"))
-
-
-def _gone(state: Path) -> bool:
-    for _attempt in range(100):
-        if not state.exists() or state.read_text().split()[2] == "Z":
-            return True
-        time.sleep(0.02)
-    return False
+    wait_until(lambda: not read_start(int(child)))
 
 
 def test_missing_tools(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -6,9 +6,10 @@ import copy
 import hashlib
 import json
 import platform
+import re
 import threading
-import time
 from collections.abc import Iterator
+from functools import partial
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
@@ -20,6 +21,7 @@ from ansible_collections.kraftops.kafka.packaging import download, recipes, stag
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact import fetch as _artifact_fetch
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.catalogue import ArtifactError
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.source import plan_sources
+from tests.unit.plugins.clock import HANG, Clock
 
 CONTENT = b"official file"
 DIGEST = "sha256:" + hashlib.sha256(CONTENT).hexdigest()
@@ -195,13 +197,21 @@ def test_several_are_made_at_once_and_what_is_left_is_said(
     tool["versions"] = {version: {"digests": {"any": DIGEST}} for version in versions}
     data["stage"]["registry"]["artifacts"] = [{"component": "tool", "version": version} for version in versions]
     together, build = threading.Barrier(stage.AT_ONCE), recipes.build
+    told, say = threading.Event(), stage.say
+
+    def listen(text: str) -> None:
+        say(text)
+        if text.endswith("left: tool 3"):
+            told.set()
 
     def build_together(wanted: store.Wanted, work: Path, used: tools.Tools) -> recipes.Made:
         if wanted.version != versions[-1]:
-            together.wait(10)
-            time.sleep(0.2)
+            together.wait(HANG)
+            assert told.wait(HANG)
         return build(wanted, work, used)
 
+    Clock(monkeypatch, stage)
+    monkeypatch.setattr(stage, "say", listen)
     monkeypatch.setattr(recipes, "build", build_together)
     monkeypatch.setattr(stage, "_PROGRESS_SECONDS", 0.1)
     assert stage.stage(tmp_path, data, "registry", "amd64")[1] == []
@@ -213,22 +223,24 @@ def test_an_interrupted_run_kills_its_builds(
     tmp_path: Path, data: dict[str, Any], built: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The next run finds nothing half-made."""
+    begun, survived = threading.Event(), threading.Event()
 
     def build(_wanted: store.Wanted, work: Path, used: tools.Tools) -> recipes.Made:
-        used.run(["sleep", "60"], work)
+        begun.set()
+        used.run(["sleep", str(HANG)], work)
+        survived.set()
         raise AssertionError("it was not killed")
 
     def interrupt(text: str) -> None:
-        if text.startswith("after "):
+        if text.startswith("after ") and begun.is_set():
             raise KeyboardInterrupt
 
     monkeypatch.setattr(recipes, "build", build)
     monkeypatch.setattr(stage, "say", interrupt)
     monkeypatch.setattr(stage, "_PROGRESS_SECONDS", 0.2)
-    began = time.monotonic()
     with pytest.raises(KeyboardInterrupt):
         stage.stage(tmp_path, data, "registry", "amd64")
-    assert time.monotonic() - began < 30
+    assert not survived.is_set()
     assert not [path.name for path in (tmp_path / "registry").glob(".work*")]
 
 
@@ -273,6 +285,11 @@ def test_published_digest(
     assert "wrong digest: expected sha512:000" in capsys.readouterr().err
 
 
+@pytest.fixture(autouse=True)
+def patient_probe(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(download, "silent_hosts", partial(download.silent_hosts, seconds=HANG))
+
+
 def test_auto_official(tmp_path: Path, data: dict[str, Any], asked: list[str]) -> None:
     """When the official address answers, it is used; the answer is kept and nobody is asked again."""
     assert stage.decide(tmp_path, data, "amd64") == "official"
@@ -299,9 +316,9 @@ def test_damaged_record_decides_again(tmp_path: Path, data: dict[str, Any]) -> N
 def test_silent_host(monkeypatch: pytest.MonkeyPatch) -> None:
     """A host that never answers is given up in time, even while its name is looked up."""
     stuck = threading.Event()
-    monkeypatch.setattr(download, "_probe", lambda *_: stuck.wait(5))
+    monkeypatch.setattr(download, "_probe", lambda *_: stuck.wait(HANG))
     addresses = ["https://a.example/1", "https://a.example/2", "https://b.example/1"]
-    silent = download.silent_hosts(addresses, 0.05)
+    silent = download.silent_hosts(addresses, seconds=0.05)
     stuck.set()
     assert silent == ["https://a.example/2: no answer in time", "https://b.example/1: no answer in time"]
 
@@ -316,7 +333,7 @@ def test_command_line(
     out, err = capsys.readouterr()
     assert out == f"{tmp_path}/d/registry\n"
     assert "tool 1: assembling (fake)" in err
-    assert "tool 1: done, 0 s, 0.0 MB" in err
+    assert re.search(r"tool 1: done, \d+ s, 0\.0 MB", err)
     assert "other 1: not to be had from registry: it is in no registry" in err
 
 

@@ -35,7 +35,6 @@ class Outcome:
     code: int
     output: str
     lines: list[str]
-    cpu_seconds: float
     connected: bool
 
 
@@ -179,13 +178,12 @@ def validate(tmp_path: Path, environment: dict[str, str], prefork: subprocess.Po
             request["arguments"] += ["--inventory", str(inventory)]  # type: ignore[operator]
         assert prefork.stdin and prefork.stdout
         print(json.dumps(request), file=prefork.stdin, flush=True)
-        code, cpu_seconds = json.loads(prefork.stdout.readline())
+        code = int(prefork.stdout.readline())
         output = stdout.read_text(encoding="utf-8")
         return Outcome(
             code=code,
             output=output + stderr.read_text(encoding="utf-8"),
             lines=_lines(output),
-            cpu_seconds=cpu_seconds,
             connected=(tmp_path / "connected").exists(),
         )
 

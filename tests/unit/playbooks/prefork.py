@@ -1,12 +1,14 @@
 """Run playbooks in forks of one process that has imported Ansible already: each takes a third less CPU time.
 
 A child does what the command `ansible-playbook` does, with the environment of its test. One request a line on standard input:
-{"arguments": [...], "environment": {...}, "folder": ..., "stdout": ..., "stderr": ...}; one answer a line: [exit code, CPU seconds].
+{"arguments": [...], "environment": {...}, "folder": ..., "stdout": ..., "stderr": ...}; one answer a line: the exit code.
 With `replay`, the arguments of tests/lab/answers.py, no host is asked.
 """
 
 from __future__ import annotations
 
+import atexit
+import cProfile
 import ctypes
 import gc
 import importlib
@@ -22,6 +24,8 @@ from typing import Any
 import ansible
 from ansible import constants
 from ansible.cli import playbook
+from ansible.executor.task_executor import TaskExecutor
+from ansible.plugins.loader import callback_loader
 from ansible.utils.collection_loader import _collection_finder as finder
 
 from tests.lab.answers import replay_calls
@@ -35,7 +39,7 @@ action.fail action.normal action.set_fact callback.default connection.local conn
 filter.urls filter.urlsplit inventory.auto inventory.host_list inventory.ini inventory.script inventory.toml inventory.yaml lookup.template
 shell.sh strategy.linear test.core test.files test.mathstuff test.uri vars.host_group_vars
 """
-LIMIT_SECONDS = 300
+LIMIT_SECONDS = 900
 SET_CHILD_SUBREAPER = 36  # prctl(2)
 
 
@@ -71,6 +75,29 @@ def compile_once() -> Callable[..., Any]:
     return find_or_compile
 
 
+def count_calls(path: Path) -> None:
+    """Let the run and each of its tasks add their numbers of function calls to a file. Unlike time, they are the same on any machine."""
+    profile, run_task = cProfile.Profile(subcalls=False, builtins=False), TaskExecutor.run
+
+    def count() -> int:
+        return sum(entry.callcount for entry in profile.getstats())
+
+    def note(before: int) -> None:
+        with path.open("a") as stream:
+            stream.write(f"{count() - before}\n")
+
+    def run_counted(executor: TaskExecutor) -> Any:
+        before = count()
+        result = run_task(executor)
+        note(before)
+        return result
+
+    TaskExecutor.run = run_counted
+    atexit.register(note, 0)
+    os.register_at_fork(after_in_child=lambda: atexit.unregister(note))
+    profile.enable()
+
+
 def play(request: dict[str, Any]) -> None:
     """Be `ansible-playbook`; it ends the process itself."""
     signal.alarm(LIMIT_SECONDS)
@@ -80,9 +107,13 @@ def play(request: dict[str, Any]) -> None:
     os.chdir(request["folder"])
     for number, path in ((0, os.devnull), (1, request["stdout"]), (2, request["stderr"])):
         os.dup2(os.open(path, os.O_RDWR | os.O_CREAT | os.O_TRUNC, 0o600), number)
+    sys.stdout.reconfigure(line_buffering=True)  # a task may wait for what the run prints
     importlib.reload(constants)  # reads the settings again
+    callback_loader.config = constants.DEFAULT_CALLBACK_PLUGIN_PATH
     if "replay" in request:
         replay_calls(**request["replay"])
+    if "COUNT_CALLS_IN" in os.environ:
+        count_calls(Path(os.environ["COUNT_CALLS_IN"]))
     playbook.main(["ansible-playbook", *request["arguments"]])
 
 
@@ -102,9 +133,9 @@ def main() -> None:
         if not child:
             play(json.loads(line))
             sys.exit(0)
-        _child, status, usage = os.wait4(child, 0)
+        _child, status = os.waitpid(child, 0)
         wait_for_orphans()
-        print(json.dumps([os.waitstatus_to_exitcode(status), usage.ru_utime + usage.ru_stime]), flush=True)
+        print(os.waitstatus_to_exitcode(status), flush=True)
 
 
 if __name__ == "__main__":

@@ -6,13 +6,14 @@ import json
 import re
 import subprocess
 import sys
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
+
+from tests.unit.plugins.clock import HANG, wait_until
 
 ROOT = Path(__file__).resolve().parents[3]
 PLAYBOOKS = ROOT / "playbooks"
@@ -264,19 +265,12 @@ def lock(folder: Path, *hosts: str) -> None:
         (folder / "locks" / f"{host}.json").write_text(json.dumps(BEN))
 
 
-def wait_for(what: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + 300
-    while not what():
-        assert time.monotonic() < deadline
-        time.sleep(0.1)
-
-
 def play(*tasks: dict[str, Any], hosts: str = "kafka") -> list[dict[str, Any]]:
     return [{"name": "Between", "hosts": hosts, "gather_facts": False, "tasks": list(tasks)}]
 
 
 FAILING = {"name": "A full disk", "fail": {"msg": "No space left on device"}, "any_errors_fatal": True}
-WAITING = {"name": "Long", "wait_for": {"timeout": 100}, "run_once": True}
+WAITING = {"name": "Long", "wait_for": {"timeout": HANG}, "run_once": True}
 
 
 def test_a_run_that_fails_anywhere_gives_its_lock_back(run: Any, tmp_path: Path) -> None:
@@ -286,15 +280,15 @@ def test_a_run_that_fails_anywhere_gives_its_lock_back(run: Any, tmp_path: Path)
     output = done.output
     assert done.code == 2
     assert output.count("held: True") == len(CONTROLLERS), output
-    wait_for(lambda: locks(tmp_path) == [])
+    wait_until(lambda: locks(tmp_path) == [])
 
 
 def test_a_run_that_is_killed_gives_its_lock_back(waiting_run: Any, tmp_path: Path) -> None:
-    wait_for(lambda: locks(tmp_path) == CONTROLLERS)
+    wait_until(lambda: locks(tmp_path) == CONTROLLERS)
     owner = json.loads((tmp_path / "locks/controller-1.json").read_text())
     assert (owner["pid"], owner["what"]) == (waiting_run.pid, "book.yml")
     waiting_run.kill()
-    wait_for(lambda: locks(tmp_path) == [])
+    wait_until(lambda: locks(tmp_path) == [])
 
 
 def test_a_majority_or_nothing(run: Any, tmp_path: Path) -> None:
@@ -302,12 +296,12 @@ def test_a_majority_or_nothing(run: Any, tmp_path: Path) -> None:
     output = run(play(WAITING)).output
     said = " ".join(output.split())
     assert re.search(
-        r"Cluster orders is being changed by ben@ops-2 \(site.yml, process 12\) since \S+ \S+ UTC, \d+ seconds? old, "
+        r"Cluster orders is being changed by ben@ops-2 \(site.yml, process 12\) since \S+ \S+ UTC, \d+ [\w ]+ old, "
         r"until \S+ \S+ UTC unless it is renewed \(controller-1, controller-3\)\. Nothing was changed\.",
         said,
     ), output
     assert "TASK [Long]" not in output
-    wait_for(lambda: locks(tmp_path) == ["controller-1", "controller-3"])
+    wait_until(lambda: locks(tmp_path) == ["controller-1", "controller-3"])
 
 
 def test_a_run_limited_to_monitoring_hosts_hears_of_another_one(run: Any, tmp_path: Path) -> None:
@@ -323,7 +317,7 @@ def test_on_one_of_three_a_lock_is_in_nobodys_way_and_one_that_is_broken_is_name
     lock(tmp_path, "controller-2")
     output = run(play()).output
     assert "orders: locked on 2 of 3 controllers, not on ben@ops-2" in output, output
-    wait_for(lambda: locks(tmp_path) == ["controller-2"])
+    wait_until(lambda: locks(tmp_path) == ["controller-2"])
     output = run(play(), "--extra-vars", "kafka_break_lock=true").output
     assert "Replaced the lock of ben@ops-2 (site.yml, process 12) since" in output, output
     assert ": kafka_break_lock is true." in output, output
@@ -339,7 +333,7 @@ def test_without_a_majority_nothing_is_changed(run: Any, tmp_path: Path) -> None
     said = " ".join(output.split())
     why = "Cluster orders could be locked on only 1 of 3 controllers (2 required). Without a lock on controller-2 (does not answer), "
     assert why in said, output
-    wait_for(lambda: locks(tmp_path) == [])
+    wait_until(lambda: locks(tmp_path) == [])
 
 
 @pytest.mark.parametrize("arguments", [("--limit", "monitor-1"), ("--extra-vars", "kafka_break_lock=true")])

@@ -10,7 +10,6 @@ from tests.lab.answers import COMPARE, Record
 from tests.unit.playbooks.conftest import NODES, ROOT
 
 EXAMPLE = ROOT / "inventories/example"
-PROGRESS = re.compile(r".*\(\d+ s so far\)$")
 TOLERANCE = "tolerates the loss of"
 HOSTS = "[kafka]\n" + "".join(f"{name} ansible_connection=local\n" for name in "abc") + "gone\n"
 
@@ -18,6 +17,7 @@ HOSTS = "[kafka]\n" + "".join(f"{name} ansible_connection=local\n" for name in "
 @pytest.fixture(autouse=True)
 def short(environment):
     environment["ANSIBLE_STDOUT_CALLBACK"] = "kraftops.kafka.short"
+    environment["ANSIBLE_CALLBACK_PLUGINS"] = str(ROOT / "tests/unit/playbooks/callbacks")
 
 
 @pytest.fixture
@@ -31,11 +31,6 @@ def play(validate, tmp_path):
     return run
 
 
-def count_lines(output):
-    """Without the lines of progress, which depend on how busy this machine is."""
-    return sum(not PROGRESS.match(line) for line in output.splitlines())
-
-
 @pytest.mark.parametrize(
     ("playbook", "last"),
     [("site.yml", "orders: no node was set up or restarted."), ("playbooks/status.yml", "broker-3")],
@@ -43,7 +38,7 @@ def count_lines(output):
 def test_a_run_without_changes_fits_on_a_screen(replay, playbook, last):
     run = replay(playbook)
     assert run.code == 0, run.output
-    assert count_lines(run.output) <= 30, run.output
+    assert len(run.output.splitlines()) <= 30, run.output
     assert last in run.output
     assert TOLERANCE not in run.output
     assert run.output.endswith("Finished: changed nothing.\n")
@@ -114,7 +109,10 @@ def test_a_long_wait_names_the_node_of_the_whole_roll(play):
   hosts: "{{ groups['kafka_roll_%s'] }}"
   serial: 1
   gather_facts: false
-  tasks: [{name: Wait | Wait for it, raw: "sleep {{ 13 if inventory_hostname == 'c' else 0 }}", changed_when: false}]
+  tasks:
+    - name: Wait | Wait for it
+      raw: "[ {{ inventory_hostname }} != c ] || { touch later; timeout 300 sh -c 'until grep -q so.far stdout; do sleep 0.1; done'; }"
+      changed_when: false
 """
     order = """
 - hosts: a
@@ -127,7 +125,7 @@ def test_a_long_wait_names_the_node_of_the_whole_roll(play):
     lines = [line[8:] for line in play(order + turn % "first" + turn % "last").output.splitlines()]
     turns = [f"Restart: {host} (node {place} of 3)" for place, host in enumerate("bac", 1)]
     assert [line for line in lines if line.startswith("Restart")] == turns
-    assert any(re.fullmatch(r"  c \(node 3 of 3\): Wait for it \(\d+ s so far\)", line) for line in lines), lines
+    assert any(re.fullmatch(r"  c \(node 3 of 3\): Wait for it \(13 s so far\)", line) for line in lines), lines
 
 
 @pytest.mark.parametrize(
@@ -139,4 +137,4 @@ def test_a_long_wait_names_the_node_of_the_whole_roll(play):
 )
 def test_a_playbook_with_nothing_to_do_says_so_last(replay, playbook, last):
     run = replay(f"playbooks/{playbook}.yml")
-    assert [line for line in run.output.splitlines() if not PROGRESS.match(line)][-2] == last, run.output
+    assert run.output.splitlines()[-2] == last, run.output

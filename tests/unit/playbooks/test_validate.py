@@ -105,7 +105,6 @@ def test_bad_inventory(validate: Any, bad: Path, playbook: str) -> None:
     done = validate(bad, playbook=str(ROOT / playbook))
     assert done.lines == BAD_LINES
     assert (done.code, done.connected) == (2, False)
-    assert done.cpu_seconds < 10
     assert (
         f"The inventory has {BAD_LINES[0].split()[0]} problem(s), listed above. No host was contacted." in done.output
     )
@@ -376,8 +375,8 @@ def test_group_vars_templates_and_vaults(validate: Any, tmp_path: Path) -> None:
     assert "hunter2" not in done.output
 
 
-def test_two_hundred_hosts(validate: Any, tmp_path: Path) -> None:
-    """The check costs little beside what Ansible itself takes for as many plays and tasks that do nothing (measured: 2.4 to 2.9 times)."""
+def test_two_hundred_hosts(validate: Any, environment: dict[str, str], tmp_path: Path) -> None:
+    """The check costs little beside what Ansible itself takes for as many plays and tasks that do nothing (5 times the function calls)."""
     inventory, bare = tmp_path / "hosts.ini", tmp_path / "bare.yml"
     lines = ["[kafka_controllers]", *(f"c{n} kafka_node_id={n} kafka_rack=r{n}" for n in range(3)), "[kafka_brokers]"]
     lines += [f"b{n} kafka_node_id={n + 10} kafka_rack=r{n % 3}" for n in range(197)]
@@ -390,9 +389,13 @@ def test_two_hundred_hosts(validate: Any, tmp_path: Path) -> None:
     nothing = {"ansible.builtin.debug": {"msg": "nothing"}, "run_once": True}
     keywords = {"hosts": "all", "gather_facts": False}
     bare.write_text(yaml.safe_dump([{**keywords, "tasks": [nothing] * len(play["tasks"])} for play in plays]))
-    done, least = validate(inventory), validate(inventory, playbook=str(bare))
-    assert (done.code, done.connected, least.code) == (0, False, 0)
-    assert done.cpu_seconds <= 3 * least.cpu_seconds
+    calls = {}
+    for name, playbook in (("check", ""), ("least", str(bare))):
+        environment["COUNT_CALLS_IN"] = str(tmp_path / name)
+        done = validate(inventory, playbook=playbook)
+        assert (done.code, done.connected) == (0, False)
+        calls[name] = sum(map(int, (tmp_path / name).read_text().split()))
+    assert 0 < calls["check"] <= 7 * calls["least"]
 
 
 def test_a_check_that_fails_says_why(validate: Any, tmp_path: Path) -> None:

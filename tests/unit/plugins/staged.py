@@ -6,12 +6,12 @@ import os
 import socket
 import subprocess
 import tarfile
-import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base import local_http as _local_http
+from tests.unit.plugins.clock import wait_until
 
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "kraftops.kafka"
 CONFIG = "route: {receiver: nobody}\nreceivers: [{name: nobody}]\n"
@@ -39,6 +39,13 @@ def free_address() -> str:
         return f"127.0.0.1:{free.getsockname()[1]}"
 
 
+def is_ready(process: subprocess.Popen[bytes], address: str) -> bool:
+    """Return whether a server has finished starting; fail if it has ended."""
+    assert process.poll() is None
+    answer = _local_http.get_answer(f"http://{address}/-/ready")
+    return answer is not None and answer.status != 503
+
+
 @contextmanager
 def alertmanager(folder: Path, cluster: str = "", peer: str = "") -> Iterator[str]:
     """Run an Alertmanager, alone or with a peer; its address."""
@@ -49,11 +56,7 @@ def alertmanager(folder: Path, cluster: str = "", peer: str = "") -> Iterator[st
     options += [f"--cluster.listen-address={cluster}", *([f"--cluster.peer={peer}"] if peer else [])]
     process = subprocess.Popen([staged("alertmanager", "alertmanager"), *options], stderr=subprocess.DEVNULL)
     try:
-        limit = time.monotonic() + 30
-        while _local_http.get_answer(f"http://{address}/-/ready") is None:
-            assert process.poll() is None
-            assert time.monotonic() < limit
-            time.sleep(0.1)
+        wait_until(lambda: is_ready(process, address))
         yield f"http://{address}"
     finally:
         process.terminate()
@@ -69,11 +72,7 @@ def serve(program: str, config: Path, *options: str) -> Iterator[str]:
     own += ["--cluster.listen-address="] if program == "alertmanager" else ["--storage.remote.flush-deadline=1s"]
     process = subprocess.Popen([staged(program, program), *own, *options], stderr=subprocess.DEVNULL)
     try:
-        limit = time.monotonic() + 60
-        while (answer := _local_http.get_answer(f"http://{address}/-/ready")) is None or answer.status == 503:
-            assert process.poll() is None
-            assert time.monotonic() < limit
-            time.sleep(0.1)
+        wait_until(lambda: is_ready(process, address))
         yield f"http://{address}"
     finally:
         process.terminate()

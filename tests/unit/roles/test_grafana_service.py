@@ -15,6 +15,8 @@ from typing import Any
 
 import pytest
 
+from tests.unit.plugins.clock import HANG
+
 ROOT = Path(__file__).resolve().parents[3]
 ANSIBLE_PLAYBOOK = Path(sys.executable).parent / "ansible-playbook"
 PASSWORD = "correct horse"
@@ -115,7 +117,7 @@ def test_prometheus_does_not_answer_grafana(tmp_path: Path, port: int) -> None:
         "ANSIBLE_CALLBACK_RESULT_FORMAT": "json",
     }
     command = [str(ANSIBLE_PLAYBOOK), "-vvv", "--inventory", "localhost,", str(tmp_path / "play.json")]
-    done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False, timeout=120)
+    done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False, timeout=HANG)
     output = done.stdout + done.stderr
     reason = json.dumps(
         f"Check that Grafana can query Prometheus: Kafka Prometheus at http://127.0.0.1:9090 fails Grafana's test (status 400): {REFUSED}"

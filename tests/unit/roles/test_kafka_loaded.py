@@ -12,6 +12,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._files.java_properties import write_properties
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.process_state import parse_state, read_loaded
+from tests.unit.plugins.clock import HANG
 
 SCRIPT = Path(__file__).resolve().parents[3] / "roles/kafka/files/kafka-loaded"
 
@@ -35,6 +36,10 @@ class Host:
         self.properties.write_text(f"node.id=11\nssl.keystore.location={self.store}\n# ssl.truststore.location=/none\n")
         self.options.write_text(f"-server\n-javaagent:{self.agent}=9404:/x.yml\n-cp\n{folder}/kafka/libs/*\n")
         self.systemctl("echo no")
+        # The script gives systemctl two seconds, which a busy machine may exceed.
+        self.no_limit = folder / "bin/timeout"
+        self.no_limit.write_text('#!/bin/sh\nshift\nexec "$@"\n')
+        self.no_limit.chmod(0o755)
 
     def systemctl(self, does: str) -> None:
         """Put a systemctl on the path."""
@@ -120,9 +125,10 @@ def test_a_start_that_cannot_keep_everything_keeps_no_state(host: Host) -> None:
     assert not (host.kept / "state").exists()
 
 
-@pytest.mark.parametrize("does", ["exit 1", "sleep 30"])
+@pytest.mark.parametrize("does", ["exit 1", f"sleep {HANG}"])
 def test_a_systemd_that_does_not_answer(host: Host, does: str) -> None:
     host.systemctl(does)
+    host.no_limit.unlink()
     assert host.start() == 0
     assert parse_state((host.kept / "state").read_text())[0]["need_daemon_reload"] == "unknown"
 

@@ -7,12 +7,13 @@ import os
 import subprocess
 import sys
 import threading
-import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
 
 import pytest
+
+from tests.unit.plugins.clock import HANG, wait_until
 
 ROOT = Path(__file__).resolve().parents[3]
 PROGRAM = ROOT / "roles/log_shipper/files/log-shipper"
@@ -54,16 +55,12 @@ def run(host: dict[str, Any], word: str, *lines: str) -> subprocess.CompletedPro
             wait_for_round(host, number)
         process.stdin.close()
         said = process.stderr.read()
-        return subprocess.CompletedProcess(command, process.wait(30), process.stdout.read(), said)
+        return subprocess.CompletedProcess(command, process.wait(HANG), process.stdout.read(), said)
 
 
 def wait_for_round(host: dict[str, Any], number: int) -> None:
     """Wait until the metrics say that a round was seen."""
-    for _attempt in range(200):
-        if f"kafka_log_shipper_failed_requests_total {number}\n" in metrics(host):
-            return
-        time.sleep(0.05)
-    raise AssertionError(f"round {number} was not seen")
+    wait_until(lambda: f"kafka_log_shipper_failed_requests_total {number}\n" in metrics(host))
 
 
 def metrics(host: dict[str, Any]) -> str:

@@ -55,7 +55,7 @@ def test_a_folder_is_filled_once(tmp_path):
 
     def fill(folder):
         calls.append(folder)
-        time.sleep(0.3)
+        time.sleep(0.3)  # meant to expire
         folder.mkdir(exist_ok=True)
 
     with ThreadPoolExecutor(2) as pool:

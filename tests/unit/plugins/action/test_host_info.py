@@ -25,7 +25,7 @@ def call(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Any:
             if isinstance(answer, Exception):
                 raise answer
             assert (module_name, task_vars) == ("kraftops.kafka.host_info", {"a": 1})
-            time.sleep(0.02)
+            time.sleep(0.02)  # meant to expire
             if "report" in answer:
                 answer["report"]["clock"]["time"] = time.time()
             return answer

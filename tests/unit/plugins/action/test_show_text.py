@@ -13,6 +13,8 @@ from typing import Any
 import pytest
 from ansible.plugins.action import ActionBase
 
+from tests.unit.plugins.clock import HANG
+
 ROOT = Path(__file__).resolve().parents[4]
 LINES = ["the plan:", '  "a" → {b}: ' + "word " * 25 + "end", "  c"]
 SHOWN = 'the plan:\n  "a" → {b}: ' + "word " * 16 + "word\n      " + "word " * 8 + "end\n  c\n"
@@ -71,7 +73,7 @@ def test_every_result_format_shows_the_same_text_once(tmp_path: Path, how: str, 
     }
     command += ["--extra-vars", json.dumps({"wanted": LINES})]
     done = subprocess.run(
-        command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=60, check=False
+        command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=HANG, check=False
     )
     assert done.returncode == 0, done.stdout + done.stderr
     assert done.stdout.count(SHOWN) == 1, done.stdout

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import time
 from collections.abc import Iterator
 from datetime import datetime, timezone
 from pathlib import Path
@@ -14,6 +13,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._base import local_http as _local_http
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring import silences as _silences
 from ansible_collections.kraftops.kafka.plugins.modules import alertmanager_silence
+from tests.unit.plugins.clock import wait_until
 from tests.unit.plugins.staged import alertmanager, free_address
 
 NODE = {"cluster": "orders", "instance": "broker-1"}
@@ -43,22 +43,30 @@ def silences(url: str) -> list[dict[str, Any]]:
     return [one for one in json.loads(answer.text) if one["status"]["state"] != "expired"]
 
 
-def left(url: str) -> float:
-    """Return how long the only silence lasts."""
+def lasts(url: str, seconds: int, began: datetime) -> bool:
+    """Return whether the only silence was given that many seconds between `began` and now. Alertmanager keeps milliseconds."""
     (one,) = silences(url)
-    return _silences.seconds_left(one, datetime.now(timezone.utc))
+    return (
+        _silences.seconds_left(one, datetime.now(timezone.utc)) <= seconds <= _silences.seconds_left(one, began) + 0.001
+    )
+
+
+@pytest.fixture
+def began(url: str) -> datetime:
+    """Return when the test began, with Alertmanager already running."""
+    return datetime.now(timezone.utc)
 
 
 def arguments(url: str, **changes: Any) -> dict[str, Any]:
     return {"urls": [url], "alerts": ALERTS, "matchers": NODE, "seconds": 300, **changes}
 
 
-def test_present(run_module: Any, url: str) -> None:
+def test_present(run_module: Any, url: str, began: datetime) -> None:
     result = run_module(alertmanager_silence.main, arguments(url + "/", comment="Restart"))
     (one,) = silences(url)
     assert (result["changed"], result["note"], result["silence"]) == (True, "", one["id"])
     assert (one["comment"], one["createdBy"]) == ("Restart", "kraftops.kafka")
-    assert 290 < left(url) <= 300
+    assert lasts(url, 300, began)
     assert {(item["name"], item["value"], item["isRegex"]) for item in one["matchers"]} == {
         ("alertname", "KafkaNodeDown|KafkaNodeRestarted", True),
         ("cluster", "orders", False),
@@ -69,11 +77,13 @@ def test_present(run_module: Any, url: str) -> None:
 
 
 @pytest.mark.parametrize(("seconds", "changed"), [(300, False), (500, False), (700, True)])
-def test_one_that_ends_too_soon_lasts_longer(run_module: Any, url: str, seconds: int, changed: bool) -> None:
+def test_one_that_ends_too_soon_lasts_longer(
+    run_module: Any, url: str, began: datetime, seconds: int, changed: bool
+) -> None:
     first = run_module(alertmanager_silence.main, arguments(url))
     result = run_module(alertmanager_silence.main, arguments(url, seconds=seconds))
     assert (result["changed"], result["silence"]) == (changed, first["silence"])
-    assert abs(left(url) - (seconds if changed else 300)) < 5
+    assert lasts(url, seconds if changed else 300, began)
 
 
 @pytest.mark.parametrize(
@@ -104,11 +114,11 @@ def test_absent(run_module: Any, url: str) -> None:
     assert run_module(alertmanager_silence.main, arguments(url, state="absent"))["changed"] is False
 
 
-def test_absent_in_a_while(run_module: Any, url: str) -> None:
+def test_absent_in_a_while(run_module: Any, url: str, began: datetime) -> None:
     first = run_module(alertmanager_silence.main, arguments(url, comment="Restart"))
     result = run_module(alertmanager_silence.main, arguments(url, state="absent", grace=60))
     assert (result["changed"], result["silence"]) == (True, first["silence"])
-    assert 50 < left(url) <= 60
+    assert lasts(url, 60, began)
     assert silences(url)[0]["comment"] == "Restart"
     assert run_module(alertmanager_silence.main, arguments(url, state="absent", grace=60))["changed"] is False
 
@@ -166,10 +176,7 @@ def test_peers_share_their_silences(run_module: Any, tmp_path: Path) -> None:
     first, second = free_address(), free_address()
     with alertmanager(tmp_path / "a", first, second) as one, alertmanager(tmp_path / "b", second, first) as other:
         result = run_module(alertmanager_silence.main, arguments(one))
-        limit = time.monotonic() + 30
-        while not silences(other):
-            assert time.monotonic() < limit
-            time.sleep(0.2)
+        wait_until(lambda: silences(other))
         assert silences(other)[0]["id"] == result["silence"]
         assert run_module(alertmanager_silence.main, arguments(other))["changed"] is False
 

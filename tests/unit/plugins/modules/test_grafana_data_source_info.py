@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import base64
 import json
-import time
 from collections.abc import Callable
 from typing import Any
 
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.modules import grafana_data_source_info
+from tests.unit.plugins.clock import Clock
 
 UID = "kraftops-prometheus"
 SOURCE = {
@@ -54,7 +54,7 @@ class Grafana:
 
 @pytest.fixture
 def ask(run_module: Any, web: Any, monkeypatch: pytest.MonkeyPatch) -> Ask:
-    monkeypatch.setattr(time, "sleep", lambda _seconds: None)
+    Clock(monkeypatch)
 
     def call(grafana: Grafana, check: bool = False, **arguments: Any) -> dict[str, Any]:
         web.answer = grafana

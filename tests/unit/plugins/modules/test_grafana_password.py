@@ -10,6 +10,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps.compare import KINDS
 from ansible_collections.kraftops.kafka.plugins.modules import grafana_password
+from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.programs import answer_programs
 
 WANTED = "correct horse"
@@ -39,6 +40,7 @@ class Grafana:
 
 @pytest.fixture
 def arguments(web: Any, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
+    Clock(monkeypatch)
     monkeypatch.setitem(grafana_password.ARGUMENTS["timeout"], "default", 1)
     return {
         "url": web.url,

@@ -11,10 +11,16 @@ import pytest
 import yaml
 
 from ansible_collections.kraftops.kafka.plugins.modules import jmx_rules
+from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.kafka_process import run_as
 
 NOBODY = "http://127.0.0.1:1/metrics"
 OLD, NEW = "rules: []\n", "lowercaseOutputName: true\nrules: []\n"
+
+
+@pytest.fixture(autouse=True)
+def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
+    return Clock(monkeypatch)
 
 
 def arguments(path: Path, url: str, content: str = NEW) -> dict[str, Any]:

@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_cluster_lock
+from tests.unit.plugins.clock import stop_clocks
 
 Run = Callable[..., dict[str, Any]]
 GONE: dict[str, Any] = {"changed": False, "refused": None, "replaced": None, "held": False}
@@ -29,7 +30,10 @@ def call(run_module: Run, tmp_path: Path) -> Callable[..., dict[str, Any]]:
     return run
 
 
-def test_a_lock_from_its_taking_to_its_end(call: Callable[..., dict[str, Any]]) -> None:
+def test_a_lock_from_its_taking_to_its_end(
+    call: Callable[..., dict[str, Any]], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    stop_clocks(monkeypatch)
     assert call("held", "a") == MINE
     assert call("held", "a") == MINE
     assert call("renewed", "a") == MINE

@@ -23,6 +23,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets impor
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.text import shorten_names
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning import apply_operations
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_configs
+from tests.unit.plugins.clock import HANG
 
 Run = Callable[..., dict[str, Any]]
 THREADS, RETENTION, PASSWORD = "num.io.threads", "log.retention.ms", "listener.name.client.ssl.keystore.password"
@@ -374,7 +375,7 @@ def test_what_is_no_operation(configs: Run, cluster: Cluster, operation: dict[st
 def test_sixty_brokers_are_read_at_the_same_time(configs: Run, cluster: Cluster) -> None:
     """Nobody answers before all are asked, thirty at a time."""
     cluster.nodes = {f"b-{node}:9092": node for node in range(11, 71)}
-    cluster.together = threading.Barrier(30, timeout=10)
+    cluster.together = threading.Barrier(30, timeout=HANG)
     result = configs(to("cluster", THREADS, 9))
     assert (result["changed"], result["silent"]) == (True, {})
 

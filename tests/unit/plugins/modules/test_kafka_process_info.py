@@ -16,6 +16,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets impor
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import process_report
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import process_state as _loaded_state
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_process_info, loaded_state
+from tests.unit.plugins.clock import stop_clocks
 from tests.unit.plugins.programs import answer_programs
 
 Run = Callable[..., dict[str, Any]]
@@ -24,6 +25,7 @@ SHOW = ["systemctl", "show", f"--property={process_report.SHOWN}", "--", "kafka.
 
 @pytest.fixture
 def shown(monkeypatch: pytest.MonkeyPatch) -> dict[str, str]:
+    stop_clocks(monkeypatch)
     values = {
         "ActiveState": "active",
         "MainPID": str(os.getpid()),
@@ -71,7 +73,7 @@ def test_a_running_process(state: Callable[[], dict[str, Any]]) -> None:
     assert found["properties"] == {"num.io.threads": "8"}
     assert found["disk"]["properties"] == {"num.io.threads": "16"}
     assert (found["java"]["version"], found["kafka"]["version"]) == ("21.0.13", "4.3.1")
-    assert found["started"] == pytest.approx(time.time() - 60, abs=5)
+    assert found["started"] == pytest.approx(time.time() - 60, abs=0.01)
     assert found["changed_files"] == []
     assert found["unit"]["state"] == "enabled"
 

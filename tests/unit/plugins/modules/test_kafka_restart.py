@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import time
 from collections.abc import Callable
 from typing import Any
 
@@ -11,6 +10,7 @@ import pytest
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_restart
+from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.programs import answer_programs
 
 Run = Callable[..., dict[str, Any]]
@@ -49,7 +49,8 @@ def systemd(monkeypatch: pytest.MonkeyPatch) -> Systemd:
     return systemd
 
 
-def test_one_restart_job(run_module: Run, systemd: Systemd) -> None:
+def test_one_restart_job(run_module: Run, systemd: Systemd, monkeypatch: pytest.MonkeyPatch) -> None:
+    Clock(monkeypatch, kafka_restart).sleep(100)
     result = run_module(kafka_restart.main, {})
     assert systemd.asked == [
         "systemctl daemon-reload",
@@ -57,8 +58,7 @@ def test_one_restart_job(run_module: Run, systemd: Systemd) -> None:
         "systemctl restart kafka.service",
     ]
     assert (result["changed"], result["new_process"]) == (True, True)
-    assert 0 <= result["seconds"] < 5
-    assert result["ended"] <= time.monotonic()
+    assert (result["seconds"], result["ended"]) == (0, 100)
 
 
 def test_the_same_process_is_told(run_module: Run, systemd: Systemd) -> None:

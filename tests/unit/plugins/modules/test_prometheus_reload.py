@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -12,6 +11,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import prometheus_reload as _steps
 from ansible_collections.kraftops.kafka.plugins.modules import prometheus_reload
+from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.programs import answer_programs
 
 NOT_TAKEN = "{program} at {url} rejected its new files and continues with the previous ones. {said}"
@@ -70,6 +70,11 @@ class Program:
             return 1, "", f"Unit {self.name}.service not found.\n"
         self.reload()
         return 0, "", ""
+
+
+@pytest.fixture(autouse=True)
+def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
+    return Clock(monkeypatch)
 
 
 @pytest.fixture
@@ -160,25 +165,23 @@ def test_what_is_remembered_is_for_root_alone(reload: Reload, tmp_path: Path) ->
 
 @pytest.mark.parametrize("good", [1, 0])
 def test_a_refusal_is_told_at_once_with_its_reason(
-    reload: Reload, program: Program, web: Any, good: int, monkeypatch: pytest.MonkeyPatch
+    reload: Reload, program: Program, web: Any, good: int, clock: Clock
 ) -> None:
     """Also where the last reload was refused too, and the metrics do not change."""
     program.good, program.takes = good, "bad"
     program.journal = "level=ERROR of yesterday Error reloading config\n"
-    started = time.monotonic()
     result = reload(timeout=60)
-    assert time.monotonic() - started < 5
+    assert clock.now < 5
     said = "Its error: " + " ".join(line for line in LOG.splitlines() if "level=ERROR" in line)
     assert result["msg"] == NOT_TAKEN.format(program="Prometheus", url=web.url, said=said)
 
 
 def test_a_refusal_without_a_journal_is_told_by_the_metrics(
-    reload: Reload, program: Program, web: Any, monkeypatch: pytest.MonkeyPatch
+    reload: Reload, program: Program, web: Any, clock: Clock
 ) -> None:
     program.takes, program.has_journal = "bad", False
-    started = time.monotonic()
     result = reload(timeout=60)
-    assert time.monotonic() - started < 5
+    assert clock.now < 5
     said = "See `journalctl -u prometheus.service` for the reason."
     assert result["msg"] == NOT_TAKEN.format(program="Prometheus", url=web.url, said=said)
 

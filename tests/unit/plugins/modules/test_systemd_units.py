@@ -11,6 +11,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import systemd_units as _steps
 from ansible_collections.kraftops.kafka.plugins.modules import systemd_units
+from tests.unit.plugins.clock import HANG, Clock, stop_clocks
 from tests.unit.plugins.programs import answer_programs
 
 NAME = "node_exporter.service"
@@ -57,7 +58,7 @@ class Systemd:
 @pytest.fixture
 def systemd(monkeypatch: Any) -> Any:
     def install(**state: str) -> Systemd:
-        monkeypatch.setattr(_steps, "GRACE", 0.01)
+        Clock(monkeypatch)
         fake = Systemd(**state)
         answer_programs(monkeypatch, fake.run_command)
         return fake
@@ -94,11 +95,11 @@ def test_files_newer_than_the_process(run_module: Any, systemd: Any, tmp_path: P
     assert run_module(systemd_units.main, arguments, check=True)["actions"] == [f"restart {NAME}"]
     assert fake.told == []
     assert run_module(systemd_units.main, arguments)["actions"] == [f"restart {NAME}"]
-    fake.state["ExecMainStartTimestampMonotonic"] = str(int(time.monotonic() * 1e6 + 1e5))
+    fake.state["ExecMainStartTimestampMonotonic"] = str(int((time.monotonic() + HANG) * 1e6))
     assert run_module(systemd_units.main, arguments)["actions"] == []
 
 
-@pytest.mark.parametrize(("age", "verbs"), [(100, ["restart"]), (-1, [])])
+@pytest.mark.parametrize(("age", "verbs"), [(100, ["restart"]), (-HANG, [])])
 def test_a_timer_has_no_process(run_module: Any, systemd: Any, tmp_path: Path, age: int, verbs: list[str]) -> None:
     """It runs what its file says when it became active after that was written."""
     unit_file = tmp_path / "probe.timer"
@@ -191,7 +192,10 @@ def test_a_service_that_ends_at_every_start(run_module: Any, systemd: Any, web: 
     )
 
 
-def test_a_service_that_is_found_in_the_moment_before_it_ends_again(run_module: Any, systemd: Any) -> None:
+def test_a_service_that_is_found_in_the_moment_before_it_ends_again(
+    run_module: Any, systemd: Any, monkeypatch: Any
+) -> None:
+    stop_clocks(monkeypatch)
     young = {"SubState": "running", "ExecMainStartTimestampMonotonic": str(int(time.monotonic() * 1e6))}
     systemd().later = iter([young, young, ended_after(0.2)])
     arguments = {"units": [{"name": NAME, "ready_url": "http://127.0.0.1:1/"}]}

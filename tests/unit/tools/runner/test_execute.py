@@ -6,16 +6,18 @@ from pathlib import Path
 
 import pytest
 
+from tests.unit.plugins.clock import HANG, Clock
 from tools.runner import execute as module
 from tools.runner.claims import read_plan
-from tools.runner.execute import execute
+from tools.runner.execute import TIMED_OUT, execute
 from tools.runner.repeat import plan_repetitions, tell
 from tools.runner.schedule import FAILED, NO_TIME, PASSED, POSTPONED, Step
 
 
 @pytest.fixture(autouse=True)
 def output(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Keep the output of steps in a folder of the test."""
+    """Keep the output of steps in a folder of the test, and let them take no time."""
+    Clock(monkeypatch, module)
     monkeypatch.setattr(module, "OUTPUT", tmp_path)
     return tmp_path
 
@@ -39,21 +41,21 @@ def test_of_a_step_that_fails_everything_is_shown(capsys: pytest.CaptureFixture[
 
 
 def test_a_step_is_stopped_at_its_limit(capsys: pytest.CaptureFixture[str]) -> None:
-    result = execute(Step("a", "test", ["sleep", "60"], limit=0.1 / 60), 0.1 / 60)
+    result = execute(Step("a", "test", ["sleep", str(HANG)], limit=0.1 / 60), 0.1 / 60)
     assert result.word == FAILED
     assert "stopped at its limit of 0 minutes" in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(
-    ("printed", "own_limit", "word"), [("..s.", 10, POSTPONED), ("..F.", 10, FAILED), ("..s.", 1 / 60, FAILED)]
+    ("printed", "own_limit", "word"), [("..s.", 10, POSTPONED), ("..F.", 10, FAILED), ("..s.", 4, FAILED)]
 )
 def test_the_end_of_the_run_is_no_failure_of_a_scenario_that_was_going_well(printed, own_limit, word):
-    step = Step("a", "test", ["sh", "-c", f"echo {printed}; sleep 60"], limit=own_limit, can_wait=True)
-    assert execute(step, 2 / 60).word == word
+    step = Step("a", "test", ["sh", "-c", f"echo {printed}; exit {TIMED_OUT}"], limit=own_limit, can_wait=True)
+    assert execute(step, 5).word == word
 
 
 def test_a_step_that_cannot_wait_and_is_stopped_by_the_end_of_the_run_had_no_time(capsys):
-    assert execute(Step("a", "test", ["sh", "-c", "echo so far; sleep 60"]), 2 / 60).word == NO_TIME
+    assert execute(Step("a", "test", ["sh", "-c", f"echo so far; exit {TIMED_OUT}"]), 5).word == NO_TIME
     assert "so far" in capsys.readouterr().out
 
 

@@ -7,6 +7,7 @@ from collections.abc import Callable
 
 import pytest
 
+from tests.unit.plugins.clock import HANG
 from tools.runner.schedule import FAILED, NO_TIME, PASSED, POSTPONED, SKIPPED, Result, Step, run_all
 
 
@@ -37,7 +38,7 @@ class Log:
         self.limits[step.name] = limit
         self.event(step.name).set()
         if step.name in self.slow:
-            assert self.event(self.slow[step.name]).wait(10), f"{self.slow[step.name]} did not begin"
+            assert self.event(self.slow[step.name]).wait(HANG), f"{self.slow[step.name]} did not begin"
         self.events.append(f"-{step.name}")
         return Result(step, FAILED if step.name in self.failing else PASSED)
 

@@ -30,7 +30,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.voters import parse_directory
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import SSL, Endpoint, Security
 from tests.unit.plugins.authority import Authority
-from tests.unit.plugins.clock import Clock
+from tests.unit.plugins.clock import HANG, Clock
 from tests.unit.plugins.module_utils import views
 
 LIBRARY = sysconfig.get_path("purelib")
@@ -69,7 +69,7 @@ def test_without_the_library_only_its_use_fails() -> None:
 @pytest.mark.parametrize("question", ["cluster", "quorum"])
 def test_a_closed_port(closed_port: int, question: str) -> None:
     with (
-        AdminNode(Endpoint("127.0.0.1", closed_port), library=LIBRARY, timeout_ms=1000) as node,
+        AdminNode(Endpoint("127.0.0.1", closed_port), library=LIBRARY, timeout_ms=HANG * 1000) as node,
         pytest.raises(AdminError) as caught,
     ):
         getattr(node, question)()
@@ -77,9 +77,9 @@ def test_a_closed_port(closed_port: int, question: str) -> None:
 
 
 class Server:
-    """Takes one connection after the other on loopback, and answers the first bytes of each with `reply`."""
+    """Takes one connection after the other on loopback, and answers the first bytes of each with `reply`; None is silence."""
 
-    def __init__(self, reply: Callable[[bytes], bytes]) -> None:
+    def __init__(self, reply: Callable[[bytes], bytes | None]) -> None:
         self.reply, self.kept = reply, list[socket.socket]()
         self.socket = socket.create_server(("127.0.0.1", 0))
         threading.Thread(target=self._serve, daemon=True).start()
@@ -93,9 +93,9 @@ class Server:
             while True:
                 one = self.socket.accept()[0]
                 answer = self.reply(one.recv(4096))
-                one.sendall(answer)
+                one.sendall(answer or b"")
                 self.kept.append(one)
-                if not answer:
+                if answer == b"":
                     one.close()
 
 
@@ -105,7 +105,6 @@ WRONG_ANSWERS: list[tuple[Callable[[bytes], bytes], str]] = [
     (lambda _request: b"", "KafkaConnectionError"),
     (lambda _request: b"\0\0\0\x10" + b"\xff" * 16, "CorrelationIdError"),
     (lambda request: b"\0\0\0\x14" + request[8:12] + b"\xff" * 16, "UnknownError"),
-    (lambda request: b"\0\0\0\x06" + request[8:12] + b"\0\0", "RequestTimedOutError"),
 ]
 
 
@@ -113,8 +112,29 @@ WRONG_ANSWERS: list[tuple[Callable[[bytes], bytes], str]] = [
 def test_what_is_no_answer(reply: Callable[[bytes], bytes], name: str) -> None:
     server = Server(reply)
     with (
-        AdminNode(server.endpoint, library=LIBRARY, timeout_ms=500) as node,
+        AdminNode(server.endpoint, library=LIBRARY, timeout_ms=HANG * 1000) as node,
         pytest.raises(AdminError, match=rf"^{server.endpoint} did not answer: {name}"),
+    ):
+        node.cluster()
+
+
+def serve_too_late(monkeypatch: pytest.MonkeyPatch, reply: Callable[[bytes], bytes | None]) -> Server:
+    """Return a server at which the clock stands still until a request has arrived, and then jumps beyond its limit."""
+    clock = Clock(monkeypatch)
+    monkeypatch.setattr("time.monotonic", clock.monotonic)
+
+    def reply_late(request: bytes) -> bytes | None:
+        clock.sleep(HANG + 1)
+        return reply(request)
+
+    return Server(reply_late)
+
+
+def test_an_answer_that_breaks_off_is_given_up(monkeypatch: pytest.MonkeyPatch) -> None:
+    server = serve_too_late(monkeypatch, lambda request: b"\0\0\0\x06" + request[8:12] + b"\0\0")
+    with (
+        AdminNode(server.endpoint, library=LIBRARY, timeout_ms=HANG * 1000) as node,
+        pytest.raises(AdminError, match=rf"^{server.endpoint} did not answer: RequestTimedOutError"),
     ):
         node.cluster()
 
@@ -142,7 +162,7 @@ def test_a_connection_is_secured_as_its_endpoint_says(security: Security, first:
 
     server = Server(close)
     endpoint = replace(server.endpoint, security=security)
-    with AdminNode(endpoint, library=LIBRARY, timeout_ms=500) as node, pytest.raises(AdminError):
+    with AdminNode(endpoint, library=LIBRARY, timeout_ms=HANG * 1000) as node, pytest.raises(AdminError):
         node.cluster()
     assert set(received) == {first}
 
@@ -185,7 +205,7 @@ def test_why_a_secured_node_does_not_answer(
     path = {"ca": authority, "other": other}[own].issue(tmp_path / "server.pem", names=names)
     server = SecuredServer(path, tmp_path / trusted / "ca.crt")
     with (
-        AdminNode(replace(server.endpoint, security=SSL), library=LIBRARY, timeout_ms=30000) as node,
+        AdminNode(replace(server.endpoint, security=SSL), library=LIBRARY, timeout_ms=HANG * 1000) as node,
         pytest.raises(AdminError) as caught,
     ):
         node.cluster()
@@ -195,12 +215,11 @@ def test_why_a_secured_node_does_not_answer(
 
 
 @pytest.mark.usefixtures("authority")
-def test_a_frozen_host_accepts_a_connection_and_never_speaks() -> None:
+def test_a_frozen_host_accepts_a_connection_and_never_speaks(monkeypatch: pytest.MonkeyPatch) -> None:
     """The kernel completes the connection; the request must not wait for the handshake forever."""
-    frozen = socket.create_server(("127.0.0.1", 0))
-    endpoint = Endpoint("127.0.0.1", frozen.getsockname()[1], SSL)
+    endpoint = replace(serve_too_late(monkeypatch, lambda _request: None).endpoint, security=SSL)
     with (
-        AdminNode(endpoint, library=LIBRARY, timeout_ms=300) as node,
+        AdminNode(endpoint, library=LIBRARY, timeout_ms=50) as node,  # meant to expire
         pytest.raises(AdminError, match="did not answer: KafkaTimeoutError"),
     ):
         node.cluster()
@@ -232,7 +251,7 @@ def test_a_mistake_of_ours_is_not_called_a_silent_node(monkeypatch: pytest.Monke
 
 def test_nodes_are_asked_at_the_same_time() -> None:
     """None of the threads goes on before all have begun."""
-    begun = threading.Barrier(20, timeout=10)
+    begun = threading.Barrier(20, timeout=HANG)
 
     def ask(node_id: int, address: str) -> str:
         begun.wait()

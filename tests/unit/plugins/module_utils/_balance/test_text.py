@@ -35,6 +35,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._balance.text impor
     describe_remainder,
     format_percents,
 )
+from tests.unit.plugins.clock import HANG
 
 GIB = 1 << 30
 BROKERS = {
@@ -262,10 +263,10 @@ def test_network() -> None:
 
 
 def test_links_are_looked_at_in_the_same_moment(monkeypatch: pytest.MonkeyPatch) -> None:
-    together = threading.Barrier(3, timeout=10)
+    together = threading.Barrier(3, timeout=HANG)
 
     def get(_url: str, timeout: float, context: object) -> None:
-        together.wait(timeout)
+        together.wait()
 
     monkeypatch.setattr(_balance_network, "get_answer", get)
     assert Links({"a": "http://a:9100", "b": "http://b:9100", "c": "http://c:9100"}).used() == {}

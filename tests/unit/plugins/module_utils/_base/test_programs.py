@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.programs import ProgramError, run_program
+from tests.unit.plugins.clock import HANG
 
 
 def test_a_program_gets_its_words_unchanged_its_input_and_an_english_locale(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -20,4 +21,4 @@ def test_a_checked_failure_names_the_command_but_not_the_input() -> None:
 
 def test_a_program_that_hangs_is_ended() -> None:
     with pytest.raises(TimeoutError, match=r"^sleep did not answer within 0.05 s$"):
-        run_program("sleep", "5", timeout=0.05)
+        run_program("sleep", str(HANG), timeout=0.05)  # meant to expire

@@ -9,6 +9,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor import read_host
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case import choose_readers
+from tests.unit.plugins.clock import HANG
 from tests.unit.plugins.patient import BROKERS, Patient
 
 B1, B2, B3 = BROKERS
@@ -79,7 +80,7 @@ def test_such_a_node_is_asked_at_its_controller(monkeypatch, held, asked):
     """Both ports are bound here and refuse, so the error names the one that was asked."""
     monkeypatch.setattr(read_host, "read_hold", lambda: held)
     monkeypatch.setattr(read_host, "LIBRARY", sysconfig.get_path("purelib"))
-    monkeypatch.setattr(read_host, "TIMEOUT_MS", 300)
+    monkeypatch.setattr(read_host, "TIMEOUT_MS", HANG * 1000)
     monkeypatch.setattr(read_host, "_ask_quorum", lambda _node: (None, ""))
     with socket.socket() as broker, socket.socket() as controller:
         node = {"node_id": 1}

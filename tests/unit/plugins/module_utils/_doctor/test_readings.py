@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import itertools
+import queue
 import socket
 import tarfile
 import threading
+from types import SimpleNamespace
 
 import pytest
 
@@ -21,6 +24,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.redaction i
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.secret_texts import list_secret_texts
 from ansible_collections.kraftops.kafka.plugins.module_utils._logs import recent
 from ansible_collections.kraftops.kafka.plugins.module_utils._logs.events import group_events
+from tests.unit.plugins.clock import HANG
 from tests.unit.plugins.module_utils._host.test_metadata_log import FIRST, SEGMENT, VOTER
 from tests.unit.plugins.patient import make_model
 
@@ -62,12 +66,26 @@ def test_denials_and_failed_logins_are_counted():
     assert recent.count_failed_logins(events) == [("from 10.0.0.9: invalid credentials", 1)]
 
 
-def test_a_part_that_hangs_or_fails_costs_no_other(tmp_path):
-    never = threading.Event()
+def test_a_part_that_hangs_or_fails_costs_no_other(tmp_path, monkeypatch):
+    never, ending = threading.Event(), queue.Queue()
+
+    def read(name):
+        ending.put(threading.current_thread())
+        return int((tmp_path / name).read_text())
+
+    def tell_time():
+        """The time is up when the two parts that can end have ended."""
+        yield 0
+        for _part in range(2):
+            ending.get(timeout=HANG).join()
+        yield from itertools.repeat(2)
+
+    (tmp_path / "one").write_text("1")
+    monkeypatch.setattr(read_host, "time", SimpleNamespace(monotonic=tell_time().__next__))
     parts = {
         "hangs": lambda _asked: never.wait(),
-        "fails": lambda _asked: (tmp_path / "no").read_text(),
-        "works": lambda _asked: 1,
+        "fails": lambda _asked: read("no"),
+        "works": lambda _asked: read("one"),
     }
     found = read_parts(parts, {"timeout": 2})
     never.set()
@@ -177,7 +195,7 @@ def test_a_controller_without_a_quorum_reads_the_voters_from_its_disk(tmp_path, 
         monkeypatch.setattr(read_host, f"read_{part}", lambda _asked: {})
     monkeypatch.setattr(read_host, "ask_exporter", lambda _asked: {})
     monkeypatch.setattr(read_host, "ask_node", lambda _asked: {"quorum": quorum})
-    asked = {**list_questions(make_model(), host), "targets": [], "timeout": 10}
+    asked = {**list_questions(make_model(), host), "targets": [], "timeout": HANG}
     assert asked["node"]["metadata_log_dir"] == "/var/lib/kafka/metadata"
     found = read_host.read_host({**asked, "node": {**asked["node"], "metadata_log_dir": str(tmp_path)}})
     assert (found.get("metadata_log", {}).get("voters"), found["unread"]) == (voters, {})

@@ -13,6 +13,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Partition
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import cluster_probe as probe
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.cluster_probe import View, cluster_metrics
+from tests.unit.plugins.clock import HANG
 
 RACKS = {1: "a", 2: "b", 3: "c", 4: "c"}
 
@@ -172,7 +173,7 @@ def listening() -> Iterator[str]:
 
 
 def test_a_rack_that_is_away_is_waited_for_once(monkeypatch: pytest.MonkeyPatch) -> None:
-    together = threading.Barrier(20, timeout=10)
+    together = threading.Barrier(20, timeout=HANG)
 
     def silent(address: str) -> bool:
         if address != "b-1:9092":

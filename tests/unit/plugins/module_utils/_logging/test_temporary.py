@@ -16,6 +16,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._logging.temporary 
     select_active,
     write_state,
 )
+from tests.unit.plugins.clock import HANG
 
 START, EARLIER = "a" * 32, "b" * 32
 ENTRIES = {
@@ -78,7 +79,7 @@ def test_two_come_together(tmp_path: Path) -> None:
     thread = threading.Thread(target=second)
     with lock_state(path):
         thread.start()
-        thread.join(0.2)
+        thread.join(0.2)  # meant to expire
         order.append("first")
-    thread.join(10)
+    thread.join(HANG)
     assert order == ["first", "second"]

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+import fcntl
 import multiprocessing
 import os
 import signal
-import time
-from collections.abc import Callable
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -15,13 +15,19 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._run import lease as _lease
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.owner import is_gone, read_start
+from tests.unit.plugins.clock import wait_until
 
 
-def wait_for(what: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + 30
-    while not what():
-        assert time.monotonic() < deadline
-        time.sleep(0.02)
+def wait_for_end(folder: Path) -> None:
+    """Wait until the process that keeps the lock has ended: it holds this file as long as it lives."""
+
+    def is_free() -> bool:
+        with (folder / "lease").open() as stream, suppress(BlockingIOError):
+            fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            return True
+        return False
+
+    wait_until(is_free)
 
 
 def _note(path: Path, word: str) -> bool:
@@ -36,11 +42,14 @@ def _run(folder: Path, word: str) -> None:
     owner = {"pid": os.getpid(), "start": read_start(os.getpid())}
     note = partial(_note, folder / "told")
 
+    def renew() -> bool:
+        # A process that has lost the lock ends, and a slow worker's second attempt would start another.
+        wait_until(lambda: "begun False" in told(folder))
+        return note(word)
+
     def work() -> None:
         for _time in range(2):  # as at each turn: one process is enough
-            begun = _lease.keep_lock(
-                str(folder / "lease"), partial(is_gone, owner), partial(note, word), partial(note, "back")
-            )
+            begun = _lease.keep_lock(str(folder / "lease"), partial(is_gone, owner), renew, partial(note, "back"))
             note(f"begun {begun}")
 
     worker = multiprocessing.get_context("fork").Process(target=work)
@@ -60,7 +69,7 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Any:
         process = multiprocessing.get_context("fork").Process(target=_run, args=(tmp_path, word))
         process.start()
         processes.append(process)
-        wait_for(lambda: "begun False" in told(tmp_path))
+        wait_until(lambda: "begun False" in told(tmp_path))
         return process
 
     yield start
@@ -77,12 +86,12 @@ def told(folder: Path) -> list[str]:
 @pytest.mark.parametrize("end", [signal.SIGKILL, signal.SIGTERM, signal.SIGINT])
 def test_it_is_renewed_while_the_run_lives_and_given_back_once_when_it_ends(run: Any, tmp_path: Path, end: int) -> None:
     process = run()
-    wait_for(lambda: told(tmp_path).count("renewed") >= 3)
+    wait_until(lambda: told(tmp_path).count("renewed") >= 3)
     assert "back" not in told(tmp_path)
     os.kill(process.pid, end)
-    wait_for(lambda: "back" in told(tmp_path))
+    wait_until(lambda: "back" in told(tmp_path))
     assert [word for word in told(tmp_path) if word.startswith("begun")] == ["begun True", "begun False"]
-    time.sleep(0.3)
+    wait_for_end(tmp_path)
     assert told(tmp_path)[-1] == "back"
     assert told(tmp_path).count("back") == 1
 
@@ -90,11 +99,10 @@ def test_it_is_renewed_while_the_run_lives_and_given_back_once_when_it_ends(run:
 def test_a_run_that_gives_it_back_itself_lets_go(run: Any, tmp_path: Path) -> None:
     process = run()
     _lease.let_go(str(tmp_path / "lease"))
-    time.sleep(0.3)
+    wait_for_end(tmp_path)
     before = told(tmp_path)
     process.kill()
     process.join()
-    time.sleep(0.3)
     assert told(tmp_path) == before
     assert "back" not in before
 
@@ -103,15 +111,15 @@ def test_after_it_was_let_go_it_can_be_kept_again(run: Any, tmp_path: Path) -> N
     run()
     _lease.let_go(str(tmp_path / "lease"))
     (tmp_path / "told").unlink()
-    run()
-    wait_for(lambda: "renewed" in told(tmp_path))
-    assert told(tmp_path)[0] == "begun True"
+    run("renewed again")
+    wait_until(lambda: "renewed again" in told(tmp_path))
+    assert [word for word in told(tmp_path) if word.startswith("begun")] == ["begun True", "begun False"]
 
 
 def test_a_lock_that_is_lost_is_not_renewed_any_more(run: Any, tmp_path: Path) -> None:
     run("lost")
-    wait_for(lambda: "lost" in told(tmp_path))
-    time.sleep(0.3)
+    wait_until(lambda: "lost" in told(tmp_path))
+    wait_for_end(tmp_path)
     assert told(tmp_path).count("lost") == 1
 
 

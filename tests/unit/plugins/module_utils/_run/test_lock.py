@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._run import lock as _cluster_lock
+from tests.unit.plugins.clock import stop_clocks
 
 MINE: dict[str, Any] = {"run": "a", "who": "anna", "host": "ops-1", "what": "site.yml", "pid": 4711}
 THEIRS: dict[str, Any] = {"run": "b", "who": "ben", "host": "ops-2", "what": "rolling_restart.yml", "pid": 12}
@@ -48,7 +49,8 @@ def test_it_is_taken_once_and_by_the_same_run_again(path: str) -> None:
     assert os.listdir(os.path.dirname(path)) == ["lock.json"]
 
 
-def test_another_run_is_refused_and_hears_whose_it_is(path: str) -> None:
+def test_another_run_is_refused_and_hears_whose_it_is(path: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    stop_clocks(monkeypatch)
     _cluster_lock.take_lock(MINE, "", path)
     began = time.time() - 754
     store(path, since=began)
@@ -58,7 +60,7 @@ def test_another_run_is_refused_and_hears_whose_it_is(path: str) -> None:
     assert result["refused"]["run"] == "a"
     since = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(began))
     until = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(result["refused"]["until"]))
-    assert abs(result["refused"]["until"] - time.time() - _cluster_lock.LEASE_SECONDS) < 30
+    assert result["refused"]["until"] == time.time() + _cluster_lock.LEASE_SECONDS
     assert _cluster_lock.describe_lock(result["refused"]) == (
         f"anna@ops-1 (site.yml, process 4711) since {since}, 12 minutes 34 seconds old, until {until} unless it is renewed"
     )
@@ -68,7 +70,10 @@ def test_it_lasts_half_an_hour_at_most() -> None:
     assert 0 < _cluster_lock.LEASE_SECONDS <= 30 * 60
 
 
-def test_one_that_nobody_renews_expires_and_is_taken_by_whoever_comes(path: str) -> None:
+def test_one_that_nobody_renews_expires_and_is_taken_by_whoever_comes(
+    path: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    stop_clocks(monkeypatch)
     _cluster_lock.take_lock(MINE, "", path)
     store(path, ago=_cluster_lock.LEASE_SECONDS - 20)
     assert _cluster_lock.take_lock(THEIRS, "", path)["refused"] is not None
@@ -82,7 +87,8 @@ def test_one_that_nobody_renews_expires_and_is_taken_by_whoever_comes(path: str)
     assert _cluster_lock.renew_lock("a", path) is False
 
 
-def test_its_owner_renews_it_and_it_keeps_its_beginning(path: str) -> None:
+def test_its_owner_renews_it_and_it_keeps_its_beginning(path: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    stop_clocks(monkeypatch)
     _cluster_lock.take_lock(MINE, "", path)
     store(path, ago=_cluster_lock.LEASE_SECONDS - 5, since=1000.0)
     assert _cluster_lock.renew_lock("b", path) is False

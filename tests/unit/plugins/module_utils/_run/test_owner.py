@@ -9,12 +9,12 @@ import signal
 import socket
 import subprocess
 import sys
-import time
 from typing import Any
 
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._run import owner as _run_owner
+from tests.unit.plugins.clock import HANG, wait_until
 
 
 def test_this_run() -> None:
@@ -35,7 +35,7 @@ def test_a_worker_speaks_for_the_process_that_started_it() -> None:
     queue = context.Queue()
     worker = context.Process(target=_from_worker, args=(queue,))
     worker.start()
-    owner = queue.get(timeout=30)
+    owner = queue.get(timeout=HANG)
     worker.join()
     assert owner["pid"] == os.getpid()
     assert owner["start"] == _run_owner.read_start(os.getpid())
@@ -84,9 +84,7 @@ def test_a_zombie_has_ended() -> None:
 
 def _worker(pipe: Any) -> None:
     pipe.send(_run_owner.is_over())
-    deadline = time.monotonic() + 30
-    while not _run_owner.is_over() and time.monotonic() < deadline:
-        time.sleep(0.01)
+    wait_until(_run_owner.is_over)
     pipe.send(_run_owner.is_over())
 
 
@@ -106,4 +104,4 @@ def test_a_worker_knows_that_its_run_was_killed() -> None:
     assert run.pid
     os.kill(run.pid, signal.SIGKILL)
     run.join()
-    assert here.poll(40) and here.recv() is True
+    assert here.poll(HANG) and here.recv() is True

@@ -1,0 +1,8 @@
+"""By default, Hypothesis fails a test whose examples are slow to generate or to run."""
+
+from __future__ import annotations
+
+from hypothesis import HealthCheck, settings
+
+settings.register_profile("any speed", deadline=None, suppress_health_check=[HealthCheck.too_slow])
+settings.load_profile("any speed")
