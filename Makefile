@@ -6,6 +6,7 @@ help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 demo: ## a monitored cluster of seven containers on this machine, with traffic on it
+	@tools/needs demo containers
 	@tools/demo up
 
 demo-down: ## remove the demo

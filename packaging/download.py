@@ -4,10 +4,12 @@
 
 from __future__ import annotations
 
+import socket
 import threading
 import time
 from pathlib import Path
-from typing import Callable
+from typing import Callable, NamedTuple
+from urllib.error import HTTPError
 from urllib.parse import urlsplit
 
 from ansible.module_utils.urls import open_url
@@ -23,30 +25,48 @@ PROBE_SECONDS = 5.0
 _PROGRESS_SECONDS = 10
 
 
-def silent_hosts(addresses: list[str], seconds: float = PROBE_SECONDS) -> list[str]:
-    """Ask one address of each host, all at once; return a line for each that does not give the file in time."""
+class Probed(NamedTuple):
+    """The addresses that answer, and a line for each that is out of reach or may just be slow at the moment."""
+
+    answered: list[str]
+    refused: list[str]
+    slow: list[str]
+
+
+def probe_hosts(addresses: list[str], seconds: float = PROBE_SECONDS) -> Probed:
+    """Ask one address of each host, all at once."""
     one_each = {urlsplit(address).netloc: address for address in addresses}
-    answers: dict[str, str] = {}
+    errors: dict[str, Exception | None] = {}
     # Threads that are given up: looking up a name cannot be interrupted and may take longer than we want to wait.
-    threads = [threading.Thread(target=_probe, args=(a, seconds, answers), daemon=True) for a in one_each.values()]
+    threads = [threading.Thread(target=_probe, args=(a, seconds, errors), daemon=True) for a in one_each.values()]
     for thread in threads:
         thread.start()
     end = time.monotonic() + seconds
     for thread in threads:
         thread.join(max(0.0, end - time.monotonic()))
-    return [
-        f"{address}: {answers.get(address, 'no answer in time')}"
-        for address in one_each.values()
-        if answers.get(address) != "ok"
-    ]
+    probed = Probed([], [], [])
+    for address in one_each.values():
+        error = errors.get(address, TimeoutError("no answer in time"))
+        if error is None:
+            probed.answered.append(address)
+        else:
+            (probed.slow if _is_temporary(error) else probed.refused).append(f"{address}: {error}")
+    return probed
 
 
-def _probe(address: str, seconds: float, answers: dict[str, str]) -> None:
+def _probe(address: str, seconds: float, errors: dict[str, Exception | None]) -> None:
     try:
         with open_url(address, method="HEAD", timeout=seconds, http_agent="kraftops.kafka"):
-            answers[address] = "ok"
+            errors[address] = None
     except (OSError, ValueError) as error:
-        answers[address] = str(error)
+        errors[address] = error
+
+
+def _is_temporary(error: Exception) -> bool:
+    if isinstance(error, HTTPError):
+        return error.code in (408, 429) or error.code >= 500
+    cause = getattr(error, "reason", error)
+    return isinstance(cause, TimeoutError) or getattr(cause, "errno", None) == socket.EAI_AGAIN
 
 
 def official(wanted: Wanted, work: Path, say: Callable[[str], None]) -> Made:

@@ -7,7 +7,9 @@ from __future__ import annotations
 import argparse
 import fcntl
 import json
+import os
 import platform
+import re
 import signal
 import sys
 import time
@@ -59,12 +61,13 @@ def wanted_list(data: dict[str, Any], source: str, arch: str) -> list[store.Want
 
 
 def decide(base: Path, data: dict[str, Any], arch: str) -> str:
-    """Choose the source once; the choice is kept in a file, so that later runs do not ask the network."""
+    """Choose the source. The choice is kept in a file, so that later runs do not ask the network, unless it rests on a time-out."""
     record = base / "source.json"
     try:
-        source = str(json.loads(record.read_text(encoding="utf-8"))["source"])
-        if source in SOURCES:
-            return source
+        kept = json.loads(record.read_text(encoding="utf-8"))
+        # Earlier releases also kept time-outs.
+        if kept["source"] in SOURCES and not re.search("no answer in time|timed out", kept.get("why", "")):
+            return str(kept["source"])
     except (OSError, ValueError, KeyError):
         pass
     addresses = [
@@ -72,9 +75,16 @@ def decide(base: Path, data: dict[str, Any], arch: str) -> str:
         for item in wanted_list(data, "official", arch)
         if item.entry["address"]
     ]
-    silent = download.silent_hosts(addresses)
-    source = "registry" if silent else "official"
-    why = "; ".join(silent) or "every official address answered"
+    probed = download.probe_hosts(addresses)
+    if probed.slow and not probed.refused:
+        # If any host answers, there is internet access, and the download has more patience with the others.
+        source = "official" if probed.answered else "registry"
+        say(
+            f"source: {source} for now ({'; '.join(probed.slow)}). To choose, set KRAFTOPS_SOURCE to official or registry."
+        )
+        return source
+    source = "registry" if probed.refused else "official"
+    why = "; ".join(probed.refused) or "every official address answered"
     store.write_json(record, {"source": source, "why": why, "decided": time.strftime("%Y-%m-%dT%H:%M:%S%z")})
     say(f"source: {source} ({why}). Kept in {record}; delete it to decide again.")
     return source
@@ -104,6 +114,16 @@ def obtainable(wanted: store.Wanted) -> str:
     if wanted.entry["recipe"]:
         return ""
     return str(wanted.entry.get("no_recipe") or "the catalogue has no recipe for it")
+
+
+def find_missing_packages(folder: Path, wanted: list[store.Wanted], *, with_tests: bool) -> list[str]:
+    """Return Debian's packages that this machine lacks for the artifacts that are still to be built."""
+    packages: set[str] = set()
+    for item in wanted:
+        is_built = not item.official and item.entry["recipe"]
+        if is_built and (with_tests or not item.for_tests) and not store.staged(folder, item):
+            packages.update(tools.missing_tools(item))
+    return sorted(packages)
 
 
 def stage(
@@ -194,19 +214,31 @@ def alone(base: Path) -> Iterator[None]:
 def main(arguments: list[str]) -> int:
     """Run from the command line."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--source", choices=["auto", *SOURCES], default="auto", help="default: auto, decided once")
+    parser.add_argument(
+        "--source",
+        choices=["auto", *SOURCES],
+        default=os.environ.get("KRAFTOPS_SOURCE") or "auto",
+        help="default: $KRAFTOPS_SOURCE, or auto",
+    )
+    parser.add_argument("--missing-packages", action="store_true", help="only print the packages that the builds lack")
     parser.add_argument("--dest", type=Path, default=store.default_base(), help="default: %(default)s")
     parser.add_argument(
         "--without-tests", action="store_true", help="leave out what only the tests of the collection need"
     )
     parser.add_argument("--catalogue", type=Path, default=_ROOT / "packaging" / "catalogue.yml", help=argparse.SUPPRESS)
     options = parser.parse_args(arguments)
+    if options.source not in ("auto", *SOURCES):
+        parser.error(f"KRAFTOPS_SOURCE = {options.source}: must be auto, official or registry")
     base: Path = options.dest.expanduser().resolve()
     data = yaml.safe_load(options.catalogue.read_text(encoding="utf-8"))
     try:
         with alone(base):
             arch = architecture()
             source = decide(base, data, arch) if options.source == "auto" else options.source
+            if options.missing_packages:
+                wanted = wanted_list(data, source, arch)
+                print(*find_missing_packages(base / source, wanted, with_tests=not options.without_tests))
+                return 0
             folder, failed = stage(base, data, source, arch, with_tests=not options.without_tests)
     except ArtifactError as error:
         say(f"artifacts: {error}")

@@ -29,6 +29,8 @@ jobs:
           - {name: default scenario on Rocky Linux, image: "rockylinux/rockylinux:9", command: tools/molecule test}
     env:
       KRAFTOPS_IMAGE: ${{ matrix.image }}
+      # Otherwise, if an official address does not answer, the tests would quietly run builds from package registries.
+      KRAFTOPS_SOURCE: official
     steps:
       - uses: actions/checkout@v4
         with:
@@ -38,11 +40,8 @@ jobs:
       - name: Allow seven hosts with systemd
         run: sudo sysctl fs.inotify.max_user_instances=1024
 
-      # If an official address does not answer, the tests would quietly run builds from package registries.
       - name: Download the official releases
-        run: |
-          folder=$("$(tools/venv)/bin/python" packaging/stage.py)
-          test "$(basename "$folder")" = official
+        run: make artifacts
 
       - name: Run the tests
         run: ${{ matrix.command }}

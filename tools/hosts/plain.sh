@@ -14,5 +14,7 @@ fi
 useradd --create-home --shell /bin/bash ops
 echo 'ops ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/ops
 chmod 0440 /etc/sudoers.d/ops
+# Ubuntu's AppArmor profile unix-chkpwd also applies in a container, and keeps PAM from reading a shadow file of mode 000.
+chmod u+r /etc/shadow
 systemctl mask getty.target
 : >/etc/machine-id

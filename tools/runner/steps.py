@@ -35,6 +35,7 @@ BASH_SCRIPTS = (
     "tools/hosts/plain.sh",
     "tools/image",
     "tools/molecule",
+    "tools/needs",
     "tools/node",
     "tools/prepare",
     "tools/test",

@@ -7,12 +7,14 @@ import hashlib
 import json
 import platform
 import re
+import socket
 import threading
 from collections.abc import Iterator
 from functools import partial
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
+from urllib.error import HTTPError, URLError
 
 import pytest
 import yaml
@@ -287,7 +289,7 @@ def test_published_digest(
 
 @pytest.fixture(autouse=True)
 def patient_probe(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(download, "silent_hosts", partial(download.silent_hosts, seconds=HANG))
+    monkeypatch.setattr(download, "probe_hosts", partial(download.probe_hosts, seconds=HANG))
 
 
 def test_auto_official(tmp_path: Path, data: dict[str, Any], asked: list[str]) -> None:
@@ -307,6 +309,51 @@ def test_auto_registry(tmp_path: Path, data: dict[str, Any], asked: list[str]) -
     assert stage.decide(tmp_path, data, "amd64") == "registry"
 
 
+@pytest.mark.parametrize(("others_answer", "source"), [(True, "official"), (False, "registry")])
+@pytest.mark.parametrize(
+    "error",
+    [
+        TimeoutError("timed out"),
+        URLError(TimeoutError("timed out")),
+        URLError(socket.gaierror(socket.EAI_AGAIN, "Temporary failure in name resolution")),
+        HTTPError("", 429, "Too Many Requests", {}, None),
+        HTTPError("", 503, "Service Unavailable", {}, None),
+    ],
+    ids=str,
+)
+def test_a_slow_answer_is_not_kept(tmp_path, data, official, monkeypatch, error, others_answer, source):
+    data["components"]["other"]["address"] = official.replace("127.0.0.1", "localhost")
+    open_url = download.open_url
+
+    def open_slowly(address, **options):
+        if others_answer and address.startswith(official):
+            return open_url(address, **options)
+        raise error
+
+    monkeypatch.setattr(download, "open_url", open_slowly)
+    assert stage.decide(tmp_path, data, "amd64") == source
+    assert not (tmp_path / "source.json").exists()
+
+
+def test_a_time_out_that_an_earlier_release_kept_is_forgotten(tmp_path, data):
+    (tmp_path / "source.json").write_text('{"source": "registry", "why": "https://a.example/1: no answer in time"}')
+    assert stage.decide(tmp_path, data, "amd64") == "official"
+
+
+def test_only_what_is_still_to_be_built_needs_packages(tmp_path, data, built, asked, monkeypatch, capsys):
+    monkeypatch.setitem(tools.NEEDS, "fake", {"no-such-compiler": "compiler"})
+    monkeypatch.setenv("KRAFTOPS_SOURCE", "registry")
+    (tmp_path / "c.yml").write_text(yaml.safe_dump(data))
+    arguments = ["--missing-packages", "--dest", str(tmp_path), "--catalogue", str(tmp_path / "c.yml")]
+    assert (stage.main(arguments), capsys.readouterr().out, built, asked) == (0, "compiler\n", [], [])
+    stage.stage(tmp_path, data, "registry", "amd64")
+    assert (stage.main(arguments), capsys.readouterr().out) == (0, "\n")
+    monkeypatch.setenv("KRAFTOPS_SOURCE", "moon")
+    with pytest.raises(SystemExit):
+        stage.main(arguments)
+    assert "KRAFTOPS_SOURCE = moon: must be" in capsys.readouterr().err
+
+
 def test_damaged_record_decides_again(tmp_path: Path, data: dict[str, Any]) -> None:
     """A record that says nothing usable is replaced."""
     (tmp_path / "source.json").write_text('{"source": "moon"}')
@@ -318,7 +365,7 @@ def test_silent_host(monkeypatch: pytest.MonkeyPatch) -> None:
     stuck = threading.Event()
     monkeypatch.setattr(download, "_probe", lambda *_: stuck.wait(HANG))
     addresses = ["https://a.example/1", "https://a.example/2", "https://b.example/1"]
-    silent = download.silent_hosts(addresses, seconds=0.05)
+    silent = download.probe_hosts(addresses, seconds=0.05).slow
     stuck.set()
     assert silent == ["https://a.example/2: no answer in time", "https://b.example/1: no answer in time"]
 
