@@ -10,6 +10,13 @@
   strategy: linear
   tags: [exporters, monitoring]
   tasks:
+    # On a host that is also a Kafka node, the next task replaces a result that the later stages need.
+    - name: Compare | Keep the comparison of a Kafka node
+      ansible.builtin.set_fact:
+        __kafka_node_compared: "{{ __kafka_compared.components }}"
+      no_log: true
+      when: inventory_hostname in groups['monitoring'] and __kafka_compared.components is defined
+
     # Included, because a skipped task would replace the result of the idle Kafka node.
     - name: Compare
       ansible.builtin.include_role:
@@ -24,3 +31,10 @@
       kraftops.kafka.show_text:
         lines: "{{ groups['monitoring'] | kraftops.kafka.component_lines(hostvars) }}"
       run_once: true
+
+    - name: Compare | Join both comparisons of a Kafka node
+      ansible.builtin.set_fact:
+        __kafka_compared:
+          components: "{{ __kafka_node_compared | combine(__kafka_compared.components) }}"
+      no_log: true
+      when: __kafka_node_compared is defined

@@ -91,7 +91,11 @@ def _advertised(model: Model, findings: Findings) -> None:
 
 def _claims(services: list[Service]) -> list[Claim]:
     """Return the variables and ports that are open on a host. For existing services, only the scraped ports are known."""
-    return [claim for service in services if service.installed or service.scraped for claim in service.ports.items()]
+    claims = []
+    for service in services:
+        if service.installed or service.scraped:
+            claims += [(variable, port) for variable, port in service.ports.items() if variable not in service.closed]
+    return claims
 
 
 def _ports(host: str, claims: list[Claim], findings: Findings) -> None:

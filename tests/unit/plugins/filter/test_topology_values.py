@@ -166,11 +166,6 @@ REFUSED: list[tuple[str, dict[str, Any], list[str]]] = [
     ),
     (
         "monitor-1",
-        {"alertmanager_port": 9094},
-        [f"alertmanager_cluster_port = 9094: already used by alertmanager_port on this host. {SERVICE_PORT}"],
-    ),
-    (
-        "monitor-1",
         {"alertmanager_install": "maybe"},
         ["alertmanager_install = maybe: neither true nor false. Use true or false."],
     ),
