@@ -146,6 +146,7 @@ report:
     users: {description: "Existing users of O(users): C(uid), C(gid), C(group), C(home) and C(shell).", type: dict}
     groups: {description: "Existing groups with names in O(users): C(gid) and C(members).", type: dict}
     cpus: {description: Available processors., type: int}
+    max_map_count: {description: The live value of C(vm.max_map_count)., type: int, returned: if it can be read}
     memory_bytes: {description: Available memory in bytes., type: int}
     container: {description: "Kind of container, empty on a machine.", type: str}
     clock: {description: C(time) in seconds since 1970 and C(synchronized)., type: dict}
@@ -183,6 +184,10 @@ report:
     found:
       description: The C(files) and the names of the C(secrets) that the host keeps for a node of a found cluster.
       returned: if it keeps any
+      type: dict
+    old_files:
+      description: The C(programs) of another installation in F(/opt/kafka), and its C(open_secrets) in F(/etc/kafka).
+      returned: if there are any
       type: dict
     listener_findings:
       description: What is wrong with the files in O(listener_certificates), each as file, why, and what to do.
@@ -224,6 +229,7 @@ from ..module_utils._host.hardening import read_hardening
 from ..module_utils._host.hold import read_hold
 from ..module_utils._host.installation import find_others
 from ..module_utils._host.java_options import find_refused
+from ..module_utils._host.old_files import describe_old_files
 from ..module_utils._host.operating_systems import System, choose_system
 from ..module_utils._host.packages import ask_manager, find_missing
 from ..module_utils._host.systemd import show_unit
@@ -280,7 +286,9 @@ def report(module: AnsibleModule) -> dict[str, Any]:
         "system": module.params["system"],
         "roles": module.params["roles"],
         "kafka_held": held,
+        "max_map_count": _node_report.read_map_count(),
         "found": list_kept_files(),
+        "old_files": describe_old_files(),
         "metadata_logs": _storage.find_metadata_logs(module.params["directories"]),
         "packages": read_packages(system, module.params["packages"]) if system else {},
         "firewall": report_firewalls(module.params["sources"]),

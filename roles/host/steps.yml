@@ -14,10 +14,20 @@
 - name: Create the user kafka
   account: {name: kafka, uid: "{{ host_kafka_uid }}", gid: "{{ host_kafka_gid }}"}
 
+- name: Warn about kernel settings that stay loaded
+  when: __host_owns_kernel | bool
+  leftovers:
+    glob: "{{ __host_sysctl_file }}"
+    pattern: ^([^#\s]+) =
+    declared: "{{ host_sysctl | list }}"
+    msg: >-
+      host_sysctl no longer has <found>. The kernel keeps the old values until the host reboots.
+      Run the playbook kraftops.kafka.reboot after site, or set the values with `sysctl --write`.
+
 - name: Write kernel settings
   config_files:
     files: [{path: "{{ __host_sysctl_file }}", template: sysctl.conf.j2}]
 
 - name: Load kernel settings
   when: __host_owns_kernel | bool
-  sysctl: {settings: "{{ host_sysctl }}", file: "{{ __host_sysctl_file }}"}
+  sysctl: {settings: "{{ __host_sysctl }}", file: "{{ __host_sysctl_file }}"}

@@ -114,6 +114,12 @@ def unprivileged_port() -> int:
     return int(text) if text.isdecimal() else 1024
 
 
+def read_map_count() -> int:
+    """Return vm.max_map_count; 0 if it cannot be read."""
+    text = read_text("/proc/sys/vm/max_map_count").strip()
+    return int(text) if text.isdecimal() else 0
+
+
 def read_sockets(state: str) -> Iterator[tuple[int, list[str]]]:
     """Yield the local port and the fields of each TCP socket in a state; see proc_net_tcp(5)."""
     for line in (read_text("/proc/net/tcp") + read_text("/proc/net/tcp6")).splitlines():

@@ -8,9 +8,10 @@ host_install_java: true
 # Kernel settings of Kafka's hosts, written to /etc/sysctl.d/60-kafka.conf and loaded if the host allows it.
 # vm.max_map_count: two maps per log segment (Kafka, operations/hardware-and-os). Dirty ratios: Kafka leaves flushing to the
 # kernel, which should start early and rarely block writers.
+# The value 1048576 is a minimum: a host that allows more maps keeps its value. Any other value is set as it is.
 host_sysctl:
   vm.swappiness: 1
-  vm.max_map_count: 262144
+  vm.max_map_count: 1048576
   vm.dirty_background_ratio: 5
   vm.dirty_ratio: 60
 

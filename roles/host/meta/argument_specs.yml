@@ -18,11 +18,13 @@ argument_specs:
         type: bool
         default: true
       host_sysctl:
-        description: Kernel settings by name. In containers they are only written and reported, not loaded.
+        description: >-
+          Kernel settings by name. In containers they are only written and reported, not loaded. The default value of
+          C(vm.max_map_count) is a minimum, so a host with a higher value keeps it.
         type: dict
         default:
           vm.swappiness: 1
-          vm.max_map_count: 262144
+          vm.max_map_count: 1048576
           vm.dirty_background_ratio: 5
           vm.dirty_ratio: 60
       host_kafka_uid:

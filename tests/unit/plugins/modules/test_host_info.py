@@ -69,6 +69,7 @@ def test_the_report_has_the_shape_that_other_tests_assume(host: Path, run_module
     assert assumed.pop("authority") == ""  # the action plugin adds it
     assert real["names"] == {"127.0.0.1": {"addresses": ["127.0.0.1"], "error": ""}}
     assert [real["listeners"][0]["pid"], real["directories"][0]["path"]] == [os.getpid(), str(host)]
+    assert real.pop("max_map_count") == int(Path("/proc/sys/vm/max_map_count").read_text())
     assert real["log_filesystem"]["path"] == str(host / "log")
     assert real["log_filesystem"]["size_bytes"] == real["directories"][0]["size_bytes"]
     assert {"home": str(host / "jdk"), "version": 0} in real["java"]
