@@ -3,10 +3,13 @@
 - name: Find the listeners of the nodes
   hosts: kafka
   gather_facts: false
+  strategy: linear
   become: true
   tasks:
     - name: Listeners | Read this host
       kraftops.kafka.host_info:
+        # The default size of the log files depends on their file system, and must come out as it does in the preflight.
+        log_dir: "{{ __kafka_model.nodes[inventory_hostname].app_log_dir }}"
       register: __kafka_report
       ignore_unreachable: true
 

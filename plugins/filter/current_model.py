@@ -13,6 +13,7 @@ author: The kraftops.kafka maintainers (@kraftops)
 description:
   - The model of the inventory assumes that clusters are as secure as C(kafka_security) says. A running cluster may not be there yet.
   - Returns the model with the addresses by which its nodes can be reached now, and with the listeners that they have after the run.
+  - A node whose file system is too small for log files of the default size gets a size that fits.
 positional: hostvars, secure
 options:
   _input: {description: The cluster model., type: dict, required: true}
@@ -39,6 +40,7 @@ from typing import Any
 
 from ..module_utils._base.untag import untag_value
 from ..module_utils._config.endpoints import set_client_protocols, set_steps
+from ..module_utils._logging.sizes import fit_log_sizes
 from ..module_utils._model.model import from_plain, to_plain
 from ..module_utils._model.results import read_results
 from ..module_utils._preflight.answers import find_reports, gather_answers, select_reports
@@ -49,6 +51,7 @@ def current_model(model: Any, hostvars: Any, secure: Any = False) -> dict[str, A
     """Return the model; see DOCUMENTATION."""
     typed = from_plain(model)
     reports = find_reports(gather_answers(read_results(hostvars, typed.nodes))[0])
+    typed = fit_log_sizes(typed, reports)
     courses = {
         name: plan_course(cluster, select_reports(reports, cluster.nodes), bool(untag_value(secure)))
         for name, cluster in typed.clusters.items()

@@ -95,7 +95,7 @@ from ..module_utils._base.untag import untag_value
 from ..module_utils._config.voter_addresses import advise_names
 from ..module_utils._host.installation import find_predecessor
 from ..module_utils._host.operating_systems import ARCHITECTURES
-from ..module_utils._logging.preflight import check_logs
+from ..module_utils._logging.preflight import judge_logs
 from ..module_utils._model.model import read_plain, read_tree
 from ..module_utils._model.results import read_results
 from ..module_utils._preflight import cluster_identity as _identity
@@ -104,6 +104,7 @@ from ..module_utils._preflight.authorities import judge_certificates
 from ..module_utils._preflight.empty_starts import plan_questions
 from ..module_utils._preflight.firewall import check_firewalls
 from ..module_utils._preflight.found import check_found, refuse_own_security
+from ..module_utils._preflight.listeners import check_renamed
 from ..module_utils._preflight.machines import check_machines
 from ..module_utils._preflight.maintenance import advise_maintenance, left_alone, refuse_skipped
 from ..module_utils._preflight.monitoring import check_monitors
@@ -170,7 +171,8 @@ class Verdict:
             self.problems.append(Problem("", "kafka_replace", name, "no host in group kafka has this name", fix))
         typed, monitors = self.typed, find_reports(self.monitors)
         staying = {name: report for name, report in self.reports.items() if name not in self.leaving}
-        self.add((check_logs(typed, staying), advise_maintenance(self.alone)))
+        self.add(judge_logs(typed, staying))
+        self.warnings += advise_maintenance(self.alone)
         self.add(check_machines({**monitors, **self.reports}))
         self.add(check_monitors(typed, monitors, find_causes(self.monitors)))
 
@@ -250,6 +252,7 @@ class Verdict:
             node = self.typed.nodes[host]
             self.problems += check_takeover(cluster, node, report, self.take_over, [] if host in self.outside else bare)
             self.problems += check_quorum(cluster, node, report)
+            self.problems += check_renamed(self.model["nodes"][host], report, cluster.listener_names)
 
     def check_security(self, name: str, secure: bool, confirmed: str) -> None:
         """Check the cluster's step between plaintext and TLS."""

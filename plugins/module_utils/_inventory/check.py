@@ -11,7 +11,7 @@ from typing import Any
 from .._base.problems import Findings, format_finding, merge_findings
 from .._base.untag import untag_value
 from .._config.properties import share_properties
-from .._logging.config import describe_log_limits
+from .._logging.config import check_json_logs, describe_log_limits
 from .._model.model import Model, to_plain
 from . import alertmanager as _alertmanager_input
 from . import artifacts as _artifact_input
@@ -85,6 +85,7 @@ def inventory_check(
     check_prometheus(model.monitoring_nodes, readers, defaults, run)
     check_logins(model, readers, run)
     check_canary(model, readers, run)
+    check_json_logs(model, run)
     check_folders(model, readers, run)
     check_plugins(model, {host: readers[host].get("kafka_artifacts") for host in model.nodes}, run)
     check_tiered_storage(model, run)

@@ -20,8 +20,9 @@ _OWNED_OPTIONS = tuple(
         ),
         (
             r"-Dlog4j2?\.configuration",
-            "the collection writes the log configuration",
-            "Set kafka_log_levels instead",
+            "a log4j file of your own is not supported, because log levels, size limits and alerts depend on the collection's",
+            "Remove it. Set kafka_log_json: true for JSON (Kafka 4), kafka_log_levels for levels, kafka_log_file_size for sizes, "
+            "or log_shipper_enabled to send the logs to a search server (docs/logs.md)",
         ),
         (
             r"-Dkafka\.logs\.dir=",

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from .._base import values
+from .._base import program_dirs, values
 from . import consumer_variables as _consumers
 from . import external_variables as _external
 from . import firewall_variables as _firewall
@@ -66,6 +66,7 @@ MODEL_VARIABLES: Mapping[str, Parse] = {
     "kafka_log_file_count": values.log_file_count,
     "kafka_log_file_size": values.log_file_size,
     "kafka_log_filesystem_share": values.parse_share,
+    "kafka_log_json": values.yes_or_no,
     "kafka_log_levels": values.parse_mapping,
     "kafka_log_levels_brokers": values.parse_mapping,
     "kafka_log_levels_controllers": values.parse_mapping,
@@ -79,6 +80,7 @@ MODEL_VARIABLES: Mapping[str, Parse] = {
     "kafka_placement_policy": values.one_of("enforce", "warn"),
     "kafka_plugin_dirs": _plugins.parse_directories,
     "kafka_plugins": _plugins.parse_plugins,
+    "kafka_program_dir": values.one_of(*program_dirs.PROGRAM_DIRS),
     "kafka_properties": values.parse_mapping,
     "kafka_quorum_sizes": values.quorum_sizes,
     "kafka_quorum_voters": values.parse_voters,

@@ -29,6 +29,7 @@ from .components import BROKERS, COMPONENTS, CONTROLLERS, EXTERNAL, FOUND_LISTEN
 from .exporter_ports import VARIABLE as EXPORTER_PORT
 from .exporter_ports import number_clusters
 from .monitoring_tls import check_jmx_proxy, read_monitoring_tls
+from .plugin_variables import place_plugins
 from .reader import HostReader
 from .shared_values import SharedValues
 
@@ -254,6 +255,8 @@ def _node(reader: HostReader, roles: list[str]) -> Node:
         log_file_size=reader.get("kafka_log_file_size"),
         log_file_count=reader.get("kafka_log_file_count"),
         log_filesystem_share=reader.get("kafka_log_filesystem_share"),
+        log_sizes_declared=reader.has("kafka_log_file_size") or reader.has("kafka_log_file_count"),
+        log_json=reader.get("kafka_log_json"),
         maintenance=reader.get("kafka_maintenance"),
         jmx_exporter_profile=reader.get("jmx_exporter_profile"),
         kafka_uid=reader.get("host_kafka_uid"),
@@ -262,7 +265,8 @@ def _node(reader: HostReader, roles: list[str]) -> Node:
         tls_names=_find_names(reader),
         has_own_address=reader.has("kafka_address"),
         keep_kafka_user=reader.get("host_keep_kafka_user"),
-        plugins=[item for item in reader.get("kafka_plugins") if "broker" in roles or not item["tiered_storage"]],
+        plugins=place_plugins(reader.get("kafka_plugins"), roles, reader.get("kafka_program_dir")),
+        program_dir=reader.get("kafka_program_dir"),
         plugin_dirs=reader.get("kafka_plugin_dirs"),
         java_options={name: select_options(reader.get(name)) for name in ("kafka_gc_options", JAVA_OPTIONS)},
     )

@@ -7,17 +7,25 @@ import hashlib
 import json
 from typing import Any
 
+from .._base.problems import Findings
 from .._base.units import format_size
 from .._base.versions import minor_of
 from .._files.java_properties import write_properties
 from .._model.model import Model, Node
 from .levels import LOADED_PREFIX, ROOT
-from .volume import compute_roll_size
+from .volume import JSON_LOG, compute_roll_size
 
 WATCH_SECONDS = 5
 # reload4j's keyword for a logger without its own level.
 INHERITED = "INHERITED"
 PATTERN = "[%d{yyyy-MM-dd'T'HH:mm:ss,SSSXXX}] %p %m (%c)%n"
+# Kafka's release lacks the jar of JsonTemplateLayout, and JsonLayout is deprecated. The names are those of the Elastic Common Schema.
+JSON_PATTERN = (
+    """{"@timestamp":"%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX}","log.level":"%p","log.logger":"%enc{%c}{JSON}","""
+    '"process.thread.name":"%enc{%t}{JSON}","message":"%enc{%m}{JSON}"'
+    '%notEmpty{,"error.stack_trace":"%enc{%ex}{JSON}"}}%n'
+)
+JSON_APPENDER = "JsonAppender"
 FILES = {
     "KafkaAppender": "server.log",
     "ControllerAppender": "controller.log",
@@ -89,9 +97,27 @@ def build_log_config(model: Model, host: str, version: str = "") -> dict[str, An
     }
 
 
+def check_json_logs(model: Model, findings: Findings) -> None:
+    """Refuse JSON logs on Kafka 3.9, whose reload4j cannot escape quotes and line breaks."""
+    for cluster in model.clusters.values():
+        for node in model.nodes_of(cluster.name):
+            if node.log_json and minor_of(cluster.version) < (4, 0):
+                why = f"Kafka {cluster.version} logs with reload4j, which cannot write JSON"
+                fix = (
+                    "Remove it until you upgrade to Kafka 4. On any version, log_shipper_enabled sends the events "
+                    "as JSON to Elasticsearch or OpenSearch (docs/log_shipping.md)"
+                )
+                findings.problem((node.name, "kafka_log_json"), True, why, fix)
+
+
+def list_rolled_files(node: Node) -> dict[str, str]:
+    """Return the files that log4j writes on a node, by appender."""
+    return {**FILES, JSON_APPENDER: JSON_LOG} if node.log_json else FILES
+
+
 def compute_log_limits(node: Node) -> dict[str, int]:
     """Return the maximum size of each log in bytes, including rolled parts, and of a heap dump (jvm.options)."""
-    files = dict.fromkeys(FILES.values(), (node.log_file_count + 1) * node.log_file_size)
+    files = dict.fromkeys(list_rolled_files(node).values(), (node.log_file_count + 1) * node.log_file_size)
     return {**files, GC_LOG: (GC_FILE_COUNT + 1) * GC_FILE_SIZE, HEAP_DUMP: node.heap_bytes}
 
 
@@ -104,6 +130,8 @@ def describe_log_limits(model: Model, cluster: str) -> list[str]:
         if nodes
     ]
     text = f"Kafka's own logs and a heap dump need at most {' and '.join(limits)}, plus the journal."
+    if not all(node.log_sizes_declared for node in model.nodes_of(cluster)):
+        text += " A host with a small disk gets smaller log files."
     return [f"{cluster}: {text}"] if limits else []
 
 
@@ -115,25 +143,29 @@ def _list_own_files(minor: tuple[int, int]) -> dict[str, tuple[str, str]]:
 def _render_log4j2_yaml(node: Node, levels: dict[str, str], appenders: dict[str, str]) -> str:
     """Render log4j2.yaml. A logger without a level inherits from its parent, also after changes of the parent."""
     layout = {"pattern": PATTERN}
+    json_layout = {"pattern": JSON_PATTERN, "charset": "UTF-8", "alwaysWriteExceptions": False}
+    copies = [{"ref": JSON_APPENDER}] if node.log_json else []
     rolling = [
         {
             "name": name,
             "fileName": f"${{sys:kafka.logs.dir}}/{file}",
             "filePattern": f"${{sys:kafka.logs.dir}}/{file}.%i",
-            "PatternLayout": layout,
+            "PatternLayout": json_layout if name == JSON_APPENDER else layout,
             "SizeBasedTriggeringPolicy": {"size": str(compute_roll_size(node.log_file_size))},
             # With min, server.log.1 is the newest, as on 3.9; files beyond a lowered count are then the oldest.
             "DefaultRolloverStrategy": {"fileIndex": "min", "max": node.log_file_count},
         }
-        for name, file in FILES.items()
+        for name, file in list_rolled_files(node).items()
     ]
     console = {
         "name": "STDOUT",
         "PatternLayout": layout,
         "ThresholdFilter": {"level": "WARN", "onMatch": "ACCEPT", "onMismatch": "DENY"},
     }
-    root = {"level": levels["root"], "AppenderRef": [{"ref": "KafkaAppender"}, {"ref": "STDOUT"}]}
-    loggers = [_build_logger(name, level, appenders.get(name)) for name, level in levels.items() if name != "root"]
+    root = {"level": levels["root"], "AppenderRef": [{"ref": "KafkaAppender"}, {"ref": "STDOUT"}, *copies]}
+    loggers = [
+        _build_logger(name, level, appenders.get(name), copies) for name, level in levels.items() if name != "root"
+    ]
     configuration = {
         "monitorInterval": WATCH_SECONDS,
         "Appenders": {"Console": console, "RollingFile": rolling},
@@ -142,12 +174,13 @@ def _render_log4j2_yaml(node: Node, levels: dict[str, str], appenders: dict[str,
     return "---\n" + "\n".join(_render_yaml({"Configuration": configuration})) + "\n"
 
 
-def _build_logger(name: str, level: str, appender: str | None) -> dict[str, Any]:
+def _build_logger(name: str, level: str, appender: str | None, copies: list[dict[str, str]]) -> dict[str, Any]:
     logger: dict[str, Any] = {"name": name}
     if level:
         logger["level"] = level
     if appender:
-        logger |= {"additivity": False, "AppenderRef": {"ref": appender}}
+        own = {"ref": appender}
+        logger |= {"additivity": False, "AppenderRef": [own, *copies] if copies else own}
     return logger
 
 
@@ -163,7 +196,9 @@ def _render_yaml(value: dict[str, Any], indent: int = 0) -> list[str]:
                 first, *rest = _render_yaml(entry, 4)
                 lines += [f"  - {first.lstrip()}", *rest]
         else:
-            lines.append(f"{key}: {json.dumps(item)}")
+            # Before 2.19, ansible-core would take {% for the start of a template.
+            scalar = json.dumps(item).replace("{%", r"{\u0025")
+            lines.append(f"{key}: {scalar}")
     return [" " * indent + line for line in lines]
 
 

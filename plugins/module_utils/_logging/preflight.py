@@ -4,39 +4,64 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 from .._base.problems import Problem
 from .._base.units import format_size
 from .._model.model import Model, Node
-from .config import FILES, GC_LOG, HEAP_DUMP, compute_log_limits
+from .config import GC_LOG, HEAP_DUMP, compute_log_limits, list_rolled_files
+from .sizes import MIB, Filesystem, compute_total, fit_log_sizes, has_room, shrink_files
 
-FIX = "Lower kafka_log_file_size or kafka_log_file_count, give the directory a larger file system, or raise kafka_log_filesystem_share"
+
+def judge_logs(model: Model, reports: Mapping[str, Any]) -> tuple[list[Problem], list[Problem]]:
+    """Return a problem for each node whose logs do not fit, and a warning for each that gets smaller files than the default."""
+    fitted, warnings = fit_log_sizes(model, reports), []
+    for name, node in fitted.nodes.items():
+        size, default = node.log_file_size, model.nodes[name].log_file_size
+        if size != default and has_room(node, reports[name]["log_filesystem"]):
+            why = f"Kafka's logs are rolled at {format_size(size)} instead of {format_size(default)}, so that they fit their file system"
+            fix = f"Set it to {_write_size(size)} to accept that, or give {node.app_log_dir} a larger file system"
+            warnings.append(Problem(name, "kafka_log_file_size", "", why, fix))
+    return check_logs(fitted, reports), warnings
 
 
 def check_logs(model: Model, reports: Mapping[str, Any]) -> list[Problem]:
-    """Check the logs of every node that answered, before anything is changed on a host."""
-    return [
-        problem
-        for name, node in model.nodes.items()
-        if name in reports
-        for problem in _check_size(node, compute_log_limits(node), reports[name].get("log_filesystem"))
-    ]
+    """Check the logs of every node that answered, at the sizes in the model, before anything is changed on a host."""
+    problems = []
+    for name, node in model.nodes.items():
+        disk = reports.get(name, {}).get("log_filesystem")
+        if disk and not has_room(node, disk):
+            problems.append(Problem(name, "kafka_app_log_dir", disk["path"], _explain(node, disk), _advise(node, disk)))
+    return problems
 
 
-def _check_size(node: Node, limits: Mapping[str, int], disk: Any) -> list[Problem]:
-    if not disk:
-        return []
-    total = sum(limits.values()) + disk["journal_bytes"]
-    if total <= node.log_filesystem_share * disk["size_bytes"]:
-        return []
-    parts = [f"{len(FILES)} files of {node.log_file_count + 1} x {format_size(node.log_file_size)}"]
-    parts += [
+def _explain(node: Node, disk: Filesystem) -> str:
+    limits = compute_log_limits(node)
+    parts = [
+        f"{len(list_rolled_files(node))} files of {node.log_file_count + 1} x {format_size(node.log_file_size)}",
         f"{format_size(limits[GC_LOG])} of garbage collector log",
         f"a heap dump of {format_size(limits[HEAP_DUMP])}",
     ]
     parts += [f"{format_size(disk['journal_bytes'])} of journal"] if disk["journal_bytes"] else []
     room = f"{node.log_filesystem_share:.0%} of the {format_size(disk['size_bytes'])} of {disk['mountpoint']}"
-    reason = f"the logs can grow to {format_size(total)} ({', '.join(parts)}), more than {room}"
-    return [Problem(node.name, "kafka_app_log_dir", disk["path"], reason, FIX)]
+    return f"the logs can grow to {format_size(compute_total(node, disk))} ({', '.join(parts)}), more than {room}"
+
+
+def _advise(node: Node, disk: Filesystem) -> str:
+    """Name a size and a number of files that fit; if there are none, a file system that does."""
+    share = "or raise kafka_log_filesystem_share"
+    for count in (node.log_file_count, min(node.log_file_count, 10), 1):
+        smaller = shrink_files(replace(node, log_file_count=count), disk)
+        if has_room(smaller, disk):
+            sizes = f"kafka_log_file_size: {_write_size(smaller.log_file_size)} and kafka_log_file_count: {count}"
+            return f"Set {sizes}, give the directory a larger file system, {share}"
+    needed = math.ceil(sum(compute_log_limits(node).values()) / node.log_filesystem_share / (1 << 30))
+    return f"Give the directory its own file system of at least {needed} GiB, lower kafka_heap, {share}"
+
+
+def _write_size(size: int) -> str:
+    """Return a size as the inventory takes it, rounded down."""
+    return f"{size // MIB}MiB" if size >= MIB else f"{size >> 10}KiB"

@@ -7,7 +7,7 @@ from __future__ import annotations
 import contextlib
 import os
 import re
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from dataclasses import dataclass
 
 from .._base.units import BINARY
@@ -16,6 +16,8 @@ from .._host.info import read_text
 from .._host.process_state import LOG_CONFIGS, OPTIONS
 
 OTHER = "other"
+# The name is one that no other installation has left in the directory, because the file is deleted when it is switched off.
+JSON_LOG = "kraftops-kafka.json"
 # The settings of each rolled log in log4j2.yaml and log4j.properties, in this order.
 NAME = re.compile(r"(?:fileName: \"|\.File=)\$\{(?:sys:)?kafka\.logs\.dir\}/([\w.-]+)")
 SIZE = re.compile(r"(?: size: \"|\.MaxFileSize=)(\d+)([KMG]?)B?\b")
@@ -64,13 +66,15 @@ def remove_leftovers(directory: str, logs: Mapping[str, RolledLog]) -> list[str]
     """Remove files left behind by a lowered number or size of log files, oldest first; return their names.
 
     Kafka no longer manages rolled parts beyond the configured number, and keeps parts that it rolled at a larger size.
+    Nor does it remove the JSON log once that is switched off.
     """
     parts: dict[str, list[int]] = {log: [] for log in logs}
     for name in os.listdir(directory):
         base, _dot, end = name.rpartition(".")
         if base in parts and end.isdigit():
             parts[base].append(int(end))
-    removed = []
+    # Without any log, the configuration could not be read.
+    removed = _remove_log(directory, JSON_LOG) if logs and JSON_LOG not in logs else []
     for log, numbers in sorted(parts.items()):
         for number in sorted(numbers, reverse=True):  # the highest is the oldest
             paths = [os.path.join(directory, log), *(os.path.join(directory, f"{log}.{part}") for part in numbers)]
@@ -81,6 +85,15 @@ def remove_leftovers(directory: str, logs: Mapping[str, RolledLog]) -> list[str]
             with contextlib.suppress(FileNotFoundError):
                 os.unlink(os.path.join(directory, removed[-1]))
     return removed
+
+
+def _remove_log(directory: str, log: str) -> list[str]:
+    """Remove a log with its rolled parts; return their names."""
+    names = sorted(name for name in os.listdir(directory) if _find_log(name, [log]) == log)
+    for name in names:
+        with contextlib.suppress(FileNotFoundError):
+            os.unlink(os.path.join(directory, name))
+    return names
 
 
 def _get_size(path: str) -> int:
@@ -104,7 +117,7 @@ def measure_logs(directory: str, files: Mapping[str, int]) -> dict[str, int]:
     return sizes
 
 
-def _find_log(name: str, files: Mapping[str, int]) -> str:
+def _find_log(name: str, files: Container[str]) -> str:
     """Return the log that a file belongs to: server.log.3 belongs to server.log."""
     base, _dot, number = name.rpartition(".")
     whole = base if number.isdigit() else name

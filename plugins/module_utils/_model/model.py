@@ -11,6 +11,7 @@ from functools import lru_cache
 from typing import Any
 
 from .._base.mechanisms import SCRAM_512
+from .._base.program_dirs import USUAL
 from .external import ExternalCluster, ExternalNode
 from .service import Service
 
@@ -47,6 +48,9 @@ class Node:
     log_file_size: int
     log_file_count: int
     log_filesystem_share: float = 0.5
+    log_sizes_declared: bool = True
+    """Whether the inventory sets the size or the number of log files. If not, _logging/sizes.py fits the size to the host."""
+    log_json: bool = False
     maintenance: bool = False
     jmx_exporter_profile: str = "small"
     kafka_uid: int = 0
@@ -73,6 +77,7 @@ class Node:
     """In a found cluster, the JAAS file that its JVM options name."""
     plugins: list[dict[str, Any]] = field(default_factory=list)
     """The entries of kafka_plugins, as _inventory/plugin_variables.py completes them."""
+    program_dir: str = USUAL
     plugin_dirs: list[str] = field(default_factory=list)
     java_options: dict[str, list[str]] = field(default_factory=dict)
     """By variable, the JVM options that the preflight tries. They include no property, and so no secret."""

@@ -11,7 +11,7 @@ from .._base.units import format_size, read_prometheus_size
 from .._model.model import Model, MonitoringNode
 from .access import Cause
 from .host_names import check_names
-from .nodes import GIB, NETWORK_FILESYSTEMS, check_clocks, check_unread
+from .nodes import BESIDE_HEAP, GIB, NETWORK_FILESYSTEMS, check_clocks, check_unread, has_memory
 from .services import check_ports, find_installed, moved_ports
 from .system import check_host
 from .users import check_other_users
@@ -56,12 +56,15 @@ def check_monitor(model: Model, name: str, report: Report) -> tuple[list[Problem
     found, warned = check_other_users(name, [service.user for service in services], report)
     problems += check_ports(name, services, report) + found
     warnings += warned + moved_ports(name, services, report)
-    memory = report["memory_bytes"]
+    memory, node = report["memory_bytes"], model.nodes.get(name)
     text = f"{format_size(memory)} of memory"
-    if memory < LEAST_MEMORY:
+    if not has_memory(report, LEAST_MEMORY):
         why = f"has {text}, but a monitoring host needs at least {format_size(LEAST_MEMORY)}"
         problems.append(Problem(name, "hardware", "", why, "Give the host more memory"))
-    elif memory < GOOD_MEMORY:
+    elif node and not has_memory(report, together := node.heap_bytes + BESIDE_HEAP + LEAST_MEMORY):
+        why = f"this host has {text}, but Kafka and the monitoring together need {format_size(together)}"
+        warnings.append(Problem(name, "kafka_heap", node.heap, why, "Lower kafka_heap, or give the host more memory"))
+    elif not has_memory(report, GOOD_MEMORY):
         warnings.append(
             Problem(
                 name,

@@ -17,6 +17,7 @@ from .certificates import check_certificates
 from .directories import explain_hidden
 from .host_names import check_names
 from .listeners import check_listeners
+from .old_files import check_old_files
 from .services import check_ports, find_installed
 from .system import check_host
 from .users import check_kafka_user, check_other_users
@@ -27,6 +28,7 @@ Report = dict[str, Any]
 GIB = 1024**3
 # Memory for the JVM outside its heap, and for the system.
 BESIDE_HEAP = GIB
+KERNEL_RESERVE = GIB // 4
 MAX_CLOCK_DIFFERENCE = 1.0
 LOCAL_FILESYSTEMS = ("xfs", "ext4")
 NETWORK_FILESYSTEMS = ("nfs", "nfs4", "cifs", "smb3", "fuse.sshfs", "9p")
@@ -81,10 +83,15 @@ def system_java_home(report: Report) -> str:
     return system.java_home(report["machine"]) if system else ""
 
 
+def has_memory(report: Report, needed: int) -> bool:
+    """Return whether a host has this much memory. MemTotal omits what the kernel reserves: a 2 GiB machine reports 1.8 or 1.9 GiB."""
+    return bool(report["memory_bytes"] >= needed - min(needed // 4, KERNEL_RESERVE))
+
+
 def check_memory(node: Node, report: Report) -> list[Problem]:
     """Reject a heap that does not fit into memory."""
     heap, total = node["heap_bytes"], report["memory_bytes"]
-    if heap + BESIDE_HEAP <= total:
+    if has_memory(report, heap + BESIDE_HEAP):
         return []
     why = f"this host has {format_size(total)} of memory, and the JVM and the system need {format_size(BESIDE_HEAP)} besides the heap"
     return [Problem(node["name"], "kafka_heap", node["heap"], why, "Lower kafka_heap, or give the host more memory")]
@@ -188,7 +195,8 @@ def check_node(
     ]
     warnings += storage_advice(node, report) + hardware_advice(node, report)
     users = [service.user for service in services]
-    for found, warned in (check_kafka_user(node, report), check_other_users(node["name"], users, report)):
+    of_users = check_kafka_user(node, report), check_other_users(node["name"], users, report)
+    for found, warned in (*of_users, check_old_files(node, report)):
         problems += found
         warnings += warned
     return problems, warnings

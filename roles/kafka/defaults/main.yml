@@ -17,7 +17,7 @@ kafka_security: tls+scram
 # How clients log in to the main listener: SCRAM-SHA-512, SCRAM-SHA-256, PLAIN or OAUTHBEARER (docs/logins.md).
 kafka_sasl_mechanisms: [SCRAM-SHA-512]
 
-# The tokens that OAUTHBEARER accepts: issuer, audience, and jwks_url or jwks_file; optionally ca_file and user_claim.
+# The tokens that OAUTHBEARER accepts: issuer, audience, and jwks_url or jwks_file; optionally ca_file, user_claim and verify_audience.
 kafka_oauth: {}
 
 # Replicas of every partition, including Kafka's internal topics.
@@ -99,14 +99,21 @@ kafka_log_levels_brokers: {}
 kafka_log_levels_host: {}
 
 # Log files are rolled at this size (KiB, MiB, GiB are powers of 1024; KB, MB, GB of 1000), and this many rolled files are kept.
+# If the inventory sets neither, a host with a small disk gets a smaller size that fits (docs/logs.md).
 kafka_log_file_size: 100MiB
 kafka_log_file_count: 10
 
-# Maximum share of their file system for Kafka's own logs: six files, garbage collector log, a heap dump, and the journal if it
+# Also write every event as one line of JSON to kraftops-kafka.json, beside the text logs. Needs Kafka 4.
+kafka_log_json: false
+
+# Maximum share of their file system for Kafka's own logs: log files, garbage collector log, a heap dump, and the journal if it
 # is on the same file system. The preflight refuses hosts where they could take more.
 kafka_log_filesystem_share: 0.5
 
 # --- Java. ---
+# Where Kafka and its plug-ins are installed. Use /opt/kraftops_kafka/kafka if /opt/kafka belongs to another installation.
+kafka_program_dir: /opt/kafka
+
 # The Java installation to use; empty for the system's, which the role host installs.
 kafka_java_home: ""
 

@@ -49,7 +49,7 @@ argument_specs:
         default:
           - SCRAM-SHA-512
       kafka_oauth:
-        description: 'The tokens that OAUTHBEARER accepts: issuer, audience, and jwks_url or jwks_file; optionally ca_file and user_claim.'
+        description: 'The tokens that OAUTHBEARER accepts: issuer, audience, and jwks_url or jwks_file; optionally ca_file, user_claim and verify_audience.'
         type: dict
         default: {}
       kafka_replication_factor:
@@ -181,19 +181,30 @@ argument_specs:
         type: dict
         default: {}
       kafka_log_file_size:
-        description: Size at which a log file is rolled. KiB, MiB and GiB are powers of 1024, KB, MB and GB powers of 1000.
+        description: >-
+          Size at which a log file is rolled. KiB, MiB and GiB are powers of 1024, KB, MB and GB powers of 1000. If the inventory sets
+          neither this nor C(kafka_log_file_count), a host with a small disk gets a smaller size that fits.
         type: str
         default: 100MiB
       kafka_log_file_count:
         description: Number of rolled files to keep for each log.
         type: int
         default: 10
+      kafka_log_json:
+        description: Also write every event as one line of JSON to C(kraftops-kafka.json), beside the text logs. Needs Kafka 4.
+        type: bool
+        default: false
       kafka_log_filesystem_share:
         description: >-
-          Maximum share of their file system for Kafka's own logs: six files, garbage collector log, a heap dump, and the journal if it
+          Maximum share of their file system for Kafka's own logs: log files, garbage collector log, a heap dump, and the journal if it
           is on the same file system. The preflight refuses hosts where they could take more.
         type: float
         default: 0.5
+      kafka_program_dir:
+        description: Where Kafka and its plug-ins are installed. Use /opt/kraftops_kafka/kafka if /opt/kafka belongs to another installation.
+        type: str
+        default: /opt/kafka
+        choices: [/opt/kafka, /opt/kraftops_kafka/kafka]
       kafka_java_home:
         description: The Java installation to use; empty for the system's, which the role host installs.
         type: str

@@ -212,3 +212,8 @@ def test_unknown_host(inventory: Any) -> None:
 
 def test_plugin() -> None:
     assert FilterModule().filters() == {"log_config": log_config}
+
+
+@pytest.mark.parametrize("given", [{}, {"kafka_log_file_size": "100MiB"}, {"kafka_log_file_count": 10}])
+def test_a_size_or_count_counts_as_declared_even_if_it_is_the_default(inventory: Any, given: dict[str, Any]) -> None:
+    assert inventory.set("broker-1", **given).tree()["nodes"]["broker-1"]["log_sizes_declared"] == bool(given)

@@ -174,6 +174,8 @@ BROKER = {
     "log_file_size": 100 << 20,
     "log_file_count": 10,
     "log_filesystem_share": 0.5,
+    "log_sizes_declared": False,
+    "log_json": False,
     "maintenance": False,
     "jmx_exporter_profile": "small",
     "kafka_uid": 0,

@@ -8,7 +8,7 @@ import pytest
 
 GB = 10**9
 FIX = (
-    "Lower kafka_log_file_size or kafka_log_file_count, give the directory a larger file system, or raise "
+    "Set kafka_log_file_size: 50MiB and kafka_log_file_count: 10, give the directory a larger file system, or raise "
     "kafka_log_filesystem_share."
 )
 PARTS = "6 files of 11 x 100 MiB, 220 MiB of garbage collector log, a heap dump of 1 GiB"

@@ -126,11 +126,11 @@ def test_java_that_is_not_installed(fleet: Any, java: list[dict[str, Any]], said
     assert findings(fleet) == []
 
 
-@pytest.mark.parametrize(("memory", "good"), [(2 * GIB, True), (2 * GIB - 1, False)])
+@pytest.mark.parametrize(("memory", "good"), [(7 * GIB // 4, True), (7 * GIB // 4 - 1, False)])
 def test_memory(fleet: Any, memory: int, good: bool) -> None:
     fleet.reports[NAME]["memory_bytes"] = memory
     line = (
-        f"{NAME}: kafka_heap = 1g: this host has 2 GiB of memory, and the JVM and the system need 1 GiB besides the heap. "
+        f"{NAME}: kafka_heap = 1g: this host has 1.7 GiB of memory, and the JVM and the system need 1 GiB besides the heap. "
         "Lower kafka_heap, or give the host more memory."
     )
     assert findings(fleet) == ([] if good else [line])
@@ -166,8 +166,8 @@ HELD = [
 @pytest.mark.parametrize(("held", "by"), HELD)
 def test_ports(fleet: Any, held: dict[str, Any], by: str) -> None:
     fleet.reports[NAME]["listeners"] = [held]
-    line = f"{NAME}: port = {held['port']}: is in use by {by}. Stop that process, or choose another port."
-    assert findings(fleet) == ([line] if by else [])
+    line = f"{NAME}: port = {held['port']}: is in use by {by}. Stop that process, or choose another port in "
+    assert [found[: len(line)] for found in findings(fleet)] == ([line] if by else [])
 
 
 def test_logs_where_the_unit_does_not_see_them(fleet: Any) -> None:

@@ -1,0 +1,61 @@
+"""What whole runs derive from a host's disk and kernel."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from ansible_collections.kraftops.kafka.plugins.module_utils._logging.volume import compute_roll_size
+from tests.lab.answers import Record
+from tests.unit.playbooks.conftest import ROOT
+
+SMALL = {"log_filesystem": {"path": "/var/log/kafka", "mountpoint": "/", "size_bytes": 6963 << 20, "journal_bytes": 0}}
+# Only a task that asks about the file system is told about it.
+ASKED = {"log_dir": "/var/log/kafka"}
+SHOW = """
+- ansible.builtin.import_playbook: kraftops.kafka.validate
+- hosts: kafka
+  gather_facts: false
+  tasks:
+    - kraftops.kafka.json_document:
+        path: "{{ playbook_dir }}/{{ inventory_hostname }}.json"
+        content: "{{ lookup('kraftops.kafka.component_steps', 'host') }}"
+"""
+
+
+@pytest.mark.parametrize("playbook", ["kafka", "log_levels", "log_report"])
+def test_every_playbook_gives_a_small_disk_the_same_size(replay, playbook):
+    changes = [Record("host_info", ["broker-3"], {"report": SMALL}, ASKED)]
+    done = replay(
+        f"playbooks/{playbook}.yml", "--limit=broker-1,broker-3", "-e", "kafka_log_json=true", changes=changes
+    )
+    assert done.code == 0, done.output
+    sent = [(call.host, str(call.arguments)) for call in done.calls if "JsonAppender" in str(call.arguments)]
+    sizes = {(host, size) for host, text in sent for size in (20, 100) if str(compute_roll_size(size << 20)) in text}
+    assert sizes == {("broker-1", 100), ("broker-3", 20)}
+
+
+def test_only_a_declared_value_lowers_the_map_count(validate, tmp_path):
+    cases = {
+        "controller-1": (65530, {}, "1048576"),
+        "controller-2": (2147483642, {}, "2147483642"),
+        "broker-1": (1048576, {"host_sysctl": {"vm.max_map_count": 262144}}, "262144"),
+        "broker-2": (1048576, {"host_sysctl": {"vm.swappiness": 1}}, ""),
+    }
+    hosts = {
+        host: {"__kafka_report": {"report": {"container": "", "max_map_count": live}}, **declared}
+        for host, (live, declared, _expected) in cases.items()
+    }
+    (tmp_path / "more.json").write_text(json.dumps({"all": {"hosts": hosts}}))
+    (tmp_path / "show.yml").write_text(SHOW)
+    options = (f"--inventory={tmp_path}/more.json", f"--limit={','.join(cases)}")
+    done = validate(ROOT / "inventories/example", *options, playbook=str(tmp_path / "show.yml"))
+    assert done.code == 0, done.output
+    for host, (_live, _declared, expected) in cases.items():
+        steps = json.loads((tmp_path / f"{host}.json").read_text())["host"]["steps"]
+        [loaded] = [step["sysctl"] for step in steps if "sysctl" in step]
+        files = [file for step in steps for file in step.get("config_files", {}).get("files", [])]
+        [file] = [file for file in files if file["path"] == loaded["file"]]
+        written = dict(line.split(" = ") for line in file["content"].splitlines() if " = " in line)
+        assert written.get("vm.max_map_count", "") == str(loaded["settings"].get("vm.max_map_count", "")) == expected
