@@ -27,6 +27,7 @@ ANSWERS = {
     "combined": "small: tolerates the loss of 1 of 3 controllers (majority 2).",
     "example": "orders: tolerates the loss of 1 of 3 controllers (majority 2).",
     "five_controllers": "orders: tolerates the loss of 2 of 5 controllers (majority 3).",
+    "one_host": "dev: tolerates the loss of 0 of 1 controllers (majority 1).",
     "secured": "payments: tolerates the loss of 1 of 3 controllers (majority 2).",
     "kafka39": "legacy: tolerates the loss of 0 of 1 controllers (majority 1).",
 }
@@ -51,7 +52,8 @@ class Core:
         return next(line.partition("==")[2] for line in lines if line.startswith("ansible-core=="))
 
 
-CORES = (Core("oldest", "3.10"), Core("newest", "3.13"))
+NEWEST = Core("newest", "3.13")
+CORES = (Core("oldest", "3.10"), NEWEST)
 
 
 def run(command: Sequence[str]) -> subprocess.CompletedProcess[str]:
