@@ -1,5 +1,5 @@
 ---
-# Manage the users, ACLs and quotas of kafka_users, kafka_acls and kafka_quotas. Undeclared ones are never changed. site.yml does this too.
+# Manage the users, ACLs and quotas of kafka_users, kafka_acls and kafka_quotas. Undeclared ones are only reported. site.yml does this too.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
 
@@ -12,6 +12,7 @@
 - name: Manage the declared users
   hosts: "{{ groups['kafka_reached'] | default([]) | kraftops.kafka.secured_brokers(hostvars | default({})) }}"
   gather_facts: false
+  strategy: linear
   become: true
   tasks:
     - name: Users
@@ -22,27 +23,30 @@
 - name: Release the locks
   ansible.builtin.import_playbook: stages/unlock.yml
 
-- name: Check the passwords of the mechanism PLAIN
+- name: Check the logins that the brokers accept
   hosts: kafka_reached
   gather_facts: false
+  strategy: linear
   become: true
   any_errors_fatal: true
   tasks:
     - name: Users
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_users
-        tasks_from: check_plain.yml
+        tasks_from: check_logins.yml
 
 - name: Say what was done
   hosts: kafka_reached
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Users | Say what was done
       kraftops.kafka.show_text:
         lines: >-
           {{ __kafka_model.nodes[inventory_hostname].cluster }}: users, ACLs and quotas
           {{ ('would be' if ansible_check_mode else 'were') ~ ' changed as listed above' if __kafka_users_done is changed
-             else 'are as declared; nothing was changed' }}.
+             else 'are as declared; nothing was changed' }}.{{
+             ' Note the exceptions above.' if __kafka_users_done.has_notes | default(false) or __kafka_users_check.unchecked else '' }}
       when: __kafka_users_done is defined
 
     - name: Users | Name the clusters without users

@@ -30,17 +30,13 @@ _value: {description: The JAAS properties that differ., type: list, elements: st
 
 from typing import Any
 
-from ..module_utils._base.mechanisms import PLAIN
-from ..module_utils._base.secrets import digest_secret
+from ..module_utils._access.loaded_logins import find_stale_passwords
 from ..module_utils._base.untag import untag_value
-from ..module_utils._config.jaas import PROPERTY
 
 
 def stale_logins(declared: Any, loaded: Any) -> list[str]:
     """Return the properties that differ; see DOCUMENTATION."""
-    wanted = {key: digest_secret(key, value) for key, value in untag_value(declared).items()}
-    found = {key: value for key, value in untag_value(loaded).items() if key.endswith(f".{PLAIN.lower()}.{PROPERTY}")}
-    return sorted(key for key in {*wanted, *found} if wanted.get(key) != found.get(key))
+    return find_stale_passwords(untag_value(declared), untag_value(loaded))
 
 
 class FilterModule:

@@ -12,8 +12,9 @@ version_added: 0.1.0
 description:
   - Creates users who log in with a password (SCRAM), changes passwords, grants permissions and sets quotas.
   - Tells whether a password is the declared one by logging in with it. An unchanged user takes one login.
+    If a listener does not answer, sets the declared passwords and says so.
   - Disables the stored password of a user who is declared with a token or a certificate.
-  - Never changes users, or ACLs of principals, that are not declared.
+  - Reports users, ACLs of principals, and quotas that are not declared, and never changes them.
   - Reports undeclared ACLs of declared users, and removes them only with O(remove_acls).
   - Checks everything first. Reports all problems at once, and changes nothing if there is any.
 extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes.diff, kraftops.kafka.connection.bootstrap]
@@ -37,15 +38,15 @@ options:
       tls: {description: Whether the listener uses TLS., type: bool, default: true}
   users:
     description:
-      - Users by name, each with C(password) or C(oauth), C(produce) (topics), C(consume) (C(topics) and C(groups)), C(transactional) (ids),
-        C(quota), and C(state), V(present) or V(absent).
+      - Users by name, each with C(password), C(keep_password) or C(oauth), C(produce) (topics), C(consume) (C(topics) and C(groups)),
+        C(transactional) (ids), C(quota), and C(state), V(present) or V(absent).
       - C(orders-*) means all names that start with C(orders-), and C(*) means all.
     type: dict
     default: {}
   acls:
     description:
       - More permissions, each with C(principal), C(operation), and one of C(topic), C(group), C(transactional_id) and C(cluster).
-      - Optional are C(permission), V(allow) or V(deny), and C(host), an IP address.
+      - Optional are C(permission), V(allow) or V(deny); C(host), an IP address; and C(state), V(present) or V(absent).
     type: list
     elements: dict
     default: []
@@ -55,6 +56,11 @@ options:
       - Each has either C(quota), or C(state) V(absent).
     type: list
     elements: dict
+    default: []
+  service_users:
+    description: Users that are not reported as undeclared, besides the canary and those that the nodes log in as.
+    type: list
+    elements: str
     default: []
   remove_acls:
     description: Whether to remove undeclared ACLs of declared users.
@@ -97,34 +103,53 @@ EXAMPLES = r"""
 
 RETURN = r"""
 lines:
-  description: The changes, and undeclared ACLs that were left unchanged.
+  description: The changes, followed by notes on what still differs from the declaration.
   returned: success
   type: list
   elements: str
   sample: ["create user shop", "grant: User:shop may write topic orders"]
 users: {description: The declared users that may log in., returned: success, type: list, elements: str}
+has_notes: {description: Whether RV(lines) has such notes., returned: success, type: bool}
+undeclared:
+  description: All that stays although it is not declared.
+  returned: success
+  type: dict
+  contains:
+    passwords: {description: The users who have a password., type: list, elements: str}
+    principals: {description: The other users who have permissions., type: list, elements: str}
+    acls: {description: The ACLs of everyone else., type: list, elements: str}
+    quotas: {description: The other entities that have quotas., type: list, elements: str}
+removable: {description: The ACLs that O(remove_acls) would remove., returned: success, type: list, elements: str}
 closing: {description: The unconfirmed ACLs that would close a resource., returned: if there are any, type: list, elements: str}
 problems: {description: "All problems.", returned: failure, type: list, elements: str}
 """
 
 from typing import Any
 
-from ..module_utils._access.apply import LOGINS, apply_access, find_login_ports, read_access
+from ..module_utils._access.apply import LOGINS, apply_access, find_login_ports, read_access, read_plain_users
 from ..module_utils._access.declared import PRESENT, Access, find_problems, parse_access
+from ..module_utils._access.leftovers import describe_leftovers, describe_passwords, find_leftovers, list_kept_acls
 from ..module_utils._access.plan import AccessPlan, find_uncovered, keep_closed, plan_access
 from ..module_utils._admin.access import AccessNode
 from ..module_utils._admin.found_login import read_logins
 from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ..module_utils._admin.node import first_current
+from ..module_utils._base import canary
 from ..module_utils._base.errors import InputError
+from ..module_utils._base.unlogged import UnloggedOptionModule
+
+
+class UsersModule(UnloggedOptionModule, KafkaModule):
+    """Hides the passwords of the users, and leaves their topics, groups and quotas readable."""
+
+    def find_secrets(self) -> dict[str, Any]:
+        """Return the passwords by user."""
+        return {name: user.get("password") for name, user in self.unlogged.items() if isinstance(user, dict)}
 
 
 def read_declared(module: KafkaModule) -> Access:
     """Return the declared users; fail with all problems."""
-    users, acls, quotas = (module.params[name] for name in ("users", "acls", "quotas"))
-    # Ansible masks all no_log values in results, where user names and topics must be readable.
-    passwords = {str(item["password"]) for item in users.values() if isinstance(item, dict) and item.get("password")}
-    module.no_log_values.intersection_update(passwords)
+    users, acls, quotas = module.unlogged, module.params["acls"], module.params["quotas"]
     problems = find_problems(users, acls, quotas)
     if problems:
         module.fail_json(
@@ -162,11 +187,23 @@ def keep_users(module: KafkaModule) -> dict[str, Any]:
             plan = keep_closed(plan, seen)
         if plan.lines and not module.check_mode:
             apply_access(node, plan, ports)
-    left = [f"left unchanged, because it is not declared: {acl}" for acl in plan.extra]
-    left += [f"left unchanged, because everyone could use the resource without it: {acl}" for acl in plan.last]
+    service_users = {canary.USER, *params["service_users"], *(login.user for login in read_logins().values())}
+    left = find_leftovers(declared, seen, plan, service_users)
+    notes = describe_passwords(declared, seen, read_plain_users()) + describe_leftovers(left, seen.has_scram)
+    if plan.last:
+        notes += list_kept_acls("everyone could use the resource without it", plan.last)
+        notes += ["  Only to open these resources to everyone, add -e kafka_confirm_security=<cluster>."]
     diff = {"before": "", "after": "".join(f"{line}\n" for line in plan.lines)}
     users = [user.name for user in declared.users if user.state == PRESENT]
-    return {"changed": bool(plan.lines), "lines": plan.lines + left, "users": users, "diff": diff}
+    return {
+        "changed": bool(plan.lines),
+        "lines": plan.lines + notes,
+        "has_notes": bool(notes),
+        "users": users,
+        "undeclared": {kind: list(map(str, items)) for kind, items in left._asdict().items()},
+        "removable": list(map(str, plan.extra)),
+        "diff": diff,
+    }
 
 
 def main() -> None:
@@ -175,15 +212,16 @@ def main() -> None:
         **BOOTSTRAP,
         "clients": {"type": "list", "elements": "str", "required": True},
         **LOGINS,
-        "users": {"type": "dict", "default": {}, "no_log": True},
+        "users": {"type": "dict", "default": {}},
         "acls": {"type": "list", "elements": "dict", "default": []},
         "quotas": {"type": "list", "elements": "dict", "default": []},
+        "service_users": {"type": "list", "elements": "str", "default": []},
         "remove_acls": {"type": "bool", "default": False},
         "plain": {"type": "bool", "default": False},
         "acl_default": {"type": "str", "choices": ["deny", "allow"], "default": "deny"},
         "confirmed": {"type": "bool", "default": False},
     }
-    KafkaModule(options).run_action(keep_users)
+    UsersModule(options, unlogged="users").run_action(keep_users)
 
 
 if __name__ == "__main__":

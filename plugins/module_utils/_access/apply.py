@@ -18,6 +18,10 @@ from .._admin.node import AT_ONCE, AdminError
 from .._admin.tls import make_context
 from .._base.endpoint import AS_BROKER, Endpoint
 from .._base.mechanisms import SCRAM
+from .._config import jaas
+from .._config.found import JAAS_FILE, SECRETS_FILE
+from .._files.java_properties import parse_properties
+from .._host.info import read_text
 from .declared import PRESENT, Access, Acl, User
 from .plan import AccessPlan, Seen
 
@@ -57,15 +61,41 @@ def _make_local_port(module: KafkaModule, item: dict[str, Any]) -> LoginPort:
         # A listener of a found cluster may ask for a certificate in addition to the password.
         if (own := read_logins().get(AS_BROKER)) and own.identity:
             context.load_cert_chain(own.identity)
-    return LoginPort(module.parse_endpoint("logins", item["address"]), context, item["mechanism"], may_be_closed=True)
+    return LoginPort(module.parse_endpoint("logins", item["address"]), context, item["mechanism"])
 
 
 def read_access(node: AccessNode, declared: Access, ports: Sequence[LoginPort]) -> Seen:
     """Return users, ACLs and quotas. A password counts as valid if it works on all `ports`."""
     users, mechanisms = node.scram_users(), {port.mechanism for port in ports}
     known = [user for user in declared.users if user.state == PRESENT and mechanisms <= {*users.get(user.name, ())}]
-    logins = _find_logins((user for user in known if user.has_password), ports)
-    return Seen(frozenset(users), logins, frozenset(map(_read_acl, node.acls())), node.quotas(), bool(ports))
+    try:
+        logins, why_untried = _find_logins((user for user in known if user.password), ports), ""
+    except AdminError as problem:
+        # A listener gets its declared port, protocol and certificate only at a restart, which a failure here would prevent.
+        logins, why_untried = frozenset(), str(problem)
+    return Seen(
+        frozenset(users),
+        logins,
+        frozenset(map(_read_acl, node.acls())),
+        node.quotas(),
+        bool(ports),
+        {mechanism: frozenset(name for name in users if mechanism in users[name]) for mechanism in sorted(mechanisms)},
+        why_untried,
+    )
+
+
+def read_plain_users() -> dict[str, set[str]]:
+    """Return, by file, the users with a PLAIN password in the JAAS settings that this host's node was found with."""
+    secrets = parse_properties(read_text(SECRETS_FILE))
+    sections = {
+        JAAS_FILE: list(jaas.parse_sections(read_text(JAAS_FILE)).values()),
+        SECRETS_FILE: [jaas.parse_entries(value) for key, value in secrets.items() if key.endswith(jaas.PROPERTY)],
+    }
+    found = {}
+    for path, lists in sections.items():
+        options = (option for entries in lists for entry in entries for option in entry["options"])
+        found[path] = {option.removeprefix("user_") for option in options if option.startswith("user_")}
+    return found
 
 
 def _find_logins(users: Iterable[User], ports: Sequence[LoginPort]) -> frozenset[str]:
@@ -86,8 +116,11 @@ def _write_acl(acl: Acl) -> AclEntry:
 
 def apply_access(node: AccessNode, plan: AccessPlan, ports: Sequence[LoginPort]) -> None:
     """Apply the plan: grant first, then revoke."""
-    for mechanism in dict.fromkeys(port.mechanism for port in ports):
-        node.set_passwords({user.name: user.password for user in (*plan.create, *plan.change)}, mechanism)
+    # An old password must not survive under a mechanism that has left the inventory.
+    stored, offered = node.scram_users() if plan.change else {}, [port.mechanism for port in ports]
+    for mechanism in SCRAM:
+        users = (user for user in (*plan.create, *plan.change) if mechanism in (*offered, *stored.get(user.name, ())))
+        node.set_passwords({user.name: user.password for user in users}, mechanism)
     node.create_acls(map(_write_acl, plan.grant))
     node.set_quotas(plan.quotas)
     node.delete_acls(map(_write_acl, plan.revoke))

@@ -39,8 +39,8 @@ QUOTAS = ("producer_byte_rate", "consumer_byte_rate", "request_percentage", "con
 # New connections per second and broker (KIP-612).
 ADDRESS_QUOTAS = ("connection_creation_rate",)
 WHOLE_QUOTAS = ("producer_byte_rate", "consumer_byte_rate", *ADDRESS_QUOTAS)
-USER_KEYS = ("password", "oauth", "state", "produce", "consume", "transactional", "quota")
-ACL_KEYS = ("principal", "permission", "operation", "host", *OPERATIONS)
+USER_KEYS = ("password", "keep_password", "oauth", "state", "produce", "consume", "transactional", "quota")
+ACL_KEYS = ("principal", "permission", "operation", "host", *OPERATIONS, "state")
 NAME = re.compile(r"[A-Za-z0-9._-]{1,64}")
 # Topic.validate.
 TOPIC_NAME = re.compile(r"[A-Za-z0-9._-]{1,249}")
@@ -52,6 +52,7 @@ DEFAULT_PASSWORDS = re.compile(
     r"(admin|kafka|secret|password|changeme|change-me|test|user|123456)[-_.0-9a-z]{0,10}", re.I
 )
 MAKE_ONE = "Generate one with `openssl rand -base64 24`, and store it in an encrypted file"
+MAKE_OR_KEEP = f"{MAKE_ONE}; or, if the user exists and its password must stay, use keep_password: true instead"
 
 
 @dataclass(frozen=True, order=True)
@@ -85,11 +86,13 @@ class User:
     state: str = PRESENT
     quotas: Mapping[str, float] = field(default_factory=dict)
     has_token: bool = False
+    keeps_password: bool = False
+    """Whether the password is the one that the cluster has stored, which is unknown here."""
 
     @property
     def has_password(self) -> bool:
         """Whether the user logs in with a password."""
-        return not self.has_token and not is_subject(self.name)
+        return self.keeps_password or not (self.has_token or is_subject(self.name))
 
 
 @dataclass(frozen=True)
@@ -100,6 +103,7 @@ class Access:
     acls: frozenset[Acl]
     quotas: Mapping[QuotaEntity, Mapping[str, float]] = field(default_factory=dict)
     """The quotas that are not declared in `users`; empty for an entity whose quotas are to be removed."""
+    absent_acls: frozenset[Acl] = frozenset()
 
     @property
     def principals(self) -> set[str]:
@@ -119,17 +123,31 @@ def parse_access(
             item.get("state", PRESENT),
             _parse_quotas(item.get("quota") or {}),
             has_token(item),
+            keeps_password(item),
         )
         for name, item in users.items()
     ]
     own = {acl for name, item in users.items() if item.get("state") != ABSENT for acl in _expand_user(name, item)}
     limits = {_parse_entity(item): _parse_quotas(item.get("quota") or {}) for item in quotas}
-    return Access(tuple(found), frozenset(own | {parse_acl(acl) for acl in acls}), limits)
+    by_state = {PRESENT: own, ABSENT: set()}
+    for given in acls:
+        by_state[given.get("state", PRESENT)].add(parse_acl(given))
+    return Access(tuple(found), frozenset(by_state[PRESENT]), limits, frozenset(by_state[ABSENT]))
 
 
 def has_token(item: Any) -> bool:
     """Return whether an entry of kafka_users is that of a user who logs in with an OAuth token."""
     return isinstance(item, Mapping) and item.get("oauth") is True
+
+
+def keeps_password(item: Any) -> bool:
+    """Return whether an entry of kafka_users is that of a user whose stored password is left unchanged."""
+    return isinstance(item, Mapping) and item.get("keep_password") is True
+
+
+def is_declarable(name: str) -> bool:
+    """Return whether kafka_users can name a user that a cluster already has, with keep_password or state: absent."""
+    return name not in (DEFAULT, "ANONYMOUS") and not OTHER_TYPE.match(name) and not any(_check_principal(name))
 
 
 def list_passwords(users: Any) -> dict[str, str]:
@@ -201,16 +219,30 @@ def find_problems(users: Any, acls: Any, quotas: Iterable[Any] = ()) -> list[str
         entity = QuotaEntity(_spell_if_valid(name))
         found += [f"{name}: is declared twice, spelled differently. Keep one entry"] if entity in taken else []
         taken.add(entity)
+    # A user without the key quota keeps its quotas, so kafka_quotas must be able to remove them.
+    unlimited = {
+        QuotaEntity(_spell_if_valid(str(name)))
+        for name, item in users.items()
+        if isinstance(item, Mapping) and not item.get("quota")
+    }
     for number, item in enumerate(quotas, 1):
-        found += [f"kafka_quotas[{number}]: {why}" for why in _check_entity(item, taken)]
+        others = taken - unlimited if _is_absent(item) else taken
+        found += [f"kafka_quotas[{number}]: {why}" for why in _check_entity(item, others)]
         taken |= {_parse_entity(item)} if isinstance(item, Mapping) else set()
     return found or list(_find_contradictions(users, acls, quotas))
+
+
+def _is_absent(item: Any) -> bool:
+    return isinstance(item, Mapping) and item.get("state") == ABSENT
 
 
 def _find_contradictions(users: Mapping[str, Any], acls: list[Any], quotas: Iterable[Any]) -> Iterator[str]:
     """Yield the contradictions between declarations that are each valid on their own."""
     absent = {spell_name(str(name)) for name, item in users.items() if item.get("state") == ABSENT}
-    numbers = {parse_acl(given): number for number, given in enumerate(acls, 1)}
+    numbers = {parse_acl(given): number for number, given in enumerate(acls, 1) if not _is_absent(given)}
+    removed = {parse_acl(given): number for number, given in enumerate(acls, 1) if _is_absent(given)}
+    for acl in sorted(removed.keys() & parse_access(users, acls).acls) if removed else ():
+        yield f"kafka_acls[{removed[acl]}]: has state: absent, but another entry declares that {acl}. Remove one of them"
     for acl, number in numbers.items():
         if acl.permission == ALLOW and acl.principal.removeprefix("User:") in absent:
             yield f"kafka_acls[{number}]: {acl}, but that user has state: absent. Remove this ACL"
@@ -255,19 +287,16 @@ def _is_pattern(name: str) -> bool:
 
 
 def _check_user(name: str, item: Any) -> Iterator[str]:
-    yield from _check_token_name(name) if has_token(item) else _check_name(name)
+    # The name of an existing user was chosen elsewhere.
+    if not ((keeps_password(item) or _is_absent(item)) and is_declarable(name)):
+        yield from _check_token_name(name) if has_token(item) else _check_name(name)
     if not isinstance(item, Mapping):
         yield "must be a mapping. Set at least the user's password or, for a certificate subject, the permissions"
         return
     yield from _check_keys(item, USER_KEYS, may_be_secret="password" in item)
     if item.get("state", PRESENT) not in (PRESENT, ABSENT):
         yield "invalid state. Use present or absent"
-    if not isinstance(item.get("oauth", False), bool):
-        yield "oauth is neither true nor false. Use oauth: true for a user who logs in with a token"
-    elif has_token(item) and "password" in item:
-        yield "has both a password and oauth: true. Remove oauth: a token with this name gets the same permissions anyway"
-    elif item.get("state") != ABSENT and not has_token(item):
-        yield from _check_password(name, item.get("password"))
+    yield from _check_login(name, item)
     consume = item.get("consume") or {}
     if not isinstance(consume, Mapping) or set(consume) - {"topics", "groups"}:
         yield "consume must have only topics and groups. Use {topics: [orders], groups: [orders-*]}"
@@ -278,6 +307,19 @@ def _check_user(name: str, item: Any) -> Iterator[str]:
     for key, names in lists.items():
         yield from _check_patterns(key, names or [], are_topics=key in ("produce", "topics"))
     yield from _check_quotas(item.get("quota") or {})
+
+
+def _check_login(name: str, item: Mapping[str, Any]) -> Iterator[str]:
+    if not isinstance(item.get("oauth", False), bool):
+        yield "oauth is neither true nor false. Use oauth: true for a user who logs in with a token"
+    elif not isinstance(item.get("keep_password", False), bool):
+        yield "keep_password is neither true nor false. Use keep_password: true to leave the stored password unchanged"
+    elif has_token(item) and ("password" in item or keeps_password(item)):
+        yield "has both a password and oauth: true. Remove oauth: a token with this name gets the same permissions anyway"
+    elif keeps_password(item) and "password" in item:
+        yield "has both a password and keep_password: true. Remove keep_password to set that password, or remove the password"
+    elif not (_is_absent(item) or has_token(item) or keeps_password(item)):
+        yield from _check_password(name, item.get("password"))
 
 
 def _check_name(name: str) -> Iterator[str]:
@@ -316,15 +358,20 @@ def _check_password(name: str, password: Any) -> Iterator[str]:
         if password is not None:
             yield "has a certificate, so its password would have no effect. Remove the password"
     elif password is None or password == "":
-        yield f"has no password. {MAKE_ONE}"
+        yield f"has no password. {MAKE_OR_KEEP}"
     elif not isinstance(password, str):
         yield "its password is not text, and YAML may have changed it. Quote it"
+    elif password.endswith(("\n", "\r")):
+        yield (
+            "its password ends with a line break. If it is encrypted, encrypt it again without the line break "
+            "(pipe it from printf %s, not from echo); in a YAML block, write |- instead of |"
+        )
     elif not all(33 <= ord(character) <= 126 for character in password):
-        yield f"its password has a space or a character that some clients encode differently. {MAKE_ONE}"
+        yield f"its password has a space or a character that some clients encode differently. {MAKE_OR_KEEP}"
     elif len(password) < SHORTEST_PASSWORD:
-        yield f"its password has fewer than {SHORTEST_PASSWORD} characters. {MAKE_ONE}"
+        yield f"its password has fewer than {SHORTEST_PASSWORD} characters. {MAKE_OR_KEEP}"
     elif password.lower() == name.lower() or DEFAULT_PASSWORDS.fullmatch(password):
-        yield f"its password is easy to guess. {MAKE_ONE}"
+        yield f"its password is easy to guess. {MAKE_OR_KEEP}"
 
 
 def _check_patterns(key: str, names: Any, are_topics: bool) -> Iterator[str]:
@@ -366,6 +413,8 @@ def _check_acl(acl: Any) -> Iterator[str]:
         yield f"a {resource.replace('_', ' ')} has no operation {acl.get('operation')}. Use one of {', '.join(OPERATIONS[resource])}"
     if acl.get("permission", ALLOW) not in (ALLOW, DENY):
         yield "invalid permission. Use allow or deny"
+    if acl.get("state", PRESENT) not in (PRESENT, ABSENT):
+        yield "invalid state. Use present or absent"
     yield from _check_principal(acl.get("principal"))
     target = acl[resource]
     if resource != CLUSTER:

@@ -13,6 +13,7 @@ from dataclasses import dataclass, field, replace
 from typing import Optional
 
 from .._admin.access import QuotaEntity
+from .._base.text import shorten_names
 from .declared import ABSENT, DENY, PREFIXED, PRESENT, Access, Acl, User
 
 Quotas = Mapping[str, float]
@@ -28,6 +29,10 @@ class Seen:
     quotas: Mapping[QuotaEntity, Quotas] = field(default_factory=dict)
     has_scram: bool = True
     """Whether a listener accepts SCRAM. Only then does the cluster store passwords."""
+    by_mechanism: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    """For each SCRAM mechanism of the listeners, the users who have a password for it."""
+    why_untried: str = ""
+    """Why the passwords could not be tried; `logins` is then empty."""
 
 
 @dataclass(frozen=True)
@@ -47,6 +52,8 @@ class AccessPlan:
     """The undeclared ACLs of declared users that the plan leaves in place."""
     last: tuple[Acl, ...] = ()
     """The ACLs that are not revoked, because their resources would then be open to everyone."""
+    why_untried: str = ""
+    """Why it is unknown whether the passwords in `change` differ."""
 
     @property
     def disabled(self) -> tuple[str, ...]:
@@ -56,9 +63,13 @@ class AccessPlan:
     @property
     def lines(self) -> list[str]:
         """The changes as readable lines."""
+        passwords = [f"change the password of {user.name}" for user in self.change]
+        if passwords and self.why_untried:
+            names = shorten_names(user.name for user in self.change)
+            passwords = [f"set the declared password of {names}, because it cannot be tried yet: {self.why_untried}"]
         return [
             *(f"create user {user.name}" for user in self.create),
-            *(f"change the password of {user.name}" for user in self.change),
+            *passwords,
             *(f"grant: {acl}" for acl in self.grant),
             *(f"{name}: {key} = {_show(value)}" for name, keys in self.quotas.items() for key, value in keys.items()),
             *(f"revoke: {acl}" for acl in self.revoke),
@@ -77,14 +88,15 @@ def _show(value: Optional[float]) -> str:
 def plan_access(declared: Access, seen: Seen, remove_acls: bool = False) -> AccessPlan:
     """Compare the declared users with the existing ones."""
     present = [user for user in declared.users if user.state == PRESENT and user.has_password]
-    present = present if seen.has_scram else []
+    present = [user for user in present if not user.keeps_password] if seen.has_scram else []
     without_password = [user for user in declared.users if user.state == PRESENT and not user.has_password]
     gone = [user.name for user in declared.users if user.state == ABSENT]
     locked_out, principals = {f"User:{name}" for name in gone}, declared.principals
     # A declared denial stays: it overrides wildcard grants for this certificate.
     of_gone = {acl for acl in seen.acls - declared.acls if acl.principal in locked_out}
-    extra = {acl for acl in seen.acls - declared.acls if acl.principal in principals} - of_gone
-    revoked = of_gone | (extra if remove_acls else set())
+    unwanted = of_gone | (seen.acls & declared.absent_acls)
+    extra = {acl for acl in seen.acls - declared.acls if acl.principal in principals} - unwanted
+    revoked = unwanted | (extra if remove_acls else set())
     return AccessPlan(
         create=tuple(user for user in present if user.name not in seen.users),
         change=tuple(user for user in present if user.name in seen.users and user.name not in seen.logins),
@@ -96,15 +108,21 @@ def plan_access(declared: Access, seen: Seen, remove_acls: bool = False) -> Acce
         lock_out=tuple(name for name in gone if name in seen.users),
         moved=tuple(user for user in without_password if user.name in seen.users),
         extra=() if remove_acls else tuple(sorted(extra)),
+        why_untried=seen.why_untried,
     )
 
 
+def find_managed_quotas(declared: Access, seen: Iterable[QuotaEntity]) -> dict[QuotaEntity, Quotas]:
+    """Return the quotas that the inventory decides, by entity. A user without declared quotas keeps those set by hand."""
+    gone = {user.name for user in declared.users if user.state == ABSENT}
+    of_users = {QuotaEntity(user.name): user.quotas for user in declared.users if user.quotas and user.name not in gone}
+    return {**of_users, **{entity: {} for entity in sorted(seen) if entity.user in gone}, **declared.quotas}
+
+
 def _plan_quotas(declared: Access, seen: Mapping[QuotaEntity, Quotas]) -> dict[QuotaEntity, dict[str, Optional[float]]]:
-    """Return the quotas that differ, by entity. A user without declared quotas keeps those set by hand."""
-    managed = (user for user in declared.users if user.quotas or user.state == ABSENT)
-    of_users = {QuotaEntity(user.name): user.quotas if user.state == PRESENT else {} for user in managed}
+    """Return the quotas that differ, by entity."""
     found = {}
-    for entity, wanted in {**of_users, **declared.quotas}.items():
+    for entity, wanted in find_managed_quotas(declared, seen).items():
         before = seen.get(entity, {})
         changes = {key: wanted.get(key) for key in (*wanted, *sorted(before)) if before.get(key) != wanted.get(key)}
         if changes:

@@ -23,8 +23,6 @@ class LoginPort(NamedTuple):
     context: Optional[ssl.SSLContext]
     """None without TLS."""
     mechanism: str = SCRAM_512
-    may_be_closed: bool = False
-    """Whether the listener may open only at the broker's next restart."""
 
 
 def try_login(port: LoginPort, user: str, password: str) -> bool:
@@ -40,7 +38,5 @@ def try_login(port: LoginPort, user: str, password: str) -> bool:
             return False
         raise AdminError(f"{port.endpoint} answered a login of {user}: {refusal}") from refusal
     except OSError as problem:
-        if port.may_be_closed and isinstance(problem, ConnectionRefusedError):
-            return False
         raise AdminError(f"{port.endpoint} did not answer a login of {user}: {problem}") from problem
     return True

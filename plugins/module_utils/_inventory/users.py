@@ -7,12 +7,25 @@ from __future__ import annotations
 from collections.abc import Container, Iterator, Mapping
 from typing import Any, Optional
 
-from .._access.declared import ABSENT, ALLOW, CLUSTER_NAME, DENY, Access, find_problems, has_token, parse_access
+from .._access.declared import (
+    ABSENT,
+    ALLOW,
+    CLUSTER_NAME,
+    DENY,
+    Access,
+    find_problems,
+    has_token,
+    keeps_password,
+    parse_access,
+)
 from .._admin.access import DEFAULT
-from .._base.mechanisms import OAUTH, SCRAM, WITH_PASSWORD
+from .._base.mechanisms import OAUTH, PLAIN, SCRAM, WITH_PASSWORD
 from .._base.problems import Findings, list_hosts
 from .._base.subjects import is_subject
 from .._base.text import shorten_names
+from .._config import jaas
+from .._config.found import JAAS_FILE, SECRETS_FILE, name_secret
+from .._config.listener import format_prefix
 from .._config.listeners import list_for_clients
 from .._config.security import ANONYMOUS, find_super_users
 from .._model.model import Cluster, Model, Node
@@ -21,6 +34,7 @@ from .reader import HostReader
 
 VARIABLES = USERS, ACLS, QUOTAS = "kafka_users", "kafka_acls", "kafka_quotas"
 CERTIFICATES, PASSWORDS, TOKENS = "certificates", "passwords", "tokens"
+KEPT = "passwords with SCRAM, which keep_password needs"
 Finding = tuple[str, str, str]
 """Variable, why, and what to do."""
 
@@ -73,6 +87,8 @@ def _report(cluster: Cluster, node: Node, declaration: Declaration, findings: Fi
         check_own_names(cluster, node, findings)
     if node.is_broker:
         _check_listeners(cluster, node, declaration, findings)
+        for variable, why, fix in _find_other_logins(cluster, node, declaration.access) if declaration.access else ():
+            findings.warning((node.name, variable), None, why, fix)
     for variable, why, fix in declaration.problems:
         findings.problem((node.name, variable), None, why, fix)
     for variable, why, fix in declaration.warnings:
@@ -81,6 +97,8 @@ def _report(cluster: Cluster, node: Node, declaration: Declaration, findings: Fi
 
 def _name_login(name: str, item: Any) -> str:
     """Return what a declared user logs in with."""
+    if keeps_password(item):
+        return KEPT
     return TOKENS if has_token(item) else CERTIFICATES if is_subject(name) else PASSWORDS
 
 
@@ -122,9 +140,9 @@ def _find_ineffective(cluster: Cluster, access: Access) -> Iterator[Finding]:
     )
     for problem in find_problems({}, needed):
         yield "kafka_monitor_principal", *_split_problem(problem.partition(": ")[2])[1:]
-    for name in (user.name for user in access.users if user.state == ABSENT):
-        if name == cluster.monitor_principal or (is_subject(name) and f"User:{name}" in super_users):
-            why = f"{name}: has state: absent, but keeps its rights as a super user or as the lag exporter"
+    for user in (user for user in access.users if user.state == ABSENT):
+        if user.name == cluster.monitor_principal or (not user.has_password and f"User:{user.name}" in super_users):
+            why = f"{user.name}: has state: absent, but keeps its rights as a super user or as the lag exporter"
             yield USERS, why, "Remove the user from kafka_users, or from kafka_super_users or kafka_monitor_principal"
 
 
@@ -148,6 +166,33 @@ def _find_undeclared(cluster: Cluster, access: Access) -> Iterator[Finding]:
         yield USERS, why, f"Add a deny rule to {ACLS}"
 
 
+def _find_other_logins(cluster: Cluster, broker: Node, access: Access) -> Iterator[Finding]:
+    """Yield where a mechanism of a broker does not follow state: absent or keep_password."""
+    listeners = list_for_clients(cluster, broker)
+    with_plain = [listener.name for listener in listeners if PLAIN in listener.mechanisms]
+    absent = [user.name for user in access.users if user.state == ABSENT and user.has_password]
+    kept = [user.name for user in access.users if user.state != ABSENT and user.keeps_password]
+    if with_plain and absent and cluster.is_found:
+        places = " and ".join(sorted({_locate_plain_passwords(broker, name) for name in with_plain}))
+        why = f"{shorten_names(absent)}: state: absent does not end a login with {PLAIN} in a found cluster"
+        yield USERS, why, f"Remove the user from {places} on each broker, and run site.yml"
+    if with_plain and kept and not cluster.is_found:
+        why = f"{shorten_names(kept)}: has keep_password, so it can log in with SCRAM, but not with {PLAIN}"
+        yield USERS, why, f"Declare the password of each user who needs {PLAIN}"
+    super_users = [name for name in absent if name in cluster.super_users]
+    if super_users and any(OAUTH in listener.mechanisms for listener in listeners):
+        why = f"{shorten_names(super_users)}: has state: absent, but a token with this name still has the rights of a super user"
+        yield USERS, why, f"Remove it from {'super.users' if cluster.is_found else 'kafka_super_users'}"
+
+
+def _locate_plain_passwords(broker: Node, listener: str) -> str:
+    """Return where a broker of a found cluster has the PLAIN passwords of a listener."""
+    key = format_prefix(listener, PLAIN) + jaas.PROPERTY
+    if key not in broker.found_properties:
+        return broker.jaas_file or JAAS_FILE
+    return SECRETS_FILE if name_secret(broker.found_properties[key]) else f"the property {key}"
+
+
 def _check_listeners(cluster: Cluster, broker: Node, declaration: Declaration, findings: Findings) -> None:
     """Check that a broker has a listener on which each kind of user can log in, under the declared name."""
     listeners = list_for_clients(cluster, broker)
@@ -156,6 +201,7 @@ def _check_listeners(cluster: Cluster, broker: Node, declaration: Declaration, f
         CERTIFICATES: (any(listener.protocol == "SSL" for listener in listeners), "protocol: SSL"),
         # In a found cluster, the passwords of PLAIN are in the nodes' own JAAS settings.
         PASSWORDS: (bool(mechanisms & {*(SCRAM if cluster.is_found else WITH_PASSWORD)}), "protocol: SASL_SSL"),
+        KEPT: (cluster.is_found or bool(mechanisms & {*SCRAM}), "protocol: SASL_SSL"),
         TOKENS: (OAUTH in mechanisms, f"mechanisms: [{OAUTH}]"),
     }
     for what, (is_accepted, setting) in accepted.items():

@@ -11,7 +11,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from .._base.endpoint import Endpoint
+from .._base.identity import LISTENER_FILES
 from .._base.text import count_things, shorten_names
+from .._config.listeners import list_listeners
 from .._model.model import Cluster, Model
 from .._model.results import RunResults, find_decision
 from .change_report import CHANGED, RESTARTED, STARTED, read_result
@@ -27,6 +29,7 @@ def describe_run(model: Model, report: Mapping[str, Any], results: RunResults) -
     monitoring = {host: results[host] for host in model.monitoring if host in results and host not in failed}
     for name, cluster in model.clusters.items():
         lines += describe_cluster(cluster, report["clusters"][name], results, check, not report["undone"])
+        lines += describe_open_logins(model, cluster, results) + describe_unused_keys(model, cluster, results)
         if not check and is_first_start(cluster, report["clusters"][name], results):
             answers = find_decision(results, "check")["answers"][name]
             access += ["", *answers, "", *describe_access(cluster, results)]
@@ -67,6 +70,35 @@ def describe_cluster(
     if not parts:
         return [f"{cluster.name}: no node {'would be' if check else 'was'} set up or restarted."]
     return [f"{cluster.name}: {'without --check: ' if check else ''}{'; '.join(parts)}."]
+
+
+def describe_open_logins(model: Model, cluster: Cluster, results: RunResults) -> list[str]:
+    """Return the logins that the run has left open. The stage of the users has said more, but long before the end of the run."""
+    answers = (results[host].users_done for host in cluster.brokers if host in results)
+    left = next((answer["undeclared"] for answer in answers if "undeclared" in answer), None)
+    if left is None:
+        return []
+    lines = []
+    if names := shorten_names([*left["passwords"], *left["principals"]]):
+        lines.append(f"{cluster.name}: not in kafka_users, but not locked out (see above): {names}.")
+    with_plain = (host for host in cluster.brokers if model.nodes[host].plain_logins)
+    if skipped := shorten_names(host for host in with_plain if host not in results or not results[host].compared):
+        lines.append(f"{cluster.name}: the PLAIN passwords were neither checked nor changed on {skipped}.")
+    return lines
+
+
+def describe_unused_keys(model: Model, cluster: Cluster, results: RunResults) -> list[str]:
+    """Return the listeners' own keys that this run's restarts have put out of use. They stay, because a rollback needs them."""
+    hosts: dict[str, list[str]] = {}
+    for host in (host for host in cluster.brokers if host in results and results[host].turn_ready.get("cluster_id")):
+        before = results[host].read_part("report", "report", "network") or {}
+        used = {listener.certificate for listener in list_listeners(cluster, model.nodes[host])}
+        for path in sorted(value for value in {*before.values()} - used if value.startswith(LISTENER_FILES)):
+            hosts.setdefault(path, []).append(host)
+    return [
+        f"{cluster.name}: no listener uses the private key in {path} any more. Delete that file on {shorten_names(names)}."
+        for path, names in hosts.items()
+    ]
 
 
 def find_set_up(hosts: list[str], results: RunResults) -> list[str]:

@@ -9,11 +9,13 @@ argument_specs:
       kafka_users:
         description: 'Users by name, for clusters with TLS. Each has a password, and what it may do: produce (topics),
           consume (topics and groups), transactional (ids), quota; state: absent locks it out. A user
-          whose name is the subject of a certificate, or who has oauth: true, has no password.'
+          whose name is the subject of a certificate, or who has oauth: true, has no password. keep_password: true
+          leaves the stored password of an existing user unchanged.'
         type: dict
         default: {}
       kafka_acls:
-        description: 'Permissions that the above cannot express: {principal: shop, operation: describe, cluster: true}.'
+        description: 'Permissions that the above cannot express: {principal: shop, operation: describe, cluster: true}.
+          state: absent removes one.'
         type: list
         elements: dict
         default: []

@@ -30,5 +30,5 @@
     name: kraftops.kafka.kafka_lock
     tasks_from: release.yml
 
-- name: Check the passwords of the mechanism PLAIN
-  ansible.builtin.import_tasks: check_plain.yml
+- name: Check the logins that the brokers accept
+  ansible.builtin.import_tasks: check_logins.yml

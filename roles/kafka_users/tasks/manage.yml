@@ -13,6 +13,7 @@
       {{ (__kafka_users_acls if __kafka_users_with_monitor | bool else [])
          + (__kafka_users_canary_acls if __kafka_users_with_canary | bool else []) + kafka_acls }}
     quotas: "{{ kafka_quotas }}"
+    service_users: "{{ [__kafka_users_monitor] }}"
     remove_acls: "{{ lookup('kraftops.kafka.confirmed', 'kafka_acls_remove', cluster=__kafka_cluster.name) }}"
   register: __kafka_users_done
   failed_when: __kafka_users_done is failed and __kafka_users_done.closing is not defined
@@ -28,5 +29,9 @@
 
 - name: Users | Show the changes
   kraftops.kafka.show_text:
-    lines: "{{ __kafka_users_done.lines }}"
+    title: "Users of cluster {{ __kafka_cluster.name }}:"
+    lines: "{{ __kafka_users_done.lines + ([__kafka_users_removal] if __kafka_users_done.removable | default([]) else []) }}"
+  vars:
+    __kafka_users_removal: >-
+      To remove all undeclared ACLs of declared users at once, add -e kafka_acls_remove={{ __kafka_cluster.name }}
   when: __kafka_users_done.lines | length > 0

@@ -20,7 +20,7 @@ def test_users_of_a_secured_cluster(inventory: Any) -> None:
     problems = inventory.problems()
     assert problems == [
         f"{SIX}: kafka_users: shop: its password has fewer than 12 characters. Generate one with `openssl rand -base64 24`, and store "
-        "it in an encrypted file.",
+        "it in an encrypted file; or, if the user exists and its password must stay, use keep_password: true instead.",
         f"{SIX}: kafka_acls: kafka_acls[1]: needs exactly one resource. Use one of topic, group, cluster, transactional_id.",
     ]
     assert PASSWORD not in str(inventory.check())

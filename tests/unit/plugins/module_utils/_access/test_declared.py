@@ -14,7 +14,10 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._access.declared im
 )
 
 PASSWORD = "9x8c7v6b5n4m3k2j"
-GENERATE = "Generate one with `openssl rand -base64 24`, and store it in an encrypted file"
+GENERATE = (
+    "Generate one with `openssl rand -base64 24`, and store it in an encrypted file; "
+    "or, if the user exists and its password must stay, use keep_password: true instead"
+)
 
 
 def test_shorthands() -> None:
@@ -85,7 +88,7 @@ REFUSED: list[tuple[Any, str]] = [
     ),
     (
         {"shop": {"password": PASSWORD, "produces": []}},
-        "shop: unknown key produces. Use password, oauth, state, produce, consume, transactional, quota",
+        "shop: unknown key produces. Use password, keep_password, oauth, state, produce, consume, transactional, quota",
     ),
     (
         {"shop": {"password": PASSWORD, "produce": "orders"}},
