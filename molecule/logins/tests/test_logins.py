@@ -3,17 +3,24 @@
 from __future__ import annotations
 
 import json
+import subprocess
 import time
+from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._base.mechanisms import MECHANISMS, WITH_PASSWORD
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.mechanisms import (
+    MECHANISMS,
+    SCRAM_256,
+    WITH_PASSWORD,
+)
 from tests.lab.applications import run_applications
 from tests.lab.certificates import probe_metric, read_serials
 from tests.lab.change import SECRET, Processes, tells_the_secret, wait_until_whole, words
-from tests.lab.clients import AUTHORITY, log_in, write
-from tests.lab.issuer import AUDIENCE, NAME, Issuer, accepts_token, make_key
+from tests.lab.clients import AUTHORITY, Client, log_in, write
+from tests.lab.issuer import AUDIENCE, NAME, Issuer, accepts_token, make_key, send_token
 from tests.lab.live import playbook, wait_for
 from tests.lab.next_steps import read_commands
 from tests.lab.stores import Identity
@@ -21,7 +28,8 @@ from tests.lab.stores import Identity
 # With the characters that are special in JAAS and in a properties file.
 PASSWORD, NEW = f'{SECRET}"\\;=', f"{SECRET}-new"
 RIGHTS = {"produce": ["shop-*"], "consume": {"topics": ["shop-*"], "groups": ["shop-*"]}, "transactional": ["shop-*"]}
-MAIN, PUBLIC = 9094, 9097
+MAIN, PUBLIC, PARTNERS, LEGACY = 9094, 9097, 9098, 9099
+TLS_FOLDER = Path(__file__).parents[1] / "inventory/.kafka_tls/orders"
 PUBLIC_CA = Identity("CN=Public CA")
 
 
@@ -40,16 +48,22 @@ class Operator:
             "certificate": str(folder / "public.crt"),
             "key": str(folder / "public.key"),
             "mechanisms": ["OAUTHBEARER"],
-            "oauth": {**tokens, "jwks_file": str(folder / "keys.json")},
+            "oauth": {"issuer": NAME, "verify_audience": False, "jwks_file": str(folder / "keys.json")},
         }
         self.variables = {
             "kafka_sasl_mechanisms": list(MECHANISMS),
             "kafka_oauth": {**tokens, "jwks_url": self.issuer.url, "ca_file": str(folder / "issuer.crt")},
-            "kafka_listeners": {"public": public},
+            "kafka_listeners": {"public": public, "partners": {"port": PARTNERS, "protocol": "SSL"}},
+            "kafka_super_users": ["ops"],
             "kafka_users": {
                 "shop": {"password": PASSWORD, **RIGHTS},
                 self.issuer.user: {"oauth": True, **RIGHTS},
-                **{name: {"password": PASSWORD, "produce": ["orders"]} for name in ("web", "old")},
+                **{
+                    name: {"password": PASSWORD, "produce": ["orders"]}
+                    for name in ("web", "old", "moved", "kept", "deleted")
+                },
+                "ops": {"password": PASSWORD},
+                "CN=partner": {"produce": ["orders"]},
             },
         }
 
@@ -76,7 +90,7 @@ class Operator:
 
 @pytest.fixture(scope="module")
 def operator(live, tmp_path_factory):
-    authority = Path(__file__).parents[1] / "inventory/.kafka_tls/orders/ca.crt"
+    authority = TLS_FOLDER / "ca.crt"
     for host in (live.monitors[0], live.brokers[0].name):
         write(live, AUTHORITY, authority.read_text(encoding="utf-8"), host)
     found = Operator(live, tmp_path_factory.mktemp("logins"))
@@ -85,16 +99,25 @@ def operator(live, tmp_path_factory):
 
 
 def check_tokens(live, issuer):
-    bad = {
-        "expired": issuer.sign(exp=int(time.time()) - 3600),
-        "unsigned": issuer.sign(algorithm="none"),
-        "another key": issuer.sign(key=make_key()),
-        "another issuer": issuer.sign(iss="https://other.example.test"),
-        "another audience": issuer.sign(aud="shop"),
-    }
-    for port in (MAIN, PUBLIC):
-        tokens = {"good": issuer.sign(), **bad}
-        assert [name for name, token in tokens.items() if accepts_token(live.brokers[1].ip, port, token)] == ["good"]
+    """The public listener has waived the audience. The main one has its own lifetime, and allows for a clock that is ahead."""
+    ip, now = live.brokers[1].ip, int(time.time())
+    for port, audience, accepted, lifetime in (
+        (MAIN, AUDIENCE, ["good", "early"], 1_800_000),
+        (PUBLIC, None, ["good", "no audience"], 7_200_000),
+    ):
+        sign = partial(issuer.sign, aud=audience)
+        tokens = {
+            "good": sign(),
+            "early": sign(nbf=now + 1200),
+            "expired": sign(exp=now - 3600),
+            "unsigned": sign(algorithm="none"),
+            "another key": sign(key=make_key()),
+            "another issuer": sign(iss="https://other.example.test"),
+            "another audience": sign(aud="shop"),
+            "no audience": sign(aud=None),
+        }
+        assert [name for name, token in tokens.items() if accepts_token(ip, port, token)] == accepted
+        assert send_token(ip, port, sign()).session_lifetime_ms == lifetime
 
 
 def test_a_running_cluster_gets_all_mechanisms(live, operator):
@@ -163,3 +186,72 @@ def test_a_new_key_of_the_issuer_needs_no_run(live, operator):
     operator.issuer.keys["second"] = make_key()
     operator.issuer.publish()
     wait_for("the new key", 30, lambda: accepts_token(live.brokers[0].ip, MAIN, operator.issuer.sign("second")))
+
+
+@pytest.fixture
+def partner(live, tmp_path):
+    """Return a client with a certificate of the cluster's CA."""
+    request = ["req", "-newkey", "rsa:2048", "-nodes", "-keyout", "key", "-out", "request", "-subj", "/CN=partner"]
+    authority = ["-CA", TLS_FOLDER / "ca.crt", "-CAkey", TLS_FOLDER / "ca.key", "-set_serial", "7"]
+    for arguments in (request, ["x509", "-req", "-in", "request", "-out", "certificate", *authority]):
+        subprocess.run(["openssl", *arguments], cwd=tmp_path, check=True)
+    settings = {"security.protocol": "SSL"}
+    for name in ("key", "certificate"):
+        write(live, f"/root/partner.{name}", (tmp_path / name).read_bytes())
+        settings[f"ssl.{name}.location"] = f"/root/partner.{name}"
+    return Client(live, PARTNERS, settings)
+
+
+def delete_users(operator, partner):
+    """Delete two users from the list, move one to tokens, and forget the password of another."""
+    users = operator.variables["kafka_users"]
+    del users["deleted"], users["CN=partner"]
+    users["moved"], users["kept"] = ({key: True, "produce": ["orders"]} for key in ("oauth", "keep_password"))
+    said = words(operator.run("users", code=2).output)
+    assert "can still log in with a password: deleted. To lock a user out, declare it with state: absent" in said
+    assert "a token or another login: CN=partner. To remove" in said
+    assert "PLAIN still accepts" in said
+    assert operator.list_mechanisms("moved", PASSWORD) == ["PLAIN"]
+    assert log_in(operator.live, "deleted", PASSWORD).produce("orders") == partner.produce("orders") == ""
+
+
+def delete_settings(operator, partner):
+    """Follow the advice, and keep only SCRAM. SCRAM-SHA-512 moves to a port that is still closed."""
+    variables = operator.variables
+    for name in ("deleted", "CN=partner", "moved", operator.issuer.user):
+        variables["kafka_users"][name] = {"state": "absent"}
+    del variables["kafka_oauth"], variables["kafka_super_users"]
+    variables |= {"kafka_sasl_mechanisms": [SCRAM_256], "kafka_listeners": {"legacy": {"port": LEGACY}}}
+    pending = operator.run("users", code=2)
+    for text in ("User:ops", "OAUTHBEARER, PLAIN, SCRAM-SHA-512", f"PARTNERS://:{PARTNERS}"):
+        assert f"still has {text}" in words(pending.output)
+    assert "kraftops.kafka.site" in read_commands(pending.output)[0]
+    assert "authorization failed" in partner.produce("orders")
+
+
+def test_each_ended_login_fails_while_messages_flow(live, operator, partner):
+    ops = log_in(live, "ops", PASSWORD, SCRAM_256)
+    with run_applications(log_in(live, "shop", PASSWORD, SCRAM_256), "shop-late"):
+        delete_users(operator, partner)
+        delete_settings(operator, partner)
+        assert ops.produce("orders") == ""
+        said = words(operator.run("site").output)
+        wait_until_whole(live)
+    assert "because it cannot be tried yet" in said
+    assert "no listener uses the private key in /etc/kafka/tls/listener-public.pem" in said
+    assert "authorization failed" in ops.produce("orders")
+    for client in (
+        log_in(live, "shop", PASSWORD),
+        log_in(live, "shop", PASSWORD, "PLAIN"),
+        operator.issuer.make_client(),
+    ):
+        assert "Unsupported SASL mechanism" in client.produce("shop-kcat")
+    for client in (partner, replace(operator.issuer.make_client(), port=PUBLIC)):
+        assert "Connection refused" in client.produce("orders")
+    for name in ("kept", "moved", "deleted"):
+        for client in (log_in(live, name, PASSWORD, SCRAM_256), replace(log_in(live, name, PASSWORD), port=LEGACY)):
+            error = client.produce("orders")
+            assert error == "" if name == "kept" else "Authentication failed" in error, (name, error)
+    said = words(operator.run("users").output)
+    assert "are as declared; nothing was changed" in said
+    assert "Note the exceptions" not in said
