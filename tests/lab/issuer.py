@@ -59,6 +59,7 @@ class Issuer:
     def sign(self, name="first", key=None, algorithm="RS256", **claims):
         now = int(time.time())
         payload = {"iss": NAME, "aud": AUDIENCE, "sub": self.user, "iat": now - 7200, "exp": now + 86400, **claims}
+        payload = {claim: value for claim, value in payload.items() if value is not None}
         text = f"{encode({'alg': algorithm, 'kid': name})}.{encode(payload)}"
         signature = (key or self.keys[name]).sign(text.encode(), padding.PKCS1v15(), hashes.SHA256())
         return f"{text}.{'' if algorithm == 'none' else encode(signature)}"
@@ -98,6 +99,12 @@ class Issuer:
 
 def accepts_token(ip, port, token):
     """Return whether a listener lets a client in with a token. A rejection is a challenge with an error (RFC 7628)."""
+    answer = send_token(ip, port, token)
+    return answer.error_code == 0 and not answer.auth_bytes
+
+
+def send_token(ip, port, token):
+    """Return a listener's answer to a login with a token."""
     sys.path.insert(0, library())
     from kafka.protocol.sasl import SaslAuthenticateRequest, SaslHandshakeRequest
 
@@ -106,5 +113,4 @@ def accepts_token(ip, port, token):
     with closing(ClientConnection(Endpoint(ip, port), 60)) as connection:
         connection.start_tls(context)
         assert connection._ask(SaslHandshakeRequest[1](mechanism="OAUTHBEARER")).error_code == 0
-        answer = connection._ask(SaslAuthenticateRequest[1](auth_bytes=f"n,,\x01auth=Bearer {token}\x01\x01".encode()))
-    return answer.error_code == 0 and not answer.auth_bytes
+        return connection._ask(SaslAuthenticateRequest[1](auth_bytes=f"n,,\x01auth=Bearer {token}\x01\x01".encode()))

@@ -19,6 +19,9 @@ PACKAGE = "org.apache.kafka.common.security.oauthbearer"
 HANDLER_KEY, KEYS_URL = "sasl.server.callback.handler.class", "sasl.oauthbearer.jwks.endpoint.url"
 VALIDATOR_KEY = "sasl.oauthbearer.jwt.validator.class"
 ISSUER, AUDIENCE = "sasl.oauthbearer.expected.issuer", "sasl.oauthbearer.expected.audience"
+USER_CLAIM = "sasl.oauthbearer.sub.claim.name"
+# From this version on, Kafka starts without an audience only if this property allows it.
+ANY_AUDIENCE, ANY_AUDIENCE_SINCE = "sasl.oauthbearer.allow.unverified.audience", (4, 4)
 # Kafka's default handler accepts unsigned tokens.
 HANDLER = f"{PACKAGE}.OAuthBearerValidatorCallbackHandler"
 # The default validator of Kafka 4.1.0 and 4.1.1 checks no signature (CVE-2026-33557). Kafka ignores this property if its key has the
@@ -45,9 +48,12 @@ def build_properties(listener: str, settings: Settings, version: str) -> dict[st
         HANDLER_KEY: HANDLER,
         KEYS_URL: name_keys_url(settings),
         ISSUER: settings["issuer"],
-        AUDIENCE: ",".join(settings["audience"]),
-        "sasl.oauthbearer.sub.claim.name": settings["user_claim"],
+        USER_CLAIM: settings["user_claim"],
     }
+    if settings.get("verify_audience", True):
+        own[AUDIENCE] = ",".join(settings["audience"])
+    elif minor_of(version) >= ANY_AUDIENCE_SINCE:
+        own[ANY_AUDIENCE] = "true"
     return {format_prefix(listener, OAUTH) + key: value for key, value in own.items()} | _choose_validator(
         listener, version
     )

@@ -13,11 +13,11 @@ from .._base.mechanisms import LOGIN_MODULES, OAUTH, PLAIN
 from .._model.model import Cluster, Node
 from . import jaas, oauth
 from .found import add_provider
-from .listener import Listener, format_prefix
+from .listener import Listener, find_setting, format_prefix
 from .listeners import CONTROLLER_TLS, ENCRYPTED, PLAINTEXT, list_listeners
 
-# How long (ms) a client's login is valid. After a change of its password, a connected client is cut off after this time (KIP-368).
-LOGIN_MS = 3_600_000
+# How long (ms) a login is valid by default. After a change of its password, a connected client is cut off after this time (KIP-368).
+LIFETIME, LOGIN_MS = "connections.max.reauth.ms", 3_600_000
 AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
 ANONYMOUS = "ANONYMOUS"
 
@@ -68,10 +68,9 @@ def _secure_listener(name: str, certificate: str, has_logins: bool) -> dict[str,
 
 def _allow_logins(cluster: Cluster, node: Node, listener: Listener) -> dict[str, str]:
     prefix = format_prefix(listener.name)
-    owned = {
-        f"{prefix}connections.max.reauth.ms": str(LOGIN_MS),
-        f"{prefix}sasl.enabled.mechanisms": ",".join(listener.mechanisms),
-    }
+    owned = {f"{prefix}sasl.enabled.mechanisms": ",".join(listener.mechanisms)}
+    if find_setting(node.properties, LIFETIME, listener.name) is None:
+        owned[prefix + LIFETIME] = str(LOGIN_MS)
     for mechanism in listener.mechanisms:
         key = format_prefix(listener.name, mechanism) + jaas.PROPERTY
         owned[key] = node.plain_logins.get(key) or jaas.format_entry(LOGIN_MODULES[mechanism], {})

@@ -49,9 +49,14 @@ def parse_oauth(value: Any) -> dict[str, Any]:
     found = _parse_keys(value, _OAUTH)
     if not found:
         return {}
-    if missing := [key for key in ("issuer", "audience") if not found.get(key)]:
+    required = ("issuer", "audience") if found.get("verify_audience", True) else ("issuer",)
+    if found.get("audience") and "audience" not in required:
+        raise BadValueError("has an audience, but verify_audience is false", "Remove one of them")
+    if missing := [key for key in required if not found.get(key)]:
         why = f"has no {' and no '.join(missing)}, so brokers would accept tokens that were issued for other services"
-        raise BadValueError(why, f"Set issuer and audience, as in {OAUTH_EXAMPLE}")
+        waiver = ". Only if the issuer's tokens have no claim aud, set verify_audience: false in place of audience"
+        fix = f"Set {' and '.join(missing)}, as in {OAUTH_EXAMPLE}"
+        raise BadValueError(why, fix + waiver if "audience" in missing else fix)
     if bool(found.get("jwks_url")) == bool(found.get("jwks_file")):
         raise BadValueError("needs exactly one source of the issuer's keys", "Set either jwks_url or jwks_file")
     if found.get("ca_file") and not found.get("jwks_url", "").startswith("https:"):
@@ -129,6 +134,7 @@ def _parse_protocol(value: Any) -> str:
 _OAUTH: Parsers = {
     "issuer": values.parse_text,
     "audience": _parse_audience,
+    "verify_audience": values.yes_or_no,
     "jwks_url": _parse_keys_url,
     "jwks_file": _parse_keys_file,
     "ca_file": _parse_ca_file,

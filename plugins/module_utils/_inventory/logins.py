@@ -18,6 +18,7 @@ from .._config.security import find_oauth, format_plain_logins
 from .._model.model import Cluster, Model, Node
 from .listener_variables import OAUTH_EXAMPLE
 from .reader import HostReader
+from .security_relations import check_security
 
 MECHANISMS, SETTINGS, LISTENERS, USERS = "kafka_sasl_mechanisms", "kafka_oauth", "kafka_listeners", "kafka_users"
 # Why the mechanisms of the main listener cannot apply, by the value of kafka_security, and what to do.
@@ -35,7 +36,7 @@ WITHOUT_SASL = {
 
 
 def check_logins(model: Model, readers: Mapping[str, HostReader], findings: Findings) -> None:
-    """Report mechanisms that cannot work as declared."""
+    """Report mechanisms and security properties that cannot work as declared."""
     for cluster in model.clusters.values():
         if cluster.security in WITHOUT_SASL and cluster.mechanisms != [SCRAM_512]:
             why, fix = WITHOUT_SASL[cluster.security]
@@ -45,6 +46,7 @@ def check_logins(model: Model, readers: Mapping[str, HostReader], findings: Find
         for broker in brokers if not cluster.is_found else ():
             _check_broker(cluster, broker, readers[broker.name], findings)
         _check_agreement(brokers, findings)
+        check_security(model, cluster, findings)
 
 
 def _check_broker(cluster: Cluster, broker: Node, reader: HostReader, findings: Findings) -> None:

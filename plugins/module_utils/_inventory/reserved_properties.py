@@ -1,8 +1,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Decide which properties users may set: those that the Kafka version has, with valid values, and those of plug-ins.
 
-Rejected are properties that have their own variable, that Kafka would refuse or ignore, and those that secure a node, which the
-collection computes: `sasl.*`, `ssl.*`, authorizers. Those that only map names (HARMLESS) are allowed.
+Rejected are properties that have their own variable, that Kafka would refuse or ignore, and the security properties that the collection
+sets or depends on (security_properties.py).
 """
 
 from __future__ import annotations
@@ -17,7 +17,8 @@ from typing import Any
 
 from .._base.values import BadValueError, property_value
 from .._base.versions import minor_of
-from .._config.found import IS_OPEN, SECURITY_KEYS, SUPER_USERS, is_kept
+from .._config.found import IS_OPEN, SUPER_USERS, is_kept
+from .._config.handshake import KEYS as TLS_LIMITS
 from .._config.listeners import CLIENT, CLIENT_TLS, CONTROLLER, CONTROLLER_TLS, INTERNAL
 from .._config.property_check import ILLEGAL, check_value
 from .._config.property_types import (
@@ -32,9 +33,11 @@ from .._config.property_types import (
     newest_definition,
     split_list,
 )
+from .._config.security import LIFETIME
 from .._config.tiered_storage import PREFIXES as TIERED_STORAGE
 from .._config.update_mode import LISTENER_LIVE
 from .property_hints import other_owner, other_spelling
+from .security_properties import check_mechanism, check_security_value, refuse_owned
 
 _LISTENERS = "Set kafka_address and the ports (kafka_tls_port, kafka_controller_tls_port) instead; add listeners with kafka_listeners"
 _SECURITY = "Set kafka_security instead"
@@ -87,7 +90,7 @@ REMOVED_IN_4_0 = {
     "log.message.downconversion.enable": "Remove it: old clients are no longer served",
     "controlled.shutdown.max.retries": "Remove it",
     "controlled.shutdown.retry.backoff.ms": "Remove it",
-    "delegation.token.master.key": "Use delegation.token.secret.key",
+    "delegation.token.master.key": "Remove it",
     "offsets.commit.required.acks": "Remove it",
     "auto.include.jmx.reporter": "Remove it, and add the JmxReporter to metric.reporters if you set that property",
     "leader.imbalance.per.broker.percentage": "Remove it",
@@ -118,7 +121,6 @@ JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter"
 
 EXTRA = "kafka_extra_properties_allowed"
 _PLUGIN = f"; list plug-in properties in {EXTRA}"
-HARMLESS = ("ssl.principal.mapping.rules", "sasl.kerberos.principal.to.local.rules")
 # Kafka also reads these, outside its ConfigDef: AbstractConfig (config.providers), JmxReporter, MetricsContext, KafkaCSVMetricsReporter.
 PREFIXES = ("config.providers.", "metrics.context.", "kafka.csv.metrics.")
 NAMES = ("config.providers", "metrics.jmx.include", "metrics.jmx.exclude")
@@ -128,7 +130,7 @@ REFERENCE = re.compile(r"\$\{[^}]*?:[^}]*?\}")
 SIMILAR = 0.8
 # The listeners without TLS and those with TLS; the brokers' listeners come first.
 LISTENERS, TLS_LISTENERS = (CLIENT, CONTROLLER), (CLIENT_TLS, INTERNAL, CONTROLLER_TLS)
-PER_LISTENER = LISTENER_LIVE | {*HARMLESS, "principal.builder.class"}
+PER_LISTENER = LISTENER_LIVE | {LIFETIME, "principal.builder.class"}
 _CONNECTIONS = re.compile(r"\s*([^,]+:\s*[0-9]+\s*(,\s*[^,]+:\s*[0-9]+\s*)*)?")
 
 
@@ -169,7 +171,7 @@ def accept_property(key: str, given: Any, version: str, beyond: Beyond) -> str:
         raise BadValueError("a ZooKeeper property", _ZOOKEEPER)
     if key in REMOVED_IN_4_0 and minor >= (4, 0):
         raise BadValueError("removed in Kafka 4.0", REMOVED_IN_4_0[key])
-    _no_security(key)
+    refuse_owned(key)
     _of_a_listener(key, beyond.listeners)
     if key in definitions_of(DYNAMIC_ONLY):
         why = "not read from the file: Kafka accepts it only as a dynamic value, while partitions move"
@@ -178,10 +180,11 @@ def accept_property(key: str, given: Any, version: str, beyond: Beyond) -> str:
     if found is None:
         _known_otherwise(key, version, beyond)
         return text
-    if beyond.references and REFERENCE.search(text):
+    if beyond.references and REFERENCE.search(text) and found.name not in TLS_LIMITS:
         return text.strip()
     written = check_value(found, given, text)
     _beyond_the_table(found, written, minor, beyond.listeners)
+    check_security_value(found.name, written)
     return written
 
 
@@ -190,15 +193,6 @@ def _owned(key: str) -> None:
         raise BadValueError("managed by the collection", RESERVED[key])
     if key.startswith("controller.quorum.") and not QUORUM_TUNING.fullmatch(key):
         raise BadValueError("managed by the collection", _GROUPS)
-
-
-def _no_security(key: str) -> None:
-    name = base_name(key)
-    if name not in HARMLESS and SECURITY_KEYS.fullmatch(name):
-        fix = "Set kafka_security: tls+scram instead, which secures all listeners and enables ACLs"
-        if name.startswith("sasl."):
-            fix += ", and choose the logins with kafka_sasl_mechanisms and kafka_oauth"
-        raise BadValueError("managed by the collection", fix)
 
 
 def _of_a_listener(key: str, listeners: tuple[str, ...]) -> None:
@@ -217,8 +211,10 @@ def _of_a_listener(key: str, listeners: tuple[str, ...]) -> None:
             )
         why = f"no node has a listener {listener.upper()}, so the property would have no effect"
         raise BadValueError(why, f"Use {' or '.join(f'listener.name.{other}.{name}' for other in known)}")
-    if name in definitions_of(NODE) and name not in PER_LISTENER:
+    if name in definitions_of(NODE) and name not in PER_LISTENER and not name.startswith(("ssl.", "sasl.")):
         raise BadValueError("cannot be set per listener: it would have no effect", f"Use {name} without the listener")
+    if name in definitions_of(NODE):
+        check_mechanism(key, listener)
 
 
 def _known_otherwise(key: str, version: str, beyond: Beyond) -> None:

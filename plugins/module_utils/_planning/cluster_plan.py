@@ -34,6 +34,7 @@ from .roles import plan_roles
 from .spare_replicas import find_unsafe_minimum
 from .staged_files import stage_files
 from .tiered_storage import describe_tiering, find_unsafe_tiering
+from .tls_changes import find_unsafe_tls
 from .upgrade import Upgrade, plan_upgrade
 
 ELR_FEATURE = "eligible.leader.replicas.version"
@@ -60,6 +61,7 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
         *(() if options.settle else find_unsafe_minimum(model, name, results)),
         *find_unsafe_starts(model, name, results),
         *find_unsafe_moves(model, name, results),
+        *(() if options.settle else find_unsafe_tls(model.clusters[name], state)),
     )
     roles = plan_roles(model, state, results, options)
     plan = plan_changes(replace(state, obstacles=obstacles), [desired], options, roles)

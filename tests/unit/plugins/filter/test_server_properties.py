@@ -201,21 +201,18 @@ DYNAMIC = (
     "not read from the file: Kafka accepts it only as a dynamic value, while partitions move. "
     "Remove it: tools that move partitions set it"
 )
-SECURED = "Set kafka_security: tls+scram instead, which secures all listeners and enables ACLs"
-LOGINS = ", and choose the logins with kafka_sasl_mechanisms and kafka_oauth"
-SECURITY = (
-    "super.users",
-    "allow.everyone.if.no.acl.found",
-    "sasl.enabled.mechanisms",
-    "ssl.keystore.location",
-    "ssl.keystore.password",
-    "ssl.client.auth",
-    "security.providers",
-    "delegation.token.max.lifetime.ms",
-    "connections.max.reauth.ms",
-    "listener.name.client.ssl.client.auth",
-    "listener.name.client.scram-sha-512.sasl.jaas.config",
-)
+STORES = "Remove it. To use your own certificates, set kafka_tls_mode, or certificate in an entry of kafka_listeners"
+CERTIFICATES = "Remove it. For clients with certificates, add an entry with protocol: SSL to kafka_listeners"
+SECURITY = {
+    "super.users": "Set kafka_super_users instead",
+    "allow.everyone.if.no.acl.found": "Remove it, and grant permissions with kafka_users or kafka_acls",
+    "sasl.enabled.mechanisms": "Set kafka_sasl_mechanisms instead, or mechanisms in an entry of kafka_listeners",
+    "ssl.keystore.location": STORES,
+    "ssl.keystore.password": STORES,
+    "ssl.client.auth": CERTIFICATES,
+    "listener.name.client.ssl.client.auth": CERTIFICATES,
+    "listener.name.client.scram-sha-512.sasl.jaas.config": "Remove it, and declare the logins with kafka_users and kafka_oauth",
+}
 # version, key, value, as it is shown, the rest of the message
 REFUSED: list[tuple[str, str, Any, str, str]] = [
     *(("4.3.1", key, "x", "x", f"{OWNED}. {fix}") for key, fix in RESERVED.items()),
@@ -248,7 +245,15 @@ REFUSED: list[tuple[str, str, Any, str, str]] = [
     ),
     ("4.3.1", "controlled.shutdown.max.retries", 1, "1", f"{REMOVED}. Remove it"),
     ("4.3.1", "controlled.shutdown.retry.backoff.ms", 1, "1", f"{REMOVED}. Remove it"),
-    ("4.3.1", "delegation.token.master.key", "s3cret", "(hidden)", f"{REMOVED}. Use delegation.token.secret.key"),
+    ("4.3.1", "delegation.token.master.key", "s3cret", "(hidden)", f"{REMOVED}. Remove it"),
+    (
+        "4.3.1",
+        "delegation.token.secret.key",
+        "s3cret",
+        "(hidden)",
+        "enables delegation tokens, with which a user could still log in after state: absent. "
+        "Remove it, and give each application a login in kafka_users",
+    ),
     ("4.3.1", "offsets.commit.required.acks", 1, "1", f"{REMOVED}. Remove it"),
     (
         "4.3.1",
@@ -350,16 +355,16 @@ REFUSED: list[tuple[str, str, Any, str, str]] = [
             key,
             "x",
             "(hidden)" if re.search("password|jaas|token", key) else "x",
-            f"{OWNED}. {SECURED}" + LOGINS * ("sasl." in key),
+            f"{OWNED}. {fix}",
         )
-        for key in SECURITY
+        for key, fix in SECURITY.items()
     ),
     (
         "4.3.1",
         "authorizer.class.name",
         "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
         "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-        f"{OWNED}. {SECURED}",
+        f"{OWNED}. Remove it: every cluster with TLS (kafka_security) has Kafka's standard authorizer",
     ),
     ("4.3.1", "a b", "x", "x", "not a property name. Use Kafka's own name, such as log.retention.ms"),
 ]
