@@ -22,6 +22,7 @@ from .alert_templates import read_with_templates
 from .limits import check_size
 from .parser_table import MODEL_VARIABLES, PARSERS
 from .secret_references import VARIABLES as PROPERTY_VARIABLES
+from .secret_texts import find_line_breaks
 from .shared_values import SharedValues
 from .template_errors import ALERT_RULES, SECRET_HOLDERS, USE_UNSAFE, explain_unreadable, find_cut_secrets
 
@@ -49,6 +50,10 @@ UNSET: Mapping[str, Any] = {
 IN_MODEL = {name for name in MODEL_VARIABLES if name.startswith(("ansible_", "kafka_"))} - {"kafka_exporter_port"}
 # Texts in which a trailing line break is harmless.
 LINES = ("log_shipper_ca",)
+WITHOUT_LINE_BREAK = (
+    "If the value is encrypted, encrypt it again without the line break: pipe it from printf %s, not from echo. "
+    "Otherwise, write |- instead of | in YAML"
+)
 SETTING = re.compile("[a-z_]+")
 OWN_ADDRESS = "Set it to the name or address that other hosts connect to, or use that as the inventory name"
 
@@ -228,6 +233,7 @@ class HostReader:
             self.shared.remember(("commas", name), value, partial(_check_commas, name))
             if needed:
                 self._warn_cut_secrets(name, value)
+                self._warn_line_breaks(name, value)
             return True, value
         except values.BadValueError as bad:
             if needed:
@@ -244,6 +250,13 @@ class HostReader:
         for place in self.shared.remember(("comments", name), value, lambda _value: find_cut_secrets(name, raw)):
             why = "Ansible treats the part between {# and #} as a comment, and removes it from the secret"
             self._findings.warning((self.host, place), None, why, USE_UNSAFE)
+
+    def _warn_line_breaks(self, name: str, value: Any) -> None:
+        """Only warn about the secrets inside a variable, because some programs trim them. Users' passwords have their own check."""
+        if name in (*SECRET_HOLDERS, *PROPERTY_VARIABLES) and name != "kafka_users":
+            for place in self.shared.remember(("line breaks", name), value, partial(find_line_breaks, name)):
+                why = "ends with a line break, which may be taken as part of the secret"
+                self._findings.warning((self.host, place), None, why, WITHOUT_LINE_BREAK)
 
 
 def _find_fault(name: str, parse: Callable[[Any], Any], value: Any) -> Optional[values.BadValueError]:
@@ -293,5 +306,7 @@ def _check_ends(name: str, value: Any) -> None:
         and name not in IN_MODEL
         and name not in LINES
     ):
+        if value.endswith("\n"):
+            raise values.BadValueError("ends with a line break", WITHOUT_LINE_BREAK)
         why = "has leading or trailing whitespace"
-        raise values.BadValueError(why, "Remove it; in YAML, write |- instead of |")
+        raise values.BadValueError(why, "Remove it. If the value is encrypted, encrypt it again without the whitespace")

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""List the secrets in the collection's variables, so that they can be kept out of a bundle."""
+"""List the secrets in the collection's variables, to keep them out of a bundle and to check their ends."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from typing import Any
 from .._base.secrets import SECRET_NAME
 from .._base.untag import untag_value
 from .._monitoring.additions import JOBS, REMOTE_WRITE, RULES
-from .._monitoring.config_secrets import list_secrets
+from .._monitoring.config_secrets import list_secrets, list_values
 
 # In the receivers of Alertmanager, an address is the secret.
 RECEIVER_KEY = re.compile(r"url$|_key$")
@@ -33,6 +33,16 @@ def list_secret_texts(hostvars: Mapping[str, Any], hosts: Iterable[str], names: 
                 )
             )
     return found
+
+
+def find_line_breaks(name: str, value: Any) -> list[str]:
+    """Return the places of the one-line secrets inside a variable that end with a line break."""
+    places = []
+    for keys, text in list_values(value):
+        is_secret = SECRET_NAME.search(keys[-1]) or RECEIVER_KEY.search(keys[-1]) or keys[-1].endswith(".key")
+        if is_secret and isinstance(text, str) and re.fullmatch(r"\S+\r?\n", text):
+            places.append(name + "".join(f"[{key}]" for key in keys))
+    return list(dict.fromkeys(places))
 
 
 def _find_texts(key: str, value: Any, is_receiver: bool) -> Iterator[str]:

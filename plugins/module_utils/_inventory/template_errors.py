@@ -36,6 +36,11 @@ CORRECT = "Fix the template, or set the value directly"
 FOR_PROMETHEUS = ". If the braces are meant for Prometheus, write !unsafe before the text: summary: !unsafe '{{ ... }}'"
 USE_UNSAFE = "If the braces belong to the secret, write !unsafe before it, as in password: !unsafe '...'"
 _OPENING = re.compile(r"\{[{%#]")
+# Python's words for an operator with the wrong types. The names of the types differ between versions of ansible-core.
+_WRONG_TYPES = re.compile(
+    r"unsupported operand type|can only concatenate|not supported between instances|can't multiply sequence|not all arguments converted"
+)
+CONVERT = "Convert text to a number with the filter int, as in 19000 + kafka_node_id | int, or join texts with ~"
 _LOGIN = re.compile(r"://[^/]*@")
 
 
@@ -60,7 +65,20 @@ def explain_unreadable(error: Exception, name: str, raw: Mapping[str, Any]) -> t
     if "ansible_facts" in words_behind(name, raw) or _is_fact(undefined):
         why = "needs host facts, which are not available: the inventory is checked before any host is contacted"
         return why, "Set the value directly, or use inventory variables only"
-    return f"refers to {undefined}, which is undefined" if found else "refers to something undefined", DEFINE + advice
+    why, fix = (f"refers to {undefined}, which is undefined", DEFINE) if found else _explain_failure(message, name)
+    return why, fix + advice
+
+
+def _explain_failure(message: str, name: str) -> tuple[str, str]:
+    """Explain the error of a valid template without repeating it, because filters and lookups quote their input."""
+    if _WRONG_TYPES.search(message):
+        return "its template combines values of different types, for example by adding text to a number", CONVERT
+    if not message or "undefined" in message.lower():
+        return "refers to something undefined", DEFINE
+    show = f"To see Ansible's own error, run ansible <host> -m debug -a var={name} with this inventory. {CORRECT}"
+    if re.search("has no (attribute|element)", message):
+        return "its template uses a key or an element that does not exist", show
+    return "a filter, a lookup or a calculation in its template fails", show
 
 
 def find_secret_templates(name: str, raw: Mapping[str, Any]) -> Iterator[tuple[str, str]]:

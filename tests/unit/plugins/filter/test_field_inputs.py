@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.check import SECRETS
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.template_errors import explain_unreadable
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.unread_variables import ELSEWHERE, OTHER_NAMES
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.variable_types import options_of
@@ -90,7 +91,7 @@ WRONG_PROPERTIES: list[tuple[str, Any, str]] = [
     (
         "authorizer.class.name",
         "",
-        " = '': managed by the collection. Set kafka_security: tls+scram instead, which secures all listeners and enables ACLs.",
+        " = '': managed by the collection. Remove it: every cluster with TLS (kafka_security) has Kafka's standard authorizer.",
     ),
 ]
 
@@ -234,7 +235,9 @@ JAVA_HOME = "Use the directory of a Java installation, such as /usr/lib/jvm/java
                 ("-XX:+UseZGC", "a second garbage collector: Java would not start. Set kafka_gc_options instead."),
                 (
                     "-Dlog4j.configuration=file:/x",
-                    "the collection writes the log configuration. Set kafka_log_levels instead.",
+                    "a log4j file of your own is not supported, because log levels, size limits and alerts depend on the collection's. "
+                    "Remove it. Set kafka_log_json: true for JSON (Kafka 4), kafka_log_levels for levels, kafka_log_file_size for sizes, "
+                    "or log_shipper_enabled to send the logs to a search server (docs/logs.md).",
                 ),
                 (
                     "-cp",
@@ -530,7 +533,13 @@ def test_variable_of_monitoring(inventory: Any, variables: dict[str, Any], said:
 
 
 EMPTY = "null: no value. Set one, or omit the variable."
-ENDS = "has leading or trailing whitespace. Remove it; in YAML, write |- instead of |."
+ENDS = (
+    "has leading or trailing whitespace. Remove it. If the value is encrypted, encrypt it again without the whitespace."
+)
+AGAIN = (
+    "If the value is encrypted, encrypt it again without the line break: pipe it from printf %s, not from echo. "
+    "Otherwise, write |- instead of | in YAML."
+)
 
 
 def test_key_with_nothing_behind_it(make: Any) -> None:
@@ -548,7 +557,7 @@ def test_key_with_nothing_behind_it(make: Any) -> None:
     ("name", "value", "said"),
     [
         ("prometheus_install", "true ", f"true: {ENDS}"),
-        ("grafana_bind_address", "127.0.0.1\n", f"127.0.0.1: {ENDS}"),
+        ("grafana_bind_address", "127.0.0.1\n", f"127.0.0.1: ends with a line break. {AGAIN}"),
         ("prometheus_data_dir", "/srv/data ", f"/srv/data: {ENDS}"),
         ("kafka_heap", "4g\n", ""),
         ("log_shipper_ca", "-----BEGIN CERTIFICATE-----\n", ""),
@@ -559,6 +568,20 @@ def test_key_with_nothing_behind_it(make: Any) -> None:
 def test_text_that_reaches_a_program_as_it_is(inventory: Any, name: str, value: str, said: str) -> None:
     expected = [f"monitor-1: {name} = {said}"] if said else []
     assert inventory.set("monitor-1", **{name: value}).problems() == expected
+
+
+@pytest.mark.parametrize("name", SECRETS)
+def test_password_that_was_piped_from_echo(inventory: Any, name: str) -> None:
+    problems = inventory.set("monitor-1", **{name: "Zq8vN2xLr7Tk4w\n"}).problems()
+    assert f"monitor-1: {name} = (hidden): ends with a line break. {AGAIN}" in problems
+
+
+@pytest.mark.parametrize(("text", "count"), [("Zq8vN2xLr7Tk4w\n", 2), ("a key\nof several lines\n", 0)])
+def test_line_break_of_a_secret_inside_a_variable(inventory: Any, text: str, count: int) -> None:
+    inventory.set("monitor-1", grafana_settings={"smtp": {"password": text}})
+    inventory.set("all", kafka_properties={"rsm.config.azure.account.key": text})
+    assert len([line for line in inventory.warnings() if line.endswith(AGAIN)]) == count
+    assert "Zq8v" not in str(inventory.check())
 
 
 def test_refused_rack_is_no_missing_rack(inventory: Any) -> None:
@@ -697,6 +720,7 @@ class BadSyntaxError(Exception):
         (BadSyntaxError("unexpected end"), "invalid template"),
         (Exception("Error in expression: No filter named 'nope'."), "invalid template"),
         (Exception("Recursive loop detected in template"), "its template refers to itself"),
+        (Exception("object of type 'dict' has no attribute 'rack'"), "its template uses a key or an element"),
         (Exception(""), "refers to something undefined"),
     ],
 )
