@@ -37,6 +37,7 @@ from dataclasses import asdict
 from typing import Any
 
 from ..module_utils._model.model import from_plain
+from ..module_utils._run.tool_connection import find_routes
 from ..module_utils._run.tools import FOLDER, MARK, relay_files, tool_files
 
 
@@ -44,7 +45,7 @@ def tools(model: Any, host: str, java: str, sudo_folder: str = "") -> dict[str, 
     """Return the tool scripts of one node; see DOCUMENTATION."""
     typed = from_plain(model)
     node = typed.nodes[str(host)]
-    files = tool_files(asdict(node), asdict(typed.clusters[node.cluster]), str(java))
+    files = tool_files(asdict(node), asdict(typed.clusters[node.cluster]), str(java), find_routes(typed, node))
     files += relay_files(str(sudo_folder), typed.clusters[node.cluster].version) if sudo_folder else []
     stale = {f"{folder}/kafka-*": MARK for folder in (FOLDER, sudo_folder) if folder}
     return {"problems": [], "warnings": [], "files": files, "stale": stale}

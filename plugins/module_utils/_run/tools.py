@@ -11,13 +11,18 @@ from __future__ import annotations
 
 import shlex
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Optional
 
 from .._base.endpoint import AS_BROKER, AS_CONTROLLER, join_servers
 from .._base.identity import CLIENT_FILE, name_client_file
+from .._base.versions import minor_of
 from .._model.model import FOUND
+from .tool_connection import READ_ARGUMENTS, READ_SERVERS, Routes, format_choice
 
 Version = tuple[int, int]
+SERVER, CONTROLLER, CONFIG = "--bootstrap-server", "--bootstrap-controller", "--command-config"
+BROKER_LIST = (("--broker-list", SERVER),)
+PRODUCER_TEST, CONSUMER_TEST = "kafka-producer-perf-test", "kafka-consumer-perf-test"
 
 
 @dataclass(frozen=True)
@@ -33,6 +38,8 @@ class Tool:
     to_controllers: bool = False
     old_config: str = "--command-config"
     """The option for a file with connection settings before Kafka 4.2, when all tools got the same one (KIP-1147)."""
+    aliases: tuple[tuple[str, str], ...] = ()
+    """Further spellings, each with the option that it stands for. Other tools use the same words for something else."""
 
     def config_option(self, version: Version) -> str:
         """Return the option for a file with connection settings."""
@@ -56,17 +63,27 @@ TOOLS = (
     Tool("kafka-streams-groups", (((4, 1), "org.apache.kafka.tools.streams.StreamsGroupCommand"),)),
     build_tool("kafka-metadata-quorum", "MetadataQuorumCommand", "before", to_controllers=True),
     build_tool("kafka-features", "FeatureCommand", "before", to_controllers=True),
-    build_tool("kafka-cluster", "ClusterTool", to_controllers=True, old_config="--config"),
+    build_tool(
+        "kafka-cluster",
+        "ClusterTool",
+        to_controllers=True,
+        old_config="--config",
+        aliases=(("-b", SERVER), ("-C", CONTROLLER), ("-c", CONFIG)),
+    ),
     build_tool("kafka-leader-election", "LeaderElectionCommand", old_config="--admin.config"),
     build_tool("kafka-reassign-partitions", "reassign.ReassignPartitionsCommand"),
     build_tool("kafka-log-dirs", "LogDirsCommand"),
-    build_tool("kafka-get-offsets", "GetOffsetShell"),
+    build_tool("kafka-get-offsets", "GetOffsetShell", aliases=BROKER_LIST),
+    build_tool("kafka-delete-records", "DeleteRecordsCommand"),
+    build_tool(PRODUCER_TEST, "ProducerPerformance", old_config="--producer.config"),
+    build_tool(CONSUMER_TEST, "ConsumerPerformance", old_config="--consumer.config", aliases=BROKER_LIST),
     build_tool("kafka-transactions", "TransactionsCommand", "before"),
     build_tool("kafka-console-consumer", "consumer.ConsoleConsumer", old_config="--consumer.config"),
     Tool(
         "kafka-console-producer",
         (((3, 9), "kafka.tools.ConsoleProducer"), ((4, 0), "org.apache.kafka.tools.ConsoleProducer")),
         old_config="--producer.config",
+        aliases=BROKER_LIST,
     ),
     Tool(
         "kafka-configs",
@@ -97,6 +114,8 @@ LOCALE = "C.UTF-8"
 # The server's own cache (CacheDirectory= of its unit), for tools that run as its user.
 SERVER_CACHE = "/var/cache/kafka"
 TOOL_OPTIONS = ("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError")
+# The options for a quick start would slow a performance test down. The heap is that of Kafka's own scripts.
+TEST_OPTIONS = ("-Xmx512m", "-XX:+ExitOnOutOfMemoryError")
 
 # In every one of our scripts and no other program, so that tools dropped by a later version can be removed.
 MARK = "Connects to it unless told otherwise."
@@ -106,19 +125,7 @@ SCRIPT = """\
 # {name} of Kafka {version}, for cluster {cluster}. {mark}
 umask {umask:03o}
 export LC_ALL={locale}
-connection='{connection}'
-config='{config}'
-for argument in "$@"; do
-  case $argument in
-    --bootstrap-server|--bootstrap-server=*|--bootstrap-controller|--bootstrap-controller=*) connection='' ;;
-    {option}|{option}=*) config='' ;;
-    --help|--version) connection='' config='' ;;
-  esac
-done
-if [ -n "$config" ] && ! [ -r {client_file} ]; then
-  echo '{name}: {unreadable}' >&2
-  exit 1
-fi
+{connection}\
 # Compression libraries are unpacked in java.io.tmpdir and loaded from there: not /tmp, which is often mounted noexec, but a
 # folder where only the caller can write. On a noexec mount, test reports files as not executable.
 libraries=''
@@ -130,10 +137,8 @@ for folder in "${{XDG_CACHE_HOME:-}}" "${{HOME:-}}/.cache" {cache} /root/.cache;
     break
   fi 2>/dev/null
 done
-# $connection and $config must split into two words or none, and the brackets of an IPv6 address are not a pattern.
-set -f
 exec {java} {options} ${{libraries:+"$libraries"}} {log_option} \\
-  -cp '{class_path}' {java_class} {arguments}
+  -cp '{class_path}' {java_class} "$@"
 """
 
 # Why the file with the login cannot be read.
@@ -142,7 +147,19 @@ NOT_ADMIN = (
 )
 NOT_ROOT = "this logs in as the node does. Run it with sudo."
 NOT_BROKER = "a controller has no login for the brokers. Run it on a broker."
-ARGUMENTS = {"before": '$connection $config "$@"', "after": '"$@" $connection $config', "none": '"$@"'}
+# Before Kafka 4.2, the producer's test takes its address as a property, and reads only the last --producer-props.
+AS_PROPERTY = """\
+set -- --producer-props "$@"
+for argument in "$@"; do
+  shift
+  case $argument in
+    --producer-props) set -- "$@" "$argument" "bootstrap.servers=$servers" ;;
+    --producer-props=*) set -- "$@" --producer-props "bootstrap.servers=$servers" "${argument#*=}" ;;
+    *) set -- "$@" "$argument" ;;
+  esac
+done
+servers=''
+"""
 
 LOG4J2 = """\
 # Ansible managed
@@ -187,8 +204,6 @@ def log_file(version: Version) -> dict[str, str]:
 
 def connection_of(item: Tool, node: dict[str, Any], cluster: dict[str, Any]) -> str:
     """Return the address option of a tool on a node: the controllers on a pure controller, if the tool supports that."""
-    if item.connection == "none":
-        return ""
     if node["role"] == "controller" and item.to_controllers:
         return "--bootstrap-controller " + join_servers(cluster["controller_bootstrap"])
     return "--bootstrap-server " + join_servers(cluster["bootstrap"])
@@ -205,33 +220,62 @@ def find_login(item: Tool, node: dict[str, Any], cluster: dict[str, Any]) -> tup
     return name_client_file(AS_BROKER), NOT_BROKER
 
 
-def tool_files(node: dict[str, Any], cluster: dict[str, Any], java: str) -> list[dict[str, str]]:
+def _format_reading(item: Tool) -> str:
+    """Return the lines of a script that read the caller's address and login."""
+    meanings = {SERVER: SERVER, CONTROLLER: CONTROLLER, CONFIG: CONFIG, item.old_config: CONFIG, **dict(item.aliases)}
+    patterns = {
+        option: "|".join(f"{word}=*" for word, meant in meanings.items() if meant == option)
+        for option in (SERVER, CONTROLLER, CONFIG)
+    }
+    lines = READ_ARGUMENTS.format(
+        name=item.name,
+        all_options="|".join(meanings),
+        empty_options="|".join(f"{word}=" for word in meanings),
+        server_options=patterns[SERVER],
+        controller_options=patterns[CONTROLLER],
+        config_options=patterns[CONFIG],
+    )
+    return lines + READ_SERVERS if item.name == PRODUCER_TEST else lines
+
+
+def _format_connection(item: Tool, node: dict[str, Any], cluster: dict[str, Any], routes: Routes) -> str:
+    """Return the lines of a script that put the address and the login among its arguments."""
+    if item.connection == "none":
+        return ""
+    version, is_found = minor_of(cluster["version"]), cluster.get("security") == FOUND
+    connection, (client_file, unreadable) = connection_of(item, node, cluster), find_login(item, node, cluster)
+    if is_found and connection.startswith(CONTROLLER):
+        routes = Routes()  # these controllers have their own logins, which the brokers' listeners say nothing about
+    lines = _format_reading(item)
+    lines += format_choice(routes, connection, client_file if cluster["secured"] or is_found else "", unreadable)
+    if item.name == PRODUCER_TEST and version < (4, 2):
+        lines += AS_PROPERTY
+    added = f'${{servers:+"$target" "$servers"}} ${{config:+{item.config_option(version)} "$config"}}'
+    return lines + (f'set -- {added} "$@"\n' if item.connection == "before" else f'set -- "$@" {added}\n')
+
+
+def tool_files(
+    node: dict[str, Any], cluster: dict[str, Any], java: str, routes: Optional[Routes] = None
+) -> list[dict[str, str]]:
     """Return the files to write on a node, with path, content and mode."""
     major, minor = (int(part) for part in cluster["version"].split(".")[:2])
     log = log_file((major, minor))
     files = [{"path": log["path"], "content": log["content"], "mode": "0644"}]
     for item in list_tools(cluster["version"]):
-        option, (client_file, unreadable) = item.config_option((major, minor)), find_login(item, node, cluster)
-        has_login = cluster["secured"] or cluster.get("security") == FOUND
         script = SCRIPT.format(
             name=item.name,
             mark=MARK,
             version=cluster["version"],
             cluster=cluster["name"],
-            connection=connection_of(item, node, cluster),
-            config=f"{option} {client_file}" if has_login and item.connection != "none" else "",
-            option=option,
-            client_file=client_file,
-            unreadable=unreadable,
+            connection=_format_connection(item, node, cluster, routes or Routes()),
             umask=UMASK,
             locale=LOCALE,
             cache=SERVER_CACHE,
-            options=" ".join(TOOL_OPTIONS),
+            options=" ".join(TEST_OPTIONS if item.name in (PRODUCER_TEST, CONSUMER_TEST) else TOOL_OPTIONS),
             java=shlex.quote(java),
             log_option=log["option"] + log["path"],
-            class_path=f"/opt/kafka/kafka-{cluster['version']}/libs/*",
+            class_path=f"{node.get('program_dir', '/opt/kafka')}/kafka-{cluster['version']}/libs/*",
             java_class=item.java_class((major, minor)),
-            arguments=ARGUMENTS[item.connection],
         )
         files.append({"path": f"{FOLDER}/{item.name}", "content": script, "mode": "0755"})
     return files

@@ -5,6 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.kraftops.kafka.plugins.filter.tools import FilterModule
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._run.tool_connection import find_routes
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.tools import MARK, tool_files
 
 
@@ -12,13 +14,14 @@ def test_tools(fleet: Any) -> None:
     fleet.model["clusters"]["orders"]["bootstrap"] = ["broker-1:9092"]
     result = FilterModule().filters()["tools"](fleet.whole_model(), "broker-1", "/opt/jdk/bin/java")
     node, cluster = fleet.model["nodes"]["broker-1"], fleet.model["clusters"]["orders"]
-    files = tool_files(node, cluster, "/opt/jdk/bin/java")
+    model = from_plain(fleet.whole_model())
+    files = tool_files(node, cluster, "/opt/jdk/bin/java", find_routes(model, model.nodes["broker-1"]))
     assert result == {"problems": [], "warnings": [], "files": files, "stale": {"/usr/local/bin/kafka-*": MARK}}
     assert [MARK in one["content"] for one in files if one["path"].startswith("/usr/local/bin/")] == [True] * (
         len(files) - 1
     )
     assert "exec /opt/jdk/bin/java " in result["files"][1]["content"]
-    assert "connection='--bootstrap-server broker-1:9092'" in result["files"][1]["content"]
+    assert "target=--bootstrap-server servers=broker-1:9092" in result["files"][1]["content"]
 
 
 def test_another_folder_gets_a_script_that_calls_each_tool(fleet: Any) -> None:
