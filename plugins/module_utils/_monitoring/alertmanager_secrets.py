@@ -19,6 +19,8 @@ _HAS_FILE = re.compile(
     """,
     re.VERBOSE,
 )
+# It is no secret, and with update_message, Alertmanager accepts only this address, and only in the configuration itself.
+SLACK_API = "https://slack.com/api/chat.postMessage"
 
 
 class Secrets:
@@ -38,7 +40,7 @@ class Secrets:
         return dict(self._entry(f"{name}-{key}", (*keys, str(key)), item) for key, item in value.items())
 
     def _entry(self, name: str, keys: tuple[str, ...], item: Any) -> tuple[str, Any]:
-        if _HAS_FILE.fullmatch("/".join(keys)) and isinstance(item, (str, int)):
+        if _HAS_FILE.fullmatch("/".join(keys)) and isinstance(item, (str, int)) and item != SLACK_API:
             path = f"{self._folder}/{name}"
             self.files.append({"path": path, "content": str(item)})
             return f"{keys[-1]}_file", path

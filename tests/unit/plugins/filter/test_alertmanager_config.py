@@ -374,3 +374,12 @@ def test_matchers(tmp_path: Path, matcher: str, good: bool) -> None:
 
 def test_plugin() -> None:
     assert FilterModule().filters() == {"alertmanager_config": alertmanager_config}
+
+
+def test_slack_can_update_its_messages(tmp_path):
+    login = {"authorization": {"credentials": SECRET}}
+    slack = {"api_url": "https://slack.com/api/chat.postMessage", "update_message": True, "http_config": login}
+    made = alertmanager_config([{"name": "a", "slack_configs": [slack]}], secrets_dir=str(tmp_path))
+    assert (made["problems"], [file["content"] for file in made["secrets"]]) == ([], [SECRET])
+    (tmp_path / "alertmanager.yml").write_text(made["text"])
+    subprocess.run([staged("alertmanager", "amtool"), "check-config", str(tmp_path / "alertmanager.yml")], check=True)
