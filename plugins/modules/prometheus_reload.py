@@ -36,7 +36,9 @@ options:
     elements: path
     required: true
   timeout:
-    description: Seconds that the program may take to answer and to load its files; at its start, it replays its write-ahead log.
+    description:
+      - Seconds that the program may take to answer and to load its files; at its start, it replays its write-ahead log.
+      - A reload of Prometheus may take nine minutes more, because it waits for the queue of each remote write that was removed.
     type: int
     default: 60
 author: The kraftops.kafka maintainers (@kraftops)

@@ -37,6 +37,8 @@ REFUSED = re.compile(r"Error reloading config|Loading configuration file failed|
 ERROR = re.compile(r"\blevel=error\b|" + REFUSED.pattern, re.IGNORECASE)
 # Seconds by which the journal may lag behind the metrics.
 GRACE = 1.0
+# Seconds that a reload may take beyond the timeout. Prometheus waits two minutes for each removed remote write whose receiver is down.
+FLUSH = {"prometheus": 540, "alertmanager": 0}
 LOGIN = "prometheus_existing_user and prometheus_existing_password"
 # Waiting does not change these.
 DENIED = (401, 403)
@@ -160,7 +162,8 @@ def refuse_files(module: AnsibleModule, unit: str, reasons: list[str]) -> None:
 def reload_by_http(module: AnsibleModule, unit: str) -> Optional[int]:
     """Reload over HTTP, which returns when it is done; return the status, which is 403 if that is not enabled."""
     params = module.params
-    answer = _local_http.get_answer(f"{params['url']}/-/reload", params["timeout"], find_login(params), method="POST")
+    seconds = params["timeout"] + FLUSH[params["program"]]
+    answer = _local_http.get_answer(f"{params['url']}/-/reload", seconds, find_login(params), method="POST")
     if answer is not None and answer.status == 500:
         refuse_files(module, unit, [f"{answer.text.strip()} (status 500)"])
     return answer.status if answer else None
@@ -173,7 +176,7 @@ def reload_by_systemd(module: AnsibleModule, unit: str, before: Reload, status: 
     if done.code:
         tried = f"{module.params['url']}/-/reload returns {f'status {status}' if status else 'no answer'}"
         module.fail_json(msg=f"{tried}, and {unit} could not be reloaded: {done.err.strip()}")
-    wait = Wait(module.params["timeout"], pause=0.3)
+    wait = Wait(module.params["timeout"] + FLUSH[module.params["program"]], pause=0.3)
     for _attempt in wait:
         now = last_reload(module.params)
         if now is not None and now.good and now.time != before.time:
@@ -195,9 +198,14 @@ def reload_program(module: AnsibleModule, unit: str, before: Reload) -> Reload:
     now = read_reload(answer, module.params["program"])
     if now is None:
         module.fail_json(msg=f"After the reload: {describe_failure(module.params, answer)}")
-    if now is None or not now.good or now.time == before.time:
-        refuse_files(module, unit, [])
         return before
+    if before.good and not now.good:
+        refuse_files(module, unit, [])
+    if not now.good or now.time == before.time:
+        module.fail_json(
+            msg=f"{module.params['program'].capitalize()} at {module.params['url']} has not reported the end of its reload. "
+            f"See `journalctl -u {unit}` for what it is doing, and run again."
+        )
     return now
 
 
