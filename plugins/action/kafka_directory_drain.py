@@ -13,6 +13,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
+from ..module_utils._balance.next_steps import advise_restart
 from ..module_utils._balance.progress import Progress
 from ..module_utils._base.next_step import AGAIN, NextStep, Refusal, list_steps
 from ..module_utils._base.text import count_things
@@ -71,7 +72,7 @@ class ActionModule(ActionBase):
         except StoppedError as stopped:
             reason, step = stopped.refusal
             result.update(
-                failed=True, msg=f"{host}: {reason}{self._stop()}. {step.text}.", next_steps=list_steps([step])
+                failed=True, msg=f"{host}: {reason}{self._stop(host)}. {step.text}.", next_steps=list_steps([step])
             )
         return {**result, "changed": self._changed}
 
@@ -113,12 +114,20 @@ class ActionModule(ActionBase):
                     NextStep(advice, AGAIN),
                 )
 
-    def _stop(self) -> str:
-        """Cancel the moves and remove the throttle; return a sentence if any move continues."""
+    def _stop(self, host: str) -> str:
+        """Cancel the moves and remove the throttle; return sentences about what that leaves behind."""
         if self._task.check_mode:
             return ""
         try:
-            moving = self._step("stop")["still_moving"]
+            stopped = self._step("stop")
         except StoppedError:
             return ". If moves are running, they continue with their throttle, which the next run removes"
-        return f". Kafka did not cancel these moves, which continue without a throttle: {moving}" if moving else ""
+        text = ""
+        if moving := stopped["still_moving"]:
+            text += f". Kafka did not cancel these moves, which continue without a throttle: {moving}"
+        if stopped.get("paused"):
+            text += (
+                f". {advise_restart([host]).reason}. The run that finishes the move restarts it; "
+                f"if you put the directories back into kafka_log_dirs instead, run rolling_restart.yml with --limit {host}"
+            )
+        return text

@@ -14,7 +14,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils._balance.next_steps import CATCH_UP, CLEAN_UP, LOWER_THROTTLE
+from ..module_utils._balance.next_steps import CATCH_UP, CLEAN_UP, LOWER_THROTTLE, advise_restart
 from ..module_utils._balance.progress import Done, Progress
 from ..module_utils._balance.report import plan_batches
 from ..module_utils._base.next_step import DIAGNOSE, NextStep, list_steps
@@ -55,6 +55,7 @@ class ActionModule(ActionBase):
         self._vars = task_vars or {}
         self._moved = False
         self._done = Done()
+        self._paused: list[str] = []
         wanted = {name: self._truth(name) for name in ("execute", "cancel")}
         try:
             if self._task.check_mode or not any(wanted.values()):
@@ -77,6 +78,13 @@ class ActionModule(ActionBase):
                 msg=f"{reason}{before}",
                 next_steps=list_steps(reason.steps),
             )
+        if self._paused:
+            why, step = advise_restart(self._paused)
+            result["next_steps"] = [*result.get("next_steps", []), *list_steps([step])]
+            if result.get("failed"):
+                result["msg"] += f". {why}"
+            else:
+                result["lines"].append(why)
         return result
 
     def _truth(self, name: str) -> bool:
@@ -91,6 +99,7 @@ class ActionModule(ActionBase):
         )
         if answer.get("failed") or answer.get("unreachable"):
             raise StoppedError(f"{step}: {answer.get('msg', 'the host does not answer')}", *read_steps(answer))
+        self._paused += answer.get("paused", [])
         return dict(answer)
 
     def _say(self, text: str) -> None:

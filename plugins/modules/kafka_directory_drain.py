@@ -68,6 +68,7 @@ from ..module_utils._base.errors import InputError
 from ..module_utils._base.next_step import AGAIN, NextStep, Refusal, list_steps
 from ..module_utils._base.text import shorten_names
 from ..module_utils._base.units import format_duration, read_throttle
+from ..module_utils._base.versions import resumes_cleaning
 from ..module_utils._base.waiting import Wait
 from ..module_utils._planning.directory_drain import (
     CORDON,
@@ -173,7 +174,7 @@ def stop_moves(broker: Broker) -> dict[str, Any]:
     rejected = broker.send_replicas(back)
     if read_own(broker.configs, DISK_RATE) is not None:
         broker.store_values({DISK_RATE: None})
-    return {"still_moving": rejected}
+    return {"still_moving": rejected, "paused": bool(back) and not resumes_cleaning(broker.moves.supported_features())}
 
 
 def take_step(module: KafkaModule) -> dict[str, Any]:

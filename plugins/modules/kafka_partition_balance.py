@@ -84,7 +84,7 @@ planned: {description: Whether the plan has any actions., returned: success, typ
 impossible: {description: Requests that cannot be fulfilled., returned: success, type: list, elements: str}
 next_steps:
   description: The way out, each step with a C(text), and a C(playbook) if a run follows.
-  returned: on failure, or with something in RV(impossible)
+  returned: on failure, with something in RV(impossible), or if a broker needs a restart after a cancellation
   type: list
   elements: dict
 """
@@ -207,15 +207,17 @@ def take_step(module: KafkaModule) -> dict[str, Any]:
                 "away": away(found, params, batch),
                 "network": links.used(),
             }
-        back, problems = put_back(crew, batch, found) if params["step"] == "cancel" else (0, [])
-        return {"problems": problems + steps.clear_throttles(crew, found.throttled, found.rates), "back": back}
+        back, problems, paused = put_back(crew, batch, found) if params["step"] == "cancel" else (0, [], [])
+        problems += steps.clear_throttles(crew, found.throttled, found.rates)
+        return {"problems": problems, "back": back, **({"paused": paused} if paused else {})}
 
 
-def put_back(crew: Crew, batch: Batch, found: Found) -> tuple[int, list[str]]:
-    """Revert running moves, all or those of a batch; return their number, and the errors."""
+def put_back(crew: Crew, batch: Batch, found: Found) -> tuple[int, list[str], list[str]]:
+    """Revert running moves, all or those of a batch; return their number, the errors, and the brokers that need a restart."""
     moving = [name for name in found.moving if not batch.names or name in batch.names]
     shifting = {name: paths for name, paths in found.shifting.items() if not batch.names or name[:2] in batch.names}
-    return len(moving) + len(shifting), steps.cancel_moves(crew, moving) + steps.shift_back(crew, shifting)
+    problems = steps.cancel_moves(crew, moving) + steps.shift_back(crew, shifting)
+    return len(moving) + len(shifting), problems, steps.find_paused(crew, {name[2] for name in shifting})
 
 
 def begin(params: dict[str, Any], crew: Crew, batch: Batch, found: Found) -> dict[str, Any]:

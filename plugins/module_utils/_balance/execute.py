@@ -28,6 +28,7 @@ from .._admin.node import AdminError, ask_all
 from .._admin.topics import BROKER, TOPIC, Partition
 from .._base.endpoint import Endpoint
 from .._base.units import format_size
+from .._base.versions import resumes_cleaning
 from .._base.waiting import Wait
 from .._guard.actions import Known, Reassign
 from .._guard.verdict import require_safe
@@ -279,3 +280,15 @@ def shift_back(crew: Crew, shifting: Mapping[tuple[str, int, int], tuple[str, st
     """Keep replicas in the directories that they were about to leave."""
     moves = (DiskMove(*name, target, source, 0) for name, (source, target) in sorted(shifting.items()))
     return _choose_directories(crew, Batch(disk_moves=tuple(moves)))
+
+
+def find_paused(crew: Crew, brokers: Iterable[int]) -> list[str]:
+    """Return the names of the brokers that need a restart after `shift_back`. One that does not answer may need it too."""
+
+    def ask(_broker: int, endpoint: Endpoint) -> bool:
+        with MovesNode(endpoint) as node:
+            return resumes_cleaning(node.supported_features())
+
+    endpoints = {broker: crew.endpoints[broker] for broker in sorted(brokers)}
+    resumes, _silent = ask_all(endpoints, ask)
+    return [crew.name(broker) for broker in endpoints if not resumes.get(broker)]

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from .._base.next_step import AGAIN, NextStep, Refusal
+from .._base.text import shorten_names
 from .plan import Plan
 
 MAKE_ROOM = NextStep(
@@ -28,6 +29,16 @@ CATCH_UP = NextStep(
 CLEAN_UP = NextStep(
     "When all brokers are serving, run again. That run first finishes the moves and removes the throttles", AGAIN
 )
+
+
+def advise_restart(hosts: Iterable[str]) -> Refusal:
+    """Return what a cancelled move between disks leaves behind on brokers before Kafka 4.2, and the way out."""
+    names = list(hosts)
+    return Refusal(
+        f"Retention and compaction stay paused for the replicas whose move between disks was cancelled, until a restart of "
+        f"{shorten_names(names)} (KAFKA-19458)",
+        NextStep("Restart these brokers before their disks fill up", "rolling_restart", limit=",".join(names)),
+    )
 
 
 def find_next_steps(plan: Plan, unsafe: Iterable[Refusal]) -> list[NextStep]:

@@ -117,5 +117,13 @@ def select_higher(levels: Mapping[str, int], finalized: Mapping[str, int]) -> di
     return {name: level for name, level in levels.items() if level > finalized.get(name, 0)}
 
 
+def resumes_cleaning(supported: Mapping[str, int]) -> bool:
+    """Return whether a broker with these features resumes retention and compaction after a cancelled move between its disks.
+
+    That is the fix of KAFKA-19458. ReplicaManager has it in the jars of 4.2.1 and 4.3.2, and not in those of 3.9.2, 4.0.2 and 4.1.2.
+    """
+    return supported.get(METADATA, 0) >= LINES[4, 2].metadata_level
+
+
 def _numbers(version: str) -> tuple[int, ...]:
     return tuple(int(part) for part in version.split(".") if part.isdecimal())

@@ -238,3 +238,15 @@ def test_each_stop_has_a_next_step(call, host, step, answer, begins):
     host.plans, host.answers = [NOTHING, {**NOTHING, "moves": [MOVE]}], {step: answer}
     (found,) = call(execute=True)["next_steps"]
     assert found["text"].startswith(begins)
+
+
+@pytest.mark.parametrize("option", ["cancel", "execute"])
+def test_a_cancellation_ends_with_the_restart_that_it_needs(call: Any, host: Host, option: str) -> None:
+    host.plans = [NOTHING, {**NOTHING, "moves": [MOVE]}]
+    host.answers = {
+        "watch": {**WATCH, "behind": ["x-1"]},
+        "cancel": {"problems": [], "back": 2, "paused": ["b1", "b2"]},
+    }
+    result = call(**{option: True})
+    assert "until a restart of b1, b2" in (result["msg"] if option == "execute" else result["lines"][-1])
+    assert (result["next_steps"][-1]["playbook"], result["next_steps"][-1]["limit"]) == ("rolling_restart", "b1,b2")

@@ -11,6 +11,7 @@ from ansible_collections.kraftops.kafka.plugins.action import kafka_directory_dr
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import DISK_RATE, Stored
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
 from ansible_collections.kraftops.kafka.plugins.module_utils._base import waiting
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import release_features
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.directory_drain import CORDON
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_directory_drain as module
 from tests.unit.plugins.running_kafka import describe
@@ -25,6 +26,7 @@ class Kafka:
     def __init__(self):
         self.log_dirs, self.failed, self.own = ["/d1", "/d2"], set(), {}
         self.replicas = {A: ["/d2", 600 * MB], B: ["/d2", 100 * MB]}
+        self.version = "4.3.2"
         self.future, self.events, self.said = {}, {}, []
         self.now, self.written, self.free, self.killed, self.rejects = 0.0, 0, 9000 * MB, False, False
 
@@ -85,6 +87,9 @@ class Kafka:
                 else:
                     self.future[name] = [path, 0]
         return rejected
+
+    def supported_features(self):
+        return release_features(self.version)
 
     def places(self):
         return {where for where, _size in self.replicas.values()}
@@ -216,3 +221,11 @@ def test_a_disk_that_fails_meanwhile_does_not_count_as_emptied(drain, kafka, sec
 def test_invalid_options(drain, kafka, option, value):
     assert drain(**{option: value})["msg"].startswith(f"b1: {option} {value}: must be")
     assert (kafka.future, kafka.own) == ({}, {})
+
+
+@pytest.mark.parametrize(("version", "paused"), [("3.9.2", True), ("4.1.2", True), ("4.2.1", False)])
+def test_an_older_broker_needs_a_restart_after_a_cancelled_move(drain, kafka, version, paused):
+    kafka.written, kafka.version = 51 * MB, version
+    assert ("until a restart of b1" in drain(stall_timeout=30)["msg"]) is paused
+    kafka.rejects = True
+    assert "restart" not in drain()["msg"]

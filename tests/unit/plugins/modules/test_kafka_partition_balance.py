@@ -307,3 +307,16 @@ def test_each_refusal_has_a_next_step(balance, cluster):
     assert said(step="begin", work=WORK).startswith("Raise kafka_balance_throttle")
     cluster.isr["orders", 5] = (13,)
     assert said(step="begin", work=WORK).startswith("To find out")
+
+
+def test_only_older_brokers_with_a_cancelled_disk_move_need_a_restart(balance, monkeypatch):
+    """Brokers 1 and 2 move a replica, and only broker 1 has been upgraded to 4.2."""
+    stored = Node.stored
+    coming = Stored("/e", -1, -1, {}, {("orders", 0): 1})
+    monkeypatch.setattr(Node, "stored", lambda node: stored(node) + [coming] * (node.address < "b-13"))
+    monkeypatch.setattr(Node, "choose_directories", lambda _node, _paths: {}, raising=False)
+    levels = {"b-11:9092": 29}
+    monkeypatch.setattr(
+        Node, "supported_features", lambda node: {"metadata.version": levels.get(node.address, 27)}, raising=False
+    )
+    assert balance(step="cancel")["paused"] == ["broker-2"]
