@@ -7,7 +7,7 @@
   kraftops.kafka.systemd_units:
     units: []
     gone: "{{ item }}"
-  loop: "{{ __kafka_installed.units }}"
+  loop: "{{ (__kafka_installed.units + __kafka_former_units) | unique }}"
 
 - name: Uninstall | End the hold on the broker
   kraftops.kafka.kafka_hold:
@@ -16,7 +16,7 @@
 
 - name: Uninstall | Remove the files
   kraftops.kafka.config_files:
-    absent_globs: "{{ __kafka_installed.files }}"
+    absent_globs: "{{ __kafka_installed.files + __kafka_former_files }}"
 
 - name: Uninstall | Remove the programs and the certificates
   kraftops.kafka.installed_files:
@@ -42,3 +42,11 @@
       - >-
         {{ inventory_hostname }}: {{ 'would uninstall' if ansible_check_mode else 'uninstalled' }} Kafka, and
         {{ __kafka_erased_text if __kafka_erases | bool else __kafka_kept_text }}.
+
+- name: Uninstall | Show where secrets stay
+  kraftops.kafka.show_text:
+    lines:
+      - >-
+        The hosts keep their backups in /var/lib/kraftops/backup{{ ' and the files in /etc/kafka/found' if __kafka_cluster.security == 'found'
+        else '' }}, which may contain passwords. Delete them when you no longer need them.
+  run_once: true

@@ -7,3 +7,12 @@ __kafka_erased_text: >-
 __kafka_keeps_canary: >-
   {{ inventory_hostname in __kafka_model.monitoring[:1]
      and __kafka_model.clusters.values() | selectattr('canary') | rejectattr('name', 'eq', __kafka_cluster.name) | list | length > 0 }}
+
+# What the steps of today's inventory may not list: the files for a rollback, a file that a killed run was writing, and what was taken
+# out of the inventory. Most of these files have passwords or keys.
+__kafka_former_units: [log_shipper.service, kafka_mtail.service, kafka_jmx_proxy.service]
+__kafka_former_files:
+  - /var/lib/kraftops/previous/**
+  - /etc/kafka/.server.properties.????????
+  - /etc/kafka/tls/listener-*.pem
+  - /etc/log_shipper/*
