@@ -83,7 +83,8 @@ class ActionModule(ActionBase):
         path = Path(folder, KEY)
         if not path.exists():
             raise AnsibleActionFail(
-                f"{path} is missing, so no certificate can be issued. Copy it from the control node that set up this cluster."
+                f"{path} is missing, so no certificate can be issued. Copy it from the control node that set up this cluster. "
+                "If your company's CA signs the certificates, set kafka_tls_mode to csr or files again."
             )
         read = make_reader(self, task_vars)
         return [read(str(item)) for item in (path, Path(folder, NEXT_KEY)) if item.exists()]

@@ -1,14 +1,17 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Check that the inventory keeps the ports of running nodes: the other nodes, tools and clients know only those ports."""
+"""Check that the inventory keeps the ports and listener names of running nodes: the other nodes, tools and clients know only those."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any
 
 from .._base.problems import Problem
-from .._config.listener import read_ports
-from .._config.listeners import PORTS
+from .._config.found import MARK
+from .._config.listener import OF_CONTROLLERS, read_ports
+from .._config.listeners import CLIENT, CONTROLLER, CONTROLLER_TLS, INTERNAL, PORTS, WITH_TLS
+from .._config.property_types import split_list
 
 FIX = (
     "Set it to {port}. To offer clients another port, use kafka_listeners. To change this port, stop Kafka on the node, and run site.yml "
@@ -20,7 +23,30 @@ def check_listeners(node: dict[str, Any], report: dict[str, Any]) -> list[Proble
     """Return a problem for each listener of a running node that has another port in the inventory."""
     if not report["kafka_active"] or node.get("found_properties"):  # found.py checks the latter
         return []
-    opened = read_ports(report.get("network") or {})
+    return _check_ports(node, read_ports(report.get("network") or {}))
+
+
+def check_renamed(node: dict[str, Any], report: dict[str, Any], names: Mapping[str, str]) -> list[Problem]:
+    """Return the problems of a running node whose listeners have, or are to get, other `names` than the collection's."""
+    network = report.get("network") or {}
+    # takeover.py and found.py check the other nodes.
+    if not report["kafka_active"] or report["others"] or node.get("found_properties") or MARK in network:
+        return []
+    opened, of_controllers = read_ports(network), split_list(network.get(OF_CONTROLLERS, CONTROLLER))
+    loaded = {
+        # Once a broker has TLS, only clients use its other listeners, and they know no names.
+        CLIENT: [name for name in opened if name not in (*of_controllers, *WITH_TLS) and INTERNAL not in opened],
+        CONTROLLER: [name for name in of_controllers if name != CONTROLLER_TLS],
+    }
+    lost = [f"{own.lower()}: {found[0]}" for own, found in loaded.items() if found and names.get(own, own) not in found]
+    if lost and opened:
+        why = "would rename listeners of the running node, and the other nodes find it only by their names"
+        fix = f"Restore kafka_listener_names: {{{', '.join(lost)}}}"
+        return [Problem(node["name"], "kafka_listener_names", "", why, fix)]
+    return _check_ports(node, {own: opened[name] for own, name in names.items() if name != own and name in opened})
+
+
+def _check_ports(node: dict[str, Any], opened: Mapping[str, int]) -> list[Problem]:
     variables = {name: variable for role in node["roles"] for name, variable in PORTS[role].items()}
     problems = []
     for name, port in node["ports"].items():

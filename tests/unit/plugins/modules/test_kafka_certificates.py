@@ -7,11 +7,14 @@ import os
 import time
 from datetime import datetime, timezone
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from ansible.errors import AnsibleActionFail
 from cryptography import x509
 
+from ansible_collections.kraftops.kafka.plugins.action.kafka_certificates import ActionModule
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_certificate_request, kafka_certificates
 from tests.unit.plugins.authority import NAMES, Authority
 from tests.unit.plugins.company import Company
@@ -205,3 +208,16 @@ def test_requested_signed_and_renewed(request_one: Any, keep: Any, company: Comp
     assert request_one(supplied=chain)["reason"] == ""
     path.unlink()  # a new disk: the old signature is of no use
     assert request_one(supplied=chain)["reason"] == "missing"
+
+
+def test_a_company_s_certificate_stays_when_the_mode_is_taken_out(keep: Any, company: Company, tmp_path: Path) -> None:
+    company.supply(tmp_path, "b", names=NAMES)
+    chain, key = (tmp_path / "b.crt").read_text(), (tmp_path / "b.key").read_text()
+    keep(mode="files", owner="b", authority=company.root, supplied=chain, private_key=key)
+    (tmp_path / "ca.crt").write_text(company.root)
+    action = object.__new__(ActionModule)
+    action._task = SimpleNamespace(check_mode=False)
+    action._execute_module = lambda _name, module_args, **_more: keep(authority=module_args["authority"])
+    with pytest.raises(AnsibleActionFail, match="set kafka_tls_mode to csr or files again"):
+        action._keep_own({"folder": str(tmp_path), "certificates": []}, {})
+    assert (tmp_path / "tls/node.pem").read_text() == key + chain
