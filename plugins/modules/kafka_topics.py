@@ -13,7 +13,8 @@ description:
   - Creates topics, adds partitions, changes configs and deletes topics, all over one connection (a second one reads a broker's defaults
     for topics).
   - Checks everything first, itself and with Kafka (C(validate_only)). Reports all problems at once, and changes nothing if there is any.
-  - Never changes undeclared topics. Undeclared configs are left unchanged, and reported in RV(undeclared).
+  - Never changes undeclared topics, and names them in RV(lines).
+  - Undeclared configs are left unchanged, and reported in RV(undeclared).
   - Never creates Kafka's own topics, such as C(__consumer_offsets). Their declaration counts once Kafka has created them.
   - Never removes partitions. A different replication factor means moving data; the module only reports it in RV(factors), and
     C(kraftops.kafka.balance) plans the change.
@@ -99,6 +100,7 @@ next_steps:
   elements: dict
 """
 
+from dataclasses import replace
 from typing import Any, Optional
 
 from ..module_utils._admin.failures import add_next_steps
@@ -106,15 +108,16 @@ from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ..module_utils._admin.node import first_current
 from ..module_utils._admin.resources import ResourcesNode
 from ..module_utils._base.next_step import DIAGNOSE, list_steps
+from ..module_utils._base.text import shorten_names
 from ..module_utils._topics.apply import add_sizes, apply_plan, find_objections, read_topics
 from ..module_utils._topics.declared import parse_topics
-from ..module_utils._topics.plan import Permissions, TopicPlan, find_next_step, plan_topics, show_value
+from ..module_utils._topics.plan import INTERNAL, Permissions, TopicPlan, find_next_step, plan_topics, show_value
 
 NAMED = 10
 
 
-def result_of(plan: TopicPlan) -> dict[str, Any]:
-    """Return the plan as the module's result."""
+def result_of(plan: TopicPlan, others: list[str]) -> dict[str, Any]:
+    """Return the plan as the module's result; `others` are the undeclared topics."""
     return {
         "changed": plan.changed,
         "created": [topic.name for topic in plan.create],
@@ -125,7 +128,7 @@ def result_of(plan: TopicPlan) -> dict[str, Any]:
         "deleted": plan.delete,
         "factors": {name: _pair(pair) for name, pair in plan.factors.items()},
         "undeclared": plan.undeclared,
-        "lines": lines(plan),
+        "lines": lines(plan) + describe_undeclared(others),
         "diff": as_diff(plan),
     }
 
@@ -147,7 +150,17 @@ def lines(plan: TopicPlan) -> list[str]:
     ]
     if len(others) > NAMED:
         others = [*others[:NAMED], f"... and {len(others) - NAMED} more topics with undeclared configs"]
+    if others:
+        others.append("To remove such a config, declare it as null and run topics.yml")
     return warnings + others
+
+
+def describe_undeclared(names: list[str]) -> list[str]:
+    """Return a line about the topics that stay although they are not declared."""
+    if not names:
+        return []
+    advice = "To delete such a topic, declare it with state: absent and run topics.yml"
+    return [f"topics that are not declared stay with their messages: {shorten_names(names, NAMED)}. {advice}"]
 
 
 def as_diff(plan: TopicPlan) -> dict[str, str]:
@@ -189,13 +202,18 @@ def keep_topics(module: KafkaModule) -> dict[str, Any]:
     with first_current(ResourcesNode, module.read_bootstrap()) as node:
         seen = read_topics(node, topics)
         plan = plan_topics(topics, seen, allowed)
+        undeclared = seen.names - {topic.name for topic in topics}
+        others = sorted(name for name in undeclared if not name.startswith(INTERNAL))
         if params["create_only"]:
             differing = sorted({*plan.grow, *plan.configs, *plan.delete, *plan.factors})
             topics = [topic for topic in topics if topic.name not in seen.names]
-            plan = plan_topics(topics, seen, allowed)
+            plan = replace(plan_topics(topics, seen, allowed), undeclared=plan.undeclared)
             plan.warnings += [
-                f"topic {name} differs from kafka_topics and was left unchanged; run topics.yml" for name in differing
+                f"topic {name} differs from kafka_topics and was left unchanged; run topics.yml"
+                for name in differing[:NAMED]
             ]
+            if differing[NAMED:]:
+                plan.warnings.append(f"... and {len(differing) - NAMED} more topics that differ")
         if plan.problems or plan.delete:
             # The sizes of topics matter only now.
             plan = plan_topics(topics, add_sizes(node, topics, seen), allowed)
@@ -206,8 +224,8 @@ def keep_topics(module: KafkaModule) -> dict[str, Any]:
             module.fail_json(msg=message, problems=plan.problems, next_steps=steps)
         failures = apply_plan(node, plan, params["timeout"]) if plan.changed and not module.check_mode else []
     if failures:
-        module.fail_json(msg="; ".join(failures), next_steps=list_steps([DIAGNOSE]), **result_of(plan))
-    return result_of(plan)
+        module.fail_json(msg="; ".join(failures), next_steps=list_steps([DIAGNOSE]), **result_of(plan, others))
+    return result_of(plan, others)
 
 
 def main() -> None:

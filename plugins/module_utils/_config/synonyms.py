@@ -38,6 +38,9 @@ OTHER_DEFAULTS = {
     "log.local.retention.ms": "-2",
     "log.local.retention.bytes": "-2",
     "log.cleanup.policy": "delete",
+    "log.cleaner.min.compaction.lag.ms": "0",
+    "log.cleaner.delete.retention.ms": "86400000",
+    "offsets.retention.minutes": "10080",
     "min.insync.replicas": "1",
     "unclean.leader.election.enable": "false",
 }

@@ -21,6 +21,8 @@ DANGEROUS = {
     "retention.bytes": "log.retention.bytes",
     "local.retention.ms": "log.local.retention.ms",
     "local.retention.bytes": "log.local.retention.bytes",
+    "min.compaction.lag.ms": "log.cleaner.min.compaction.lag.ms",
+    "delete.retention.ms": "log.cleaner.delete.retention.ms",
     POLICY: "log.cleanup.policy",
     MIN_ISR: "min.insync.replicas",
     "unclean.leader.election.enable": "unclean.leader.election.enable",

@@ -168,7 +168,8 @@ def test_check_mode_changes_nothing(topics: Run, cluster: Cluster) -> None:
 
 def test_two_requests_when_nothing_changes(topics: Run, cluster: Cluster) -> None:
     assert topics({"name": "orders"})["lines"] == [
-        "orders: set but not declared, left unchanged: retention.ms=604800000"
+        "orders: set but not declared, left unchanged: retention.ms=604800000",
+        "To remove such a config, declare it as null and run topics.yml",
     ]
     assert cluster.requests == 2
 
@@ -236,7 +237,7 @@ def test_many_undeclared_are_counted(topics: Run, cluster: Cluster) -> None:
     names = [f"t{n:02}" for n in range(12)]
     cluster.topics.update(dict.fromkeys(names, 1))
     cluster.own.update({name: {"segment.ms": "1"} for name in names})
-    assert topics(*({"name": name} for name in names))["lines"][-1] == ("... and 2 more topics with undeclared configs")
+    assert topics(*({"name": name} for name in names))["lines"][10] == ("... and 2 more topics with undeclared configs")
 
 
 @pytest.mark.parametrize("create_only", [False, True])
@@ -265,3 +266,36 @@ def test_one_command_confirms_all_that_is_refused(topics, cluster):
 
 def test_a_cluster_that_does_not_answer_leads_to_the_doctor(topics):
     assert [step["playbook"] for step in topics(NEW, bootstrap=["dead:9092"])["next_steps"]] == ["doctor"]
+
+
+@pytest.mark.parametrize("create_only", [False, True])
+def test_a_config_and_a_topic_that_are_taken_out_stay_until_the_advice_is_followed(topics, cluster, create_only):
+    topics({"name": "new", "partitions": 1, "config": {"segment.ms": 1000}})
+    result = topics({"name": "new"}, create_only=create_only)
+    config, advice, topic = result["lines"]
+    assert (result["changed"], config) == (False, "new: set but not declared, left unchanged: segment.ms=1000")
+    assert "declare it as null" in advice
+    assert "stay with their messages: orders. To delete such a topic, declare it with state: absent" in topic
+    gone = ({"name": "new", "config": {"segment.ms": None}}, {"name": "orders", "state": "absent"})
+    result = topics(*gone, confirm_delete=["orders"])
+    assert (result["configured"], result["deleted"]) == (
+        {"new": {"segment.ms": {"from": "1000", "to": None}}},
+        ["orders"],
+    )
+
+
+def test_a_thousand_topics_take_few_lines(topics, cluster):
+    names = [f"t{number}" for number in range(1000)]
+    cluster.topics.update(dict.fromkeys([*names, "__consumer_offsets"], 1))
+    cluster.own.update({name: {"segment.ms": "1"} for name in names})
+    [line] = topics()["lines"]
+    assert "and 991 more" in line
+    assert len(topics(*({"name": name, "partitions": 2} for name in names), create_only=True)["lines"]) < 25
+
+
+@pytest.mark.parametrize("key", ["retention.ms", "min.compaction.lag.ms", "delete.retention.ms"])
+def test_removing_a_config_that_keeps_messages_needs_a_confirmation(topics, cluster, key):
+    cluster.own["orders"] = {key: "31536000000"}
+    removed = {"name": "orders", "config": {key: None}}
+    assert "kafka_confirm_data_loss=orders" in topics(removed)["msg"]
+    assert topics(removed, confirm_data_loss=["orders"])["changed"]
