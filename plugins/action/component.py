@@ -39,6 +39,8 @@ class ActionModule(ActionBase):
         for role in map(str, options["role"]):
             steps = RoleSteps(role, self._loader, self._templar, self._variables)
             for step in steps.read(options["stage"]):
+                if step.kind == "leftovers":  # only the comparison warns, which saves a call to the host
+                    continue
                 result = self._carry_out(role, step)
                 add_result(total, step, result)
                 if result.get("failed") or result.get("unreachable"):

@@ -29,11 +29,13 @@ _value:
   description:
     - C(monitors), the monitoring hosts; C(brokers), one for each cluster, preferably one that runs.
     - C(all), both, with an idle Kafka node, because Ansible ends the whole run if a play loses all its hosts.
+    - C(unreached), the clusters whose canary is to be removed, but which have no broker in the run.
   type: dict
 """
 
 from typing import Any
 
+from ..module_utils._base.canary import SETTINGS_FILE
 from ..module_utils._base.untag import untag_value
 from ..module_utils._model.model import from_plain
 from ..module_utils._model.results import find_decision, read_results
@@ -45,7 +47,7 @@ def canary_hosts(hosts: Any, hostvars: Any, monitors: Any) -> dict[str, list[str
     results = read_results(hostvars, [*names, *nodes])
     plain = find_decision(results, "model")
     if not plain:
-        return {"monitors": [], "brokers": [], "all": []}
+        return {"monitors": [], "brokers": [], "all": [], "unreached": []}
     model = from_plain(plain)
     compared = {
         name: results[name].read_part("compared", "components", "kafka_canary") for name in names if name in results
@@ -55,14 +57,18 @@ def canary_hosts(hosts: Any, hostvars: Any, monitors: Any) -> dict[str, list[str
     probing = [
         name for name in model.monitoring[:1] if name in names and any(item.canary for item in model.clusters.values())
     ]
-    brokers = []
+    changes = [line for name in differing for line in compared[name].get("lines", [])]
+    brokers, unreached = [], []
     for cluster in (item for item in model.clusters.values() if item.canary or differing):
         present = [name for name in cluster.brokers if name in nodes]
         running = (name for name in present if results[name].read_part("report", "report", "kafka_active"))
         brokers += [next(running, present[0])] if present else []
+        if not present and not cluster.canary and f"remove {SETTINGS_FILE.format(cluster.name)}" in changes:
+            unreached.append(cluster.name)
     chosen = sorted({*differing, *probing})
     idle = [name for name in nodes if name not in chosen][:1] if chosen or brokers else []
-    return {"monitors": chosen, "brokers": brokers, "all": list(dict.fromkeys([*chosen, *brokers, *idle]))}
+    playing = list(dict.fromkeys([*chosen, *brokers, *idle]))
+    return {"monitors": chosen, "brokers": brokers, "all": playing, "unreached": unreached}
 
 
 class FilterModule:

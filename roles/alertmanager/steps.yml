@@ -1,6 +1,25 @@
 ---
 # The steps that set up Alertmanager. They are not Ansible tasks: see "Steps" in docs/architecture.md.
 
+- name: Warn about a service that is no longer managed
+  when: not alertmanager_install | bool
+  leftovers:
+    glob: /etc/systemd/system/alertmanager.service
+    pattern: ^ExecStart=/opt/alertmanager/alertmanager-
+    msg: >-
+      alertmanager_install is false, but the Alertmanager in /opt/alertmanager stays installed, and is no longer updated.
+      To remove it, run `systemctl disable --now alertmanager` and delete /etc/systemd/system/alertmanager.service.
+
+- name: Warn about a data directory that is left behind
+  when: alertmanager_install | bool
+  leftovers:
+    glob: /etc/systemd/system/alertmanager.service
+    pattern: ^RequiresMountsFor=(.+)
+    declared: ["{{ alertmanager_data_dir | kraftops.kafka.written_as('systemd_word') }}"]
+    msg: >-
+      {{ inventory_hostname }}: alertmanager_data_dir is now {{ alertmanager_data_dir }}, but the silences stay in <found>.
+      To keep using them, set the variable to that directory. Otherwise, delete the old files after the run.
+
 - when: alertmanager_install | bool
   cache: [__alertmanager_made]
   block:

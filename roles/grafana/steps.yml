@@ -1,6 +1,34 @@
 ---
 # The steps that set up Grafana and its dashboards. They are not Ansible tasks: see "Steps" in docs/architecture.md.
 
+- name: Warn about a service that is no longer managed
+  when: not grafana_install | bool
+  leftovers:
+    glob: /etc/systemd/system/grafana.service
+    pattern: ^ExecStart=/opt/grafana/grafana-
+    msg: >-
+      grafana_install is false, but the Grafana in /opt/grafana stays installed, and is no longer updated.
+      To remove it, run `systemctl disable --now grafana` and delete /etc/systemd/system/grafana.service.
+
+- name: Warn about a data directory that is left behind
+  when: grafana_install | bool
+  leftovers:
+    glob: /etc/systemd/system/grafana.service
+    pattern: ^RequiresMountsFor=(.+)
+    declared: ["{{ grafana_data_dir | kraftops.kafka.written_as('systemd_word') }}"]
+    msg: >-
+      {{ inventory_hostname }}: grafana_data_dir is now {{ grafana_data_dir }}, but the users and their dashboards stay in <found>.
+      To keep using them, set the variable to that directory. Otherwise, delete the old files after the run.
+
+- name: Warn about a key that the database still needs
+  when: grafana_install | bool and not grafana_settings.get('security', {}).get('secret_key')
+  leftovers:
+    glob: /etc/grafana/grafana.ini
+    pattern: ^secret_key = (?!.*/etc/grafana/secret_key)
+    msg: >-
+      {{ inventory_hostname }}: grafana_settings no longer has security.secret_key, but the passwords in Grafana's database stay encrypted
+      with that key. Restore the setting, or enter the passwords of your own data sources and contact points again.
+
 - name: Install Grafana
   when: grafana_install | bool
   artifact_install: {component: grafana, version: "{{ grafana_version }}", optional: true}

@@ -5,6 +5,15 @@
 - when: inventory_hostname == __kafka_model.monitoring | first
   cache: [__kafka_exporter_clusters]
   block:
+    # Deleting a key would not end its login, and another authority may have signed it.
+    - name: Warn about certificates that no exporter uses
+      leftovers:
+        glob: /etc/kafka_exporter/*.pem
+        declared:
+          - loop: "{{ __kafka_exporter_clusters }}"
+            block: ["/etc/kafka_exporter/{{ item.name }}.pem", "/etc/kafka_exporter/{{ item.name }}-trust.pem"]
+        msg: "{{ inventory_hostname }} keeps the lag exporter's login to a cluster that is not in the inventory. Delete <found>."
+
     - name: Install the lag exporter
       artifact_install: {component: "{{ __kafka_exporter_program.component }}", version: "{{ __kafka_exporter_program.version }}"}
 
@@ -82,3 +91,19 @@
         units:
           - {name: kafka_exporter_check.timer, when: kafka_exporter_implementation == 'klag-exporter'}
         gone: kafka_exporter_check.timer
+
+# This host may have been the first one before. The marks protect an exporter that is not the collection's.
+- when: inventory_hostname != __kafka_model.monitoring | first
+  block:
+    - name: Remove the check of the lag exporters
+      systemd_units: {units: [], gone: kafka_exporter_check.timer, gone_mark: Description=Restart a lag exporter}
+
+    - name: Remove the lag exporters
+      systemd_units: {units: [], gone: kafka_exporter-*.service, gone_mark: Description=Exporter of offsets and consumer lag}
+
+    - name: Warn about their logins
+      leftovers:
+        glob: /etc/kafka_exporter/*.toml
+        msg: >-
+          The lag exporters now belong on {{ __kafka_model.monitoring | first }}, but {{ inventory_hostname }} keeps their settings and logins.
+          Delete /etc/kafka_exporter on {{ inventory_hostname }} after the run.

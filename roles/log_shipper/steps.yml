@@ -1,6 +1,14 @@
 ---
 # The steps that set up the log shipper. They are not Ansible tasks: see "Steps" in docs/architecture.md.
 
+- name: Warn about what stays on the search server
+  when: not log_shipper_enabled | bool
+  leftovers:
+    glob: /etc/systemd/system/log_shipper.service
+    msg: >-
+      log_shipper_enabled is no longer true. The search server keeps the data streams logs-kafka.*-{{ __log_shipper_namespace }}, the index
+      template logs-kafka and the shipper's login. Delete them there once no node needs them.
+
 - when: log_shipper_enabled | bool
   vars:
     # The program imports modules of the collection, which are installed beside it.

@@ -1,6 +1,15 @@
 ---
 # The steps that set up node_exporter. They are not Ansible tasks: see "Steps" in docs/architecture.md.
 
+- name: Warn about a service that is no longer managed
+  when: not node_exporter_install | bool
+  leftovers:
+    glob: /etc/systemd/system/node_exporter.service
+    pattern: ^ExecStart=/opt/node_exporter/node_exporter-
+    msg: >-
+      node_exporter_install is false, but the exporter in /opt/node_exporter stays installed, and is no longer updated.
+      To remove it, run `systemctl disable --now node_exporter` and delete /etc/systemd/system/node_exporter.service.
+
 - when: node_exporter_install | bool
   block:
     - name: Install node_exporter
@@ -19,7 +28,8 @@
   when: node_exporter_install | bool or not __node_exporter_external
   config_files:
     directories:
-      - {path: "{{ node_exporter_textfile_dir | dirname }}"}
+      # With an existing node_exporter, the parent may be the home of another program, such as /var/lib/prometheus.
+      - {path: "{{ node_exporter_textfile_dir | dirname }}", when: node_exporter_install | bool}
       # The commands on a Kafka host write their metrics here, as the user kafka.
       - {path: "{{ node_exporter_textfile_dir }}", mode: "0775", group: "{{ 'kafka' if __node_exporter_node else 'root' }}"}
     files:

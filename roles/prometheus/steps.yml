@@ -1,6 +1,25 @@
 ---
 # The steps that set up Prometheus. They are not Ansible tasks: see "Steps" in docs/architecture.md.
 
+- name: Warn about a service that is no longer managed
+  when: not prometheus_install | bool and not prometheus_existing_unit
+  leftovers:
+    glob: /etc/systemd/system/prometheus.service
+    pattern: ^ExecStart=/opt/prometheus/prometheus-
+    msg: >-
+      prometheus_install is false, but the Prometheus in /opt/prometheus stays installed, and is no longer updated.
+      To remove it, run `systemctl disable --now prometheus` and delete /etc/systemd/system/prometheus.service.
+
+- name: Warn about a data directory that is left behind
+  when: prometheus_install | bool
+  leftovers:
+    glob: /etc/systemd/system/prometheus.service
+    pattern: ^RequiresMountsFor=(.+)
+    declared: ["{{ prometheus_data_dir | kraftops.kafka.written_as('systemd_word') }}"]
+    msg: >-
+      {{ inventory_hostname }}: prometheus_data_dir is now {{ prometheus_data_dir }}, but the stored metrics stay in <found>.
+      To keep using them, set the variable to that directory. Otherwise, delete the old files after the run.
+
 - when: prometheus_install | bool
   block:
     - name: Install Prometheus

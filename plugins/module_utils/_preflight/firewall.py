@@ -14,7 +14,8 @@ from .._base.text import shorten_names
 from .._config.listener import read_ports
 from .._config.listeners import listener_ports
 from .._firewall.openings import ROLE, Opening, find_openings, is_managed
-from .._firewall.rules import Firewall, is_open, place_rule, read_firewall, with_own
+from .._firewall.rules import PRIORITY, Firewall, is_open, list_own, place_rule, read_firewall, with_own
+from .._firewall.ufw import COMMENT
 from .._model.model import Model
 
 Report = dict[str, Any]
@@ -22,6 +23,10 @@ Report = dict[str, Any]
 SWITCH = f"{ROLE}_enabled"
 # An address for documentation (RFC 5737), which no rule names: what is open to it is open to everyone.
 STRANGER = "203.0.113.113/32"
+REMOVALS = {
+    "ufw": f"those with the comment {COMMENT} (`ufw status numbered`, `ufw delete`)",
+    "firewalld": f"the rich rules with the priority {PRIORITY} (`firewall-cmd --remove-rich-rule`, also with --permanent)",
+}
 
 
 class HostFirewall:
@@ -134,7 +139,17 @@ def check_firewall(
             else:
                 warnings.append(Problem(*finding))
         warnings += _warn_public(host, view, managed)
+        if not managed:
+            warnings += _warn_left(host, view.firewall)
     return problems, warnings
+
+
+def _warn_left(host: str, firewall: Firewall) -> Iterator[Problem]:
+    """Yield the rules of earlier runs. Removing them would cut the nodes off from each other."""
+    if ports := sorted({entry.port for entry in list_own(firewall)}):
+        why = f"{firewall.name} keeps the rules of earlier runs for the ports {shorten_names(map(str, ports))}, and no run updates them"
+        fix = f"Set it to true, or add your own rules and then delete {REMOVALS[firewall.name]}"
+        yield Problem(host, SWITCH, "false", why, fix)
 
 
 def _advise(managed: bool, opens: bool) -> str:

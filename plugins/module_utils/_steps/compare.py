@@ -27,6 +27,7 @@ from . import (
     jmx_rules,
     kafka_found_secrets,
     kafka_storage,
+    leftovers,
     prometheus_reload,
     search_index_template,
     system,
@@ -168,6 +169,7 @@ KINDS = {
         lambda _arguments, result: [f"write {path}" for path in result["changed_files"]],
     ),
     "kafka_storage": Kind(kafka_storage.ARGUMENTS, kafka_storage.reach_stage, describe_storage),
+    "leftovers": Kind(leftovers.ARGUMENTS, leftovers.warn_leftovers, lambda _arguments, _result: [], has_module=False),
     "packages": Kind(
         system.PACKAGES,
         system.compare_packages,

@@ -28,7 +28,7 @@ def test_only_the_steps_set_a_component_up(role: str) -> None:
         path.read_text("utf-8") for path in ROLES.glob(f"{role}/tasks/*.yml") if path.stem in ("main", "set_up")
     )
     used = set(re.findall(r"^ +(?:kraftops.kafka|ansible.builtin)\.(\w+):", text, re.MULTILINE))
-    harmless = {"debug", "import_role", "import_tasks", "include_tasks", "role_check", "set_fact"}
+    harmless = {"debug", "import_role", "import_tasks", "include_tasks", "refuse", "role_check", "set_fact"}
     assert used - harmless - ({"systemd_service"} if role == "log_shipper" else set()) == {"component"}
 
 

@@ -96,8 +96,13 @@ def test_without_a_canary_no_host_has_anything_to_do() -> None:
 
 
 def test_the_first_monitoring_host_and_a_running_broker_set_it_up() -> None:
-    assert find_hosts(ON, NODES, ["m2", "m1"]) == {"monitors": ["m1"], "brokers": ["a2"], "all": ["m1", "a2", "a1"]}
-    assert find_hosts(ON, ["a1", "b1"], []) == {"monitors": [], "brokers": ["a1"], "all": ["a1"]}
+    assert find_hosts(ON, NODES, ["m2", "m1"]) == {
+        "monitors": ["m1"],
+        "brokers": ["a2"],
+        "all": ["m1", "a2", "a1"],
+        "unreached": [],
+    }
+    assert find_hosts(ON, ["a1", "b1"], []) == {"monitors": [], "brokers": ["a1"], "all": ["a1"], "unreached": []}
 
 
 def test_a_host_that_has_one_left_removes_it() -> None:

@@ -196,3 +196,21 @@ def test_no_firewall_and_one_that_does_not_answer(declared: Any) -> None:
     assert [count(firewall={}), count(firewall={}, roles=["kafka_firewall"])] == [[0, 0], [0, 1]]
     broken = {"error": "DBUS_ERROR"}
     assert [count(firewall=broken), count(firewall=broken, roles=["kafka_firewall"])] == [[0, 1], [1, 0]]
+
+
+def test_rules_that_stay_without_the_switch_are_named(declared: Any) -> None:
+    own = Rule(True, 9094, 9094, "tcp", APPS, own=True)
+    assert "earlier runs" not in str(judge(declared, own))
+    declared.set("all", kafka_firewall_enabled=None)
+    problems, [warning] = judge(declared, Rule(True), own)
+    assert "ufw keeps the rules of earlier runs for the ports 9094" in warning
+    assert "delete those with the comment kraftops.kafka" in warning
+    assert (problems, judge(declared, Rule(True))) == ([], [[], []])
+
+
+@pytest.mark.parametrize("kind", ["clients", "viewers", "scrapers", "nodes"])
+def test_a_network_that_is_taken_out_is_no_longer_wanted(declared: Any, kind: str) -> None:
+    host = "monitor-1" if kind == "viewers" else "broker-1"
+    for networks in (["10.99.0.0/16"], None):
+        declared.set(host, **{f"kafka_firewall_{kind}": networks})
+        assert ("10.99.0.0/16" in str(read_ports(declared, host))) is bool(networks)
