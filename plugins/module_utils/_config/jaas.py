@@ -17,7 +17,8 @@ Entry = Mapping[str, Any]
 # The entries of a node, by the name of their property or of their section in the file.
 Entries = Mapping[str, Sequence[Entry]]
 
-_TOKEN = re.compile(r"""//[^\n]*|/\*.*?\*/|("(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|[{};=]|[^\s{};="']+)""", re.DOTALL)
+# For java.io.StreamTokenizer, a slash ends a word, and even a single one begins a comment.
+_TOKEN = re.compile(r"""/\*.*?\*/|/[^\n]*|("(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|[{};=]|[^\s{};="'/]+)""", re.DOTALL)
 _ESCAPE = re.compile(r"\\([0-3][0-7]{2}|[0-7]{1,2}|.)", re.DOTALL)
 _ESCAPED = {"a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v"}
 

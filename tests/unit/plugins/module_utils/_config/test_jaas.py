@@ -42,3 +42,10 @@ def test_the_property_comes_first_and_then_the_section_of_the_listener():
         "inside",
         "admin",
     ]
+
+
+def test_a_slash_ends_a_word():
+    """Java's ConfigFile and Kafka's JaasContext both read these texts in this way."""
+    for comment in ("// old\n", "/* old */", "/old\n"):
+        [entry] = jaas.parse_entries(f"a.B required password=secret{comment} username=u;")
+        assert entry["options"] == {"password": "secret", "username": "u"}
