@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Union
 
 from .._base.values import BadValueError
-from .._inventory.reserved_properties import Beyond, accept_property
+from .._inventory.reserved_properties import Beyond, accept_property, allowed_beyond
 from .found_node import FoundNode
 
 Value = Union[str, int, bool]
@@ -31,7 +31,7 @@ def sort_properties(node: FoundNode, version: str, listeners: tuple[str, ...]) -
     found = SortedProperties()
     if node.keeps_security:
         listeners = tuple(listener.name for listener in node.listeners)
-    beyond = Beyond((), bool(node.properties.get("config.providers")), listeners, node.keeps_security)
+    beyond = replace(allowed_beyond((), node.properties, listeners), is_found=node.keeps_security)
     for key, value in {**node.properties, **dict.fromkeys(node.secrets, "")}.items():
         why = _find_reason(key, value, version, beyond)
         # A name that is a pattern for itself is accepted if it is only unknown.

@@ -39,17 +39,32 @@ _OTHER_KEYS = (
     "principal.builder.class",
 )
 _REFERENCE = re.compile(rf"\$\{{{PROVIDER}:{re.escape(SECRETS_FILE)}:([^}}]+)\}}")
+# A security setting of the clients with which a broker reads and writes the metadata of tiered storage.
+OF_METADATA_CLIENT = re.compile(
+    r".*remote\.log\.metadata\.(?P<client>common\.client|producer|consumer|admin)\.(?P<name>(ssl|sasl|security)\..+)"
+)
+
+
+def _name_setting(key: str) -> str:
+    """Return a property's name without its listener or client."""
+    match = OF_METADATA_CLIENT.fullmatch(key)
+    return match["name"] if match else base_name(key)
+
+
+def is_store(key: str) -> bool:
+    """Return whether a property names the file of a key store or a trust store."""
+    return _name_setting(key) in STORES
 
 
 def is_kept(key: str) -> bool:
     """Return whether a property belongs to the listeners or the security of a node."""
-    name = base_name(key)
+    name = _name_setting(key)
     return name in _OTHER_KEYS or bool(SECURITY_KEYS.fullmatch(name))
 
 
 def is_password(key: str) -> bool:
     """Return whether the value of such a property must stay on its host."""
-    name = base_name(key)
+    name = _name_setting(key)
     known = newest_definition(name)
     return known.kind == PASSWORD if known else bool(SECRET_NAME.search(name))
 

@@ -7,12 +7,21 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Optional
 
 from .._base.identity import FOUND_FOLDER, TOOLS_FOLDER
 from .._config import jaas
-from .._config.found import JAAS_FILE, PROVIDERS, SECRETS_FILE, STORES, is_kept, is_password, refer_to_secret
+from .._config.found import (
+    JAAS_FILE,
+    OF_METADATA_CLIENT,
+    PROVIDERS,
+    SECRETS_FILE,
+    is_kept,
+    is_password,
+    is_store,
+    refer_to_secret,
+)
 from .._config.links import Link, read_links
 from .._config.listener import find_setting, format_prefix, read_listeners
 from .._config.property_types import base_name, split_list
@@ -78,11 +87,27 @@ class Settings:
                     key = f"ssl.{kind}.location" if store.path else INLINE[kind][0]
                     own = format_prefix(listener) + key
                     found.setdefault((kind, store), own if own in self.properties else key)
+        return {**self._list_client_stores(), **found}
+
+    def _list_client_stores(self) -> dict[tuple[str, Store], str]:
+        """Return the stores of the clients for the metadata of tiered storage. Each client inherits the common settings."""
+        matches = [match for match in map(OF_METADATA_CLIENT.fullmatch, self.properties) if match]
+        if not self.is_broker or any(match.group() in self.unresolved for match in matches):
+            return {}
+        clients: dict[str, dict[str, str]] = {"common.client": {}}
+        for match in matches:
+            clients.setdefault(match["client"], {})[match["name"]] = self.properties[match.group()]
+        found = {}
+        for match in (match for match in matches if is_store(match.group())):
+            kind = KEYS if KEYS in match["name"] else TRUST
+            of_client = replace(self, properties={**clients["common.client"], **clients[match["client"]]})
+            if store := of_client.find_store("", kind):
+                found[kind, store] = match.group()
         return found
 
     def name_copies(self) -> dict[str, str]:
         """Return the path of the copy of each file by its present path."""
-        named = {value for key, value in self.properties.items() if base_name(key) in STORES and os.path.isfile(value)}
+        named = {value for key, value in self.properties.items() if is_store(key) and os.path.isfile(value)}
         copies = {path: path for path in named if os.path.dirname(path) == FOUND_FOLDER}
         for path in sorted(named - copies.keys()):
             name = re.sub(r"[^A-Za-z0-9._-]", "_", os.path.basename(path))
@@ -98,7 +123,7 @@ class Settings:
     def list_public(self) -> dict[str, str]:
         """Return the properties as the inventory has them."""
         copies, secrets = self.name_copies(), self.list_secrets()
-        stores = {key: copies.get(value, value) for key, value in self.properties.items() if base_name(key) in STORES}
+        stores = {key: copies.get(value, value) for key, value in self.properties.items() if is_store(key)}
         return {**self.properties, **stores, **{key: refer_to_secret(key) for key in secrets}}
 
 
@@ -113,7 +138,7 @@ def read_settings(
         files += [path for _value, path in found.values() if path]
         unresolved += [key] * any(value is None for value, _path in found.values())
         value = _REFERENCE.sub(lambda match: found[match.group()][0] or "", text).strip()  # noqa: B023 (called at once)
-        resolved[key] = os.path.normpath(os.path.join(folder, value)) if value and base_name(key) in STORES else value
+        resolved[key] = os.path.normpath(os.path.join(folder, value)) if value and is_store(key) else value
     system = dict(option[2:].partition("=")[::2] for option in options if option.startswith("-D"))
     login_file = jaas.find_file(f"-D{name}={value}" for name, value in system.items())
     trust = system.get("javax.net.ssl.trustStore") or os.path.join(java_home, "lib", "security", "cacerts")
