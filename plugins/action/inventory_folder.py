@@ -13,7 +13,7 @@ from typing import Any
 import yaml
 from ansible.plugins.action import ActionBase
 
-from ..module_utils._base.untag import untag_value
+from ..module_utils._base.untag import JINJA, untag_value
 
 HEADER = "# Written by adopt.yml, from what was found on the running nodes.\n---\n"
 WIDTH = 140
@@ -41,9 +41,25 @@ class ActionModule(ActionBase):
         return {**result, "changed": True, "diff": diff}
 
 
+class _Dumper(yaml.SafeDumper):
+    """Writes what was found on a host so that Ansible never evaluates it, and each topic or ACL on a line of its own."""
+
+    def represent_scalar(self, tag: str, value: Any, style: str | None = None) -> yaml.ScalarNode:
+        """Mark a text that looks like a template."""
+        return super().represent_scalar("!unsafe" if JINJA.search(value) else tag, value, style)
+
+    def represent_sequence(self, tag: str, sequence: Any, flow_style: bool | None = None) -> yaml.SequenceNode:
+        """Write the mappings in a list in braces."""
+        node = super().represent_sequence(tag, sequence, flow_style)
+        for item in node.value:
+            if isinstance(item, yaml.MappingNode):
+                item.flow_style = True
+        return node
+
+
 def _write_text(data: Any) -> str:
     """Return data as YAML that people can edit."""
-    return HEADER + yaml.safe_dump(data, sort_keys=False, allow_unicode=True, width=WIDTH)
+    return HEADER + yaml.dump(data, Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=WIDTH)
 
 
 def _create_folder(folder: Path, texts: dict[str, str], check: bool) -> None:

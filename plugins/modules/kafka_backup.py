@@ -60,6 +60,7 @@ from ..module_utils._base.identity import FOUND_FOLDER
 from ..module_utils._files.archive import write_archive
 from ..module_utils._files.atomic import replace_file
 from ..module_utils._host.metadata_log import list_saved_files
+from ..module_utils._host.old_files import is_old_secret
 from ..module_utils._recovery.backups import find_expired, name_backup
 from ..module_utils._steps.step import finish_step
 
@@ -72,8 +73,10 @@ KEY_CONTENT = re.compile(rb"PRIVATE KEY-----|[\x00-\x08]")
 
 
 def is_saved(path: str) -> bool:
-    """Return whether a file belongs in the backup. Properties always do, with whatever the inventory has put into them."""
+    """Return whether a file belongs in the backup. The node's own always do, with whatever the inventory has put into them."""
     if not os.path.isfile(path) or path.startswith(tuple(f"{folder}/" for folder in KEYS)):
+        return False
+    if is_old_secret(path, CONFIG):
         return False
     with open(path, "rb") as file:
         return path.endswith(".properties") or not KEY_CONTENT.search(file.read())

@@ -14,6 +14,11 @@ description:
   - Changes nothing, and sends no requests to Kafka.
   - Returns digests in place of secrets, and of everything that may be one.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
+options:
+  resources:
+    description: Whether to read the topics, users, ACLs and quotas from the metadata log of each controller.
+    type: bool
+    default: false
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -24,6 +29,15 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+old_programs:
+  description: The real path of another installation's Kafka at or in F(/opt/kafka), or empty.
+  returned: if the host could be read
+  type: str
+node_exporters:
+  description: The C(address), C(port) and C(textfile_dir) of each running node exporter.
+  returned: if the host could be read
+  type: list
+  elements: dict
 processes:
   description: The Kafka processes, by their ids. Empty if none runs.
   returned: always
@@ -38,6 +52,11 @@ processes:
     host_name: {description: "The host's full name, which a listener without an address advertises.", type: str}
     own: {description: Whether the unit of this collection has started it., type: bool}
     version: {description: "The version that runs; Confluent's builds end in C(-ccs) or C(-ce). Empty if unknown.", type: str}
+    homes: {description: "The folder that Kafka was unpacked to, and its name through a link.", returned: if known, type: list}
+    resources:
+      description: The C(topics), C(users), C(acls) and C(quotas), or the C(error) of reading them.
+      returned: for a controller, with O(resources)
+      type: dict
     java_home: {description: "The Java installation, or empty.", type: str}
     jvm_options: {description: "The options of the JVM, from wherever Java has read them.", type: list}
     path: {description: The C(server.properties) with which it was started., type: str}
@@ -63,6 +82,9 @@ import time
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._host.installation import describe_process, describe_quorum, describe_security, find_processes
+from ..module_utils._host.node_exporter import find_node_exporters
+from ..module_utils._host.old_files import find_old_programs
+from ..module_utils._host.recorded_resources import read_resources
 from ..module_utils._host.systemd import show_unit
 
 
@@ -73,7 +95,7 @@ def find_unit_path(module: AnsibleModule, unit: str) -> str:
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(argument_spec={}, supports_check_mode=True)
+    module = AnsibleModule(argument_spec={"resources": {"type": "bool", "default": False}}, supports_check_mode=True)
     try:
         found = [
             {**describe_process(pid, words), "security": describe_security(pid, words), "time": time.time()}
@@ -85,7 +107,12 @@ def main() -> None:
         ]
     except OSError as problem:
         module.fail_json(msg=f"Cannot read Kafka's files: {problem}")
-    module.exit_json(changed=False, processes=processes)
+    for process in processes if module.params["resources"] else ():
+        if "controller" in process["properties"].get("process.roles", ""):
+            process["resources"] = read_resources(process["metadata_log_dir"])
+    module.exit_json(
+        changed=False, processes=processes, old_programs=find_old_programs(), node_exporters=find_node_exporters()
+    )
 
 
 if __name__ == "__main__":

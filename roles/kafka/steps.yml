@@ -5,7 +5,7 @@
 - stage: install
   block:
     - name: Install Kafka
-      artifact_install: {component: kafka, version: "{{ __kafka_cluster.version }}"}
+      artifact_install: {component: kafka, root: "{{ __kafka_node.program_dir | dirname }}", version: "{{ __kafka_cluster.version }}"}
 
     - name: Install the admin library
       artifact_install: {component: kafka_python, version: "{{ __kafka_python_version }}"}
@@ -16,7 +16,7 @@
       loop: "{{ __kafka_node.plugins }}"
       artifact_install:
         component: plugin
-        root: /opt/kafka
+        root: "{{ __kafka_node.program_dir }}"
         version: "{{ item.version }}"
         source: "{{ item.source or kafka_artifacts }}"
         catalogue: "{{ item.catalogue }}"
@@ -52,9 +52,10 @@
       - {path: "{{ __kafka_loaded_script }}", content: "{{ lookup('ansible.builtin.file', 'kafka-loaded', rstrip=False) }}", mode: "0755"}
       - {path: /etc/systemd/system/kafka.service, template: kafka.service.j2, hold: "{{ __kafka_running }}"}
       # Kafka 4 reloads its log4j configuration while it runs (monitorInterval). Kafka 3.9 (reload4j) reads it at the next start, which is safe.
+      # Another installation may have its own under this name, and needs it for a rollback.
       - path: /etc/kafka/{{ __kafka_log_config.file }}
         content: "{{ __kafka_log_config.content }}"
-        hold: "{{ __kafka_other_version | bool }}"
+        hold: "{{ __kafka_other_version | bool or __kafka_predecessor | length > 0 }}"
       - path: /etc/kafka/loggers.json
         content: "{{ __kafka_log_config.declared | to_nice_json(sort_keys=true) }}\n"
         hold: "{{ __kafka_other_version | bool }}"
@@ -129,3 +130,13 @@
       - {name: kafka-log-levels.timer}
     gone: kafka-*.timer
     gone_mark: ExecStart={{ __kafka_command_home }}/bin/
+
+- name: Warn about log files that are left behind
+  stage: probes
+  leftovers:
+    glob: /etc/kafka/jvm.options
+    pattern: ^-Dkafka.logs.dir=(.+)
+    declared: ["{{ __kafka_node.app_log_dir }}"]
+    msg: >-
+      kafka_app_log_dir is now {{ __kafka_node.app_log_dir }}, but Kafka's older log files stay in <found>.
+      Delete them after the nodes have restarted.

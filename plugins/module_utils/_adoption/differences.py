@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from typing import Optional
 
 from .._base.problems import HIDDEN
+from .._base.secrets import reference_of
 from .._base.text import shorten_names
 from .._config.found import PROVIDER
 from .._config.property_types import find_definition, normalize_value, split_list
@@ -17,6 +18,7 @@ from .java_options import find_metrics_agent
 
 ABSENT = "(not set)"
 OWN_USER, OWN_UNIT, OWN_FILE = "kafka", "kafka.service", "/etc/kafka/server.properties"
+OWN_RULES = "/etc/kafka/jmx_exporter.yml"
 LOG_CONFIGS = ("-Dlog4j2.configurationFile=", "-Dlog4j.configurationFile=", "-Dlog4j.configuration=")
 METRICS = "dashboards and alerts that rely on the old rules may lose their metrics"
 LEVELS = "declare log levels in kafka_log_levels"
@@ -47,7 +49,7 @@ def compare_installation(node: FoundNode, version: str, app_log_dir: str) -> lis
         ("file", node.process["path"], OWN_FILE, ""),
         ("log configuration", config or ABSENT, "/etc/kafka", LEVELS),
         ("logs", logs, app_log_dir, ""),
-        ("metrics", find_metrics_agent(node.process["jvm_options"]) or ABSENT, "/etc/kafka/jmx_exporter.yml", METRICS),
+        ("metrics", find_metrics_agent(node.process["jvm_options"]) or ABSENT, OWN_RULES, METRICS),
     ]
     return [Change(node.host, what, before, after, why) for what, before, after, why in pairs if before != after]
 
@@ -58,6 +60,11 @@ def compare_properties(
     """Return what would change on a node; `reasons` say why the collection does not keep a property."""
     # The provider for the secrets changes nothing that a client or a node sees.
     desired = {key: value for key, value in desired.items() if not key.startswith(f"config.providers.{PROVIDER}.")}
+    if node.keeps_security:
+        del desired["config.providers"]
+        desired |= {key: value for key, value in node.properties.items() if key == "config.providers"}
+    # The model hides values that may be secret. The inventory has them from the node.
+    desired |= {key: value for key, value in node.properties.items() if reference_of(desired.get(key))}
     changes = [Change(node.host, key, HIDDEN, ABSENT, reasons[key]) for key in node.secrets if key in reasons]
     for key in sorted({head_of(name) for name in (*node.properties, *desired)} - {*node.secrets}):
         before, after = (stated_value(key, properties) for properties in (node.properties, desired))

@@ -4,12 +4,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, Optional
 
 from .._base.addresses import normalize_host
+from .._base.program_dirs import USUAL
 from .._base.secrets import DIGEST
 from .._config.foreign_listeners import PLAINTEXT, find_advertised_hosts, find_losses
 from .._config.listener import CONTROLLERS, Listener, name_broker_listener, read_listeners
@@ -27,6 +29,19 @@ class FoundNode:
     connection: Mapping[str, Any]
     keeps_security: bool = False
     """Whether its cluster is taken over with kafka_security: found."""
+    old_programs: str = ""
+    """The real path of another installation's Kafka at or in /opt/kafka on its host."""
+    node_exporter: Optional[Mapping[str, Any]] = None
+
+    @property
+    def homes(self) -> list[str]:
+        """The folder with its programs, and then the other names of that folder."""
+        homes = list(self.process.get("homes", ()))
+        return list(dict.fromkeys([*homes, USUAL])) if self.old_programs in homes else homes
+
+    def is_in_home(self, text: str) -> bool:
+        """Return whether a path, or an option with a path, refers to something that is deleted with the old programs."""
+        return any(re.search(rf"(?<![\w.-]){re.escape(home)}(/|$)", text) for home in self.homes)
 
     @property
     def security(self) -> Mapping[str, Any]:

@@ -19,6 +19,7 @@ from .found_security import describe_kept
 from .inventory_files import Variables, arrange_files
 from .questions import find_questions
 from .refusals import check_answer, check_cluster, check_node
+from .resources import export_resources
 from .sorted_properties import SortedProperties, sort_properties
 from .variables import describe_cluster, describe_node, find_voters, split_properties
 
@@ -45,7 +46,13 @@ def plan_adoption(
         problem for host, answer in answers.items() for problem in check_answer(host, answer)
     ]
     nodes = [
-        FoundNode(host, answer["processes"][0], connections[host])
+        FoundNode(
+            host,
+            answer["processes"][0],
+            connections[host],
+            old_programs=answer.get("old_programs", ""),
+            node_exporter=next(iter(answer.get("node_exporters", ())), None),
+        )
         for host, answer in answers.items()
         if not check_answer(host, answer)
     ]
@@ -82,14 +89,17 @@ def _describe(name: str, nodes: Sequence[FoundNode], check: Check) -> Adoption:
     if lasting:
         return Adoption([format_finding({**problem, "fix": "Change it on the nodes first"}) for problem in lasting])
     changes = _find_changes(nodes, found, checked["model"], common["kafka_version"])
+    export = export_resources(nodes, from_plain(checked["model"]))
     lines = [
         _describe_cluster(nodes),
         *_list_section("What stays as it is (kafka_security: found)", describe_kept(nodes)),
         *_list_section("What would change if this collection managed these nodes", format_changes(changes)),
+        *_list_section("What the inventory declares as it is now", export.describe_files()),
+        *_list_section("What the inventory does not declare, and runs leave unchanged", export.describe_left_out()),
         *_list_section("What you need to decide or fill in", find_questions(name, nodes, found)),
         *_list_section("What validate.yml will ask you to correct", map(format_finding, checked["problems"])),
     ]
-    return Adoption(lines=lines, files=arrange_files(groups, hosts))
+    return Adoption(lines=lines, files={**arrange_files(groups, hosts), **export.files})
 
 
 def _without_questions(variables: Variables) -> Variables:

@@ -9,6 +9,7 @@ from .._base.text import shorten_names
 from .found_node import FoundNode
 from .found_security import ask_about_security
 from .java_options import find_heap, find_hidden
+from .neighbors import ask_about_neighbors
 from .sorted_properties import SortedProperties
 
 Question = tuple[str, str]
@@ -64,6 +65,7 @@ def _ask_about(node: FoundNode, found: SortedProperties) -> Iterable[Question]:
         )
     if find_heap(node.process["jvm_options"]) is None:
         yield node.host, "kafka_heap: no option sets the size of the heap. Set it; the default is 1g."
+    yield from ((node.host, text) for text in ask_about_neighbors(node, found.kept))
     if node.process["changed"]:
         yield (
             node.host,

@@ -52,7 +52,8 @@ def check_answer(host: str, answer: Mapping[str, Any]) -> list[Problem]:
 def check_node(node: FoundNode) -> list[Problem]:
     """Return why a single node cannot be adopted."""
     problems = [*(_check_kind(node) or _check_takeover(node)), *_check_version(node)]
-    if BRACES.search(json.dumps(node.process)):
+    # The names in ACLs and quotas go into no file on a host, so they may have braces.
+    if BRACES.search(json.dumps({**node.process, "resources": None})):
         where = [key for key, value in node.properties.items() if BRACES.search(value)]
         why = f"contains braces, which Ansible would read as a template: {', '.join(where) or 'a path or JVM option'}"
         problems.append(Problem(node.host, node.process["path"], "", why, "Change it first"))

@@ -18,6 +18,7 @@ from .._model.model import FOUND
 from .found_node import FoundNode
 from .found_security import describe_exporter, list_options
 from .java_options import find_java_variables
+from .neighbors import describe_neighbors
 from .refusals import find_version, list_static_voters
 from .sorted_properties import SortedProperties, simplify_value
 
@@ -99,15 +100,17 @@ def describe_node(node: FoundNode, voters: Mapping[int, str]) -> Variables:
         **({"kafka_java_home": node.process["java_home"]} if node.process["java_home"] else {}),
         **find_java_variables(list_options(node)),
         **({"host_keep_kafka_user": True} if is_own_user else {}),
+        **describe_neighbors(node),
     }
 
 
 def _find_logs(node: FoundNode) -> str:
     """Return the folder of the logs if it can stay. Without LOG_DIR it is bin/../logs, in the installation that is replaced."""
     try:
-        return parse_service_directory(node.find_option("-Dkafka.logs.dir="))
+        logs = parse_service_directory(node.find_option("-Dkafka.logs.dir="))
     except BadValueError:
         return ""
+    return "" if node.is_in_home(logs) else logs
 
 
 def _describe_address(node: FoundNode, voters: Mapping[int, str]) -> Variables:

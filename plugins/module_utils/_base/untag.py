@@ -8,6 +8,8 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 TEMPLATE = re.compile(r"\{\{.*?\}\}", re.DOTALL)
+# Ansible takes a text with one of these for a template, unless it has the tag !unsafe.
+JINJA = re.compile(r"\{[{%#]|^#jinja2:")
 ENCRYPTED = ("AnsibleVaultEncryptedUnicode", "EncryptedString", "VaultExceptionMarker")
 WORD = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
 

@@ -9,7 +9,7 @@ import os
 import re
 import socket
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from .._base.identity import FOUND_FOLDER
@@ -36,7 +36,7 @@ CLASS_PATH = ("-cp", "-classpath", "--class-path")
 DEFAULT_LOG_DIR = "/tmp/kafka-logs"  # noqa: S108 - read, not used
 # The arguments of an agent may contain a key. Those of the JMX exporter are a port and a file.
 AGENT = re.compile(r"(-javaagent:[^=]+)=(.+)", re.DOTALL)
-JMX_AGENT = re.compile(r"-javaagent:[^=]*jmx_prometheus[^=]*=(?:.*:)?(\d+):[^:]+")
+JMX_AGENT = re.compile(r"-javaagent:[^=]*(?:prometheus|jmx[_-]?exporter)[^=]*=(?:.*:)?(\d+):[^:]+")
 # A file that Java reads, although its name contains "jaas" or looks like a secret.
 LOGIN_FILE = "-Djava.security.auth.login.config"
 FOR_TAKEOVER = ("pid", "user", "unit", "is_packaged", "host_name", "version", "metadata_log_dir", "log_dirs")
@@ -46,11 +46,16 @@ KEPT = (*NETWORK, "advertised.listeners", "authorizer.class.name")
 
 def find_processes() -> dict[int, list[str]]:
     """Return the command line of every Kafka process by its id."""
+    return {pid: words for pid, words in list_commands(["java"]).items() if MAIN_CLASS in words}
+
+
+def list_commands(programs: Container[str]) -> dict[int, list[str]]:
+    """Return the command line of every process of these programs by its id."""
     found = {}
     for path in glob.glob("/proc/[0-9]*/cmdline"):
         words = read_text(path).split("\0")[:-1]
         pid = int(path.split("/")[2])
-        if MAIN_CLASS in words and os.path.basename(words[0]) == "java" and not is_contained(pid):
+        if words and os.path.basename(words[0]) in programs and not is_contained(pid):
             found[pid] = words
     return dict(sorted(found.items()))
 
@@ -92,6 +97,15 @@ def find_library(class_path: str) -> str:
     """Return the version of Kafka's library in a class path, or an empty string."""
     paths = [path for entry in class_path.split(":") for path in glob.glob(entry)]
     return next((found.group(1) for found in map(JAR.search, paths) if found), "")
+
+
+def find_homes(class_path: str, folder: str) -> list[str]:
+    """Return the folder that Kafka was unpacked to, and then its name through a link, if it was started with one."""
+    jars = [
+        path for entry in class_path.split(":") for path in glob.glob(os.path.join(folder, entry)) if JAR.search(path)
+    ]
+    home, name = os.path.split(os.path.dirname(os.path.normpath(jars[0]))) if jars else ("", "")
+    return list(dict.fromkeys([os.path.realpath(home), home])) if name == "libs" else []
 
 
 def find_class_path(options: Sequence[str], environment: Mapping[str, str]) -> str:
@@ -218,6 +232,7 @@ def describe_process(pid: int, words: Sequence[str]) -> dict[str, Any]:
         "host_name": socket.getfqdn(),
         "own": OWN_OPTIONS in words,
         "version": kafka_version(pid) or find_library(find_class_path(options, environment)),
+        "homes": find_homes(find_class_path(options, environment), folder),
         "java_home": find_java_home(pid, words[0]),
         "jvm_options": [hide_secret(option) for option in options],
         "path": path,

@@ -9,10 +9,12 @@ import os
 import re
 from typing import Optional
 
+from .._base.program_dirs import PROGRAM_DIRS
 from .info import read_text
 
 # Confluent's builds end in -ccs or -ce.
 JAR = re.compile(r"/kafka-clients-(\d+(?:\.\d+)+(?:-c[a-z]+)?)\.jar")
+PLUGINS = tuple(f"{folder}/plugin/" for folder in PROGRAM_DIRS)
 # Fields of proc_pid_stat(5) after the command's closing bracket: starttime is field 22.
 START_TIME = 22 - 3
 
@@ -25,7 +27,7 @@ def kafka_version(pid: int) -> str:
         except OSError:
             continue
         # A plug-in may bring a client of another version.
-        if not path.startswith("/opt/kafka/plugin/") and (match := JAR.search(path)):
+        if not path.startswith(PLUGINS) and (match := JAR.search(path)):
             return match.group(1)
     return ""
 

@@ -27,7 +27,7 @@ Topics = dict[bytes, tuple[str, dict[int, Copies]]]
 def read_recorded(directory: str) -> tuple[Position, tuple[Copies, ...]]:
     """Return the end of the copy in a metadata directory, and the partitions as they are there."""
     topics: Topics = {}
-    end = _replay(directory, partial(_apply_record, topics))
+    end = replay_log(directory, partial(_apply_record, topics))
     return end, tuple(partition for _name, partitions in topics.values() for partition in partitions.values())
 
 
@@ -36,17 +36,17 @@ def read_broker_epochs(directory: str) -> dict[int, int]:
     epochs: dict[int, int] = {}
 
     def apply(value: Reader) -> None:
-        kind, version = _read_type(value)
+        kind, version = read_type(value)
         if kind == REGISTER_BROKER:
             broker = _read_broker(value)
             value.take_bytes(16 + (version >= 2))  # the incarnation, and before it whether it migrates from ZooKeeper
             epochs[broker] = value.read_number(8)
 
-    _replay(directory, apply)
+    replay_log(directory, apply)
     return epochs
 
 
-def _replay(directory: str, apply: Callable[[Reader], None]) -> Position:
+def replay_log(directory: str, apply: Callable[[Reader], None]) -> Position:
     """Pass the value of each record to `apply`, and return the end of the log."""
     folder, end = os.path.join(directory, FOLDER), Position(-1, 0)
     for name in list_log_files(folder):
@@ -61,13 +61,14 @@ def _replay(directory: str, apply: Callable[[Reader], None]) -> Position:
     return end
 
 
-def _read_type(value: Reader) -> tuple[int, int]:
+def read_type(value: Reader) -> tuple[int, int]:
+    """Return the kind and the version of a record."""
     _frame, kind, version = value.read_unsigned(), value.read_unsigned(), value.read_unsigned()
     return kind, version
 
 
 def _apply_record(topics: Topics, value: Reader) -> None:
-    kind, version = _read_type(value)
+    kind, version = read_type(value)
     if kind == TOPIC:
         name = value.read_string()
         topics[value.take_bytes(16)] = name, {}

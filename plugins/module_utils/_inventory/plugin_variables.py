@@ -13,11 +13,12 @@ from .._artifact.catalogue import DIGEST, ArtifactError
 from .._artifact.source import find_refusal
 from .._base import values
 from .._base.problems import Findings
+from .._base.program_dirs import PROGRAM_DIRS, USUAL
 from .._model.model import Model, Node
 
 VARIABLE, DIRECTORIES = "kafka_plugins", "kafka_plugin_dirs"
 # Each file gets a folder of its own, so that installing it does not affect what a running node would load.
-ROOT, COMPONENT = "/opt/kafka", "plugin"
+ROOT, COMPONENT = USUAL, "plugin"
 REQUIRED, OPTIONAL = ("file", "digest"), ("source", "tiered_storage")
 ARCHIVES = (".zip", ".tar", ".tar.gz", ".tgz")
 EXAMPLE = '[{"file": "reporter-1.2.jar", "digest": "sha256:…", "source": "/srv/plugins"}]'
@@ -59,6 +60,12 @@ def _parse_plugin(value: Any) -> Plugin:
     }
 
 
+def place_plugins(plugins: list[Plugin], roles: list[str], program_dir: str) -> list[Plugin]:
+    """Return the plug-ins that a node with these roles needs, with their folders in its kafka_program_dir."""
+    needed = (plugin for plugin in plugins if "broker" in roles or not plugin["tiered_storage"])
+    return [{**plugin, "folder": program_dir + plugin["folder"].removeprefix(ROOT)} for plugin in needed]
+
+
 def parse_directories(value: Any) -> list[str]:
     """Return the directories that plug-ins may write to."""
     found = values.parse_elements(value, values.parse_service_directory, "directories", '["/srv/tiered-cache"]')
@@ -94,7 +101,7 @@ def _find_refusal(plugin: Plugin, source: str) -> Optional[ArtifactError]:
 
 def _check_directories(node: Node, findings: Findings) -> None:
     for path in node.plugin_dirs:
-        for own in (*node.log_dirs, node.metadata_log_dir, ROOT, "/etc/kafka"):
+        for own in (*node.log_dirs, node.metadata_log_dir, *PROGRAM_DIRS, "/etc/kafka"):
             if is_within(path, own) or is_within(own, path):
                 why = f"overlaps {own}, which must hold only Kafka's own files"
                 findings.problem((node.name, DIRECTORIES), path, why, "Use a directory of its own")

@@ -41,12 +41,15 @@ def check_ports(name: str, services: Iterable[Service], report: Report) -> list[
             continue  # this node, or another Kafka process that is reported elsewhere; do not advise stopping it
         process = f"{listener['command'] or 'a process'} (pid {listener['pid'] or 'unknown'}, user {listener['user']})"
         why = f"is in use by {process}" + (f" of {listener['unit']}" if listener["unit"] else "")
-        fix = "Stop that process, or choose another port"
+        service = owners[listener["port"]]
+        variable = next(key for key, port in service.ports.items() if port == listener["port"])
+        fix = f"Stop that process, or choose another port in {variable}"
+        if service.component == "node_exporter":
+            fix += ". If it is a node exporter, set node_exporter_install: false to use it"
         if is_cockpit(listener):
-            variable = next(key for key, port in owners[COCKPIT].ports.items() if port == COCKPIT)
             why, fix = "is in use by Cockpit", f"Set {variable} to another port, or disable cockpit.socket"
         elif listener["pid"] == 1:
-            fix = "Find the socket unit with systemctl list-sockets and stop it, or choose another port"
+            fix = f"Find the socket unit with systemctl list-sockets and stop it, or choose another port in {variable}"
         problems.append(Problem(name, "port", str(listener["port"]), why, fix))
     return problems + check_units(name, owners.values(), report)
 

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple, Optional
 from .._admin.access import AclEntry, QuotaEntity
 from .._admin.topics import Partition
 from .._base import canary
+from .._base.untag import JINJA
 
 HEAD = """\
 ---
@@ -38,15 +39,15 @@ def format_inventory(
 
     The canary's user and ACLs are left out: kafka_canary_enabled makes them again.
     """
-    topics = "".join(f"  - {json.dumps(topic)}\n" for topic in list_topics(partitions, configs))
+    topics = "".join(f"  - {_write_text(topic)}\n" for topic in list_topics(partitions, configs))
     users = "".join(
-        f"  {json.dumps(user)}: {json.dumps(describe_user(user, access.quotas.get(QuotaEntity(user), {})))}\n"
+        f"  {_write_text(user)}: {json.dumps(describe_user(user, access.quotas.get(QuotaEntity(user), {})))}\n"
         for user in sorted(access.users)
         if user != canary.USER
     )
-    acls = "".join(f"  - {json.dumps(describe_acl(acl))}\n" for acl in sorted(access.acls) if acl.name != canary.TOPIC)
+    acls = "".join(f"  - {_write_text(describe_acl(acl))}\n" for acl in sorted(access.acls) if acl.name != canary.TOPIC)
     others = sorted(access.quotas.keys() - {QuotaEntity(user) for user in access.users})
-    quotas = "".join(f"  - {json.dumps({**entity.parts, 'quota': access.quotas[entity]})}\n" for entity in others)
+    quotas = "".join(f"  - {_write_text({**entity.parts, 'quota': access.quotas[entity]})}\n" for entity in others)
     parts = [
         ("kafka_topics", topics, "[]"),
         ("kafka_users", users, "{}"),
@@ -56,6 +57,13 @@ def format_inventory(
     return HEAD.format(name=name) + "".join(
         f"{key}:\n{text}" if text else f"{key}: {none}\n" for key, text, none in parts
     )
+
+
+def _write_text(value: Any) -> str:
+    """Return a value as JSON, with a tag on each text that Ansible would take for a template."""
+    if isinstance(value, Mapping):
+        return "{" + ", ".join(f"{json.dumps(key)}: {_write_text(item)}" for key, item in value.items()) + "}"
+    return ("!unsafe " if isinstance(value, str) and JINJA.search(value) else "") + json.dumps(value)
 
 
 def list_topics(

@@ -1,5 +1,5 @@
 ---
-__kafka_home: "/opt/kafka/kafka-{{ __kafka_cluster.version }}"
+__kafka_home: "{{ __kafka_node.program_dir }}/kafka-{{ __kafka_cluster.version }}"
 # Kafka's own libraries come first, so that no plug-in replaces one of their classes.
 __kafka_class_path: >-
   {{ ([__kafka_home ~ '/libs'] + __kafka_node.plugins | rejectattr('tiered_storage') | map(attribute='folder') | list) | join('/*:') }}/*

@@ -2,7 +2,10 @@
 # No host is contacted here.
 - name: Adoption | Describe the cluster
   ansible.builtin.set_fact:
-    __kafka_adoption: "{{ ansible_play_hosts_all | kraftops.kafka.adoption_plan(hostvars, kafka_adopt_inventory) }}"
+    # Before ansible-core 2.19, only the lookup keeps braces in the name of a group or a user from being evaluated later.
+    __kafka_adoption: "{{ lookup('ansible.builtin.vars', '__kafka_adoption_found') }}"
+  vars:
+    __kafka_adoption_found: "{{ ansible_play_hosts_all | kraftops.kafka.adoption_plan(hostvars, kafka_adopt_inventory) }}"
   run_once: true
 
 - name: Adoption | Show what was found

@@ -132,3 +132,11 @@ def test_a_controller_with_its_log_only_forgets_the_leader(host: Host) -> None:
     assert (state["leaderId"], state["leaderEpoch"], state["votedId"]) == (-1, 9, -1)
     assert (host.log / SEGMENT).read_text() == "records"
     assert meta_properties(str(host.metadata)) == {**IDENTITY, "directory_id": "old"}
+
+
+def test_the_secrets_of_another_installation_stay_on_the_host(host: Host) -> None:
+    for name in ("server.properties", "admin.properties", "old_jaas.conf"):
+        (host.root / "etc" / name).write_text('a.B required password="s3same";')
+    with tarfile.open(Path(host.save()["folder"]) / "files.tar.gz") as archive:
+        names = {Path(name).name for name in archive.getnames()}
+    assert names & {"server.properties", "admin.properties", "old_jaas.conf"} == {"server.properties"}

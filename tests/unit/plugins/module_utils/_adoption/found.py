@@ -6,11 +6,18 @@ import copy
 import os
 import shutil
 import time
+from pathlib import Path
 from typing import Any
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.found_settings import (
     describe_settings,
     read_settings,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._host.metadata_log import (
+    FOLDER,
+    HEADER,
+    HEADER_BYTES,
+    UNCOUNTED_BYTES,
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.process_state import without_secrets
 
@@ -112,3 +119,20 @@ def read_security(process: Process, environment: dict[str, str] | None = None) -
 def hide_secrets(process: Process) -> Process:
     """Return a process with digests in place of its secrets, as a host reports it."""
     return {**process, "properties": without_secrets(process["properties"])}
+
+
+def write_metadata_log(directory: Path) -> str:
+    """Write a log with the recorded topics, users, ACLs and quotas, one record in each batch; return its metadata directory."""
+
+    def with_length(data: bytes) -> bytes:
+        return bytes([len(data) * 2 & 0x7F | 0x80, len(data) >> 6]) + data
+
+    lines = (Path(__file__).parents[4] / "fixtures/metadata_log/resources-4.3.2.txt").read_text().splitlines()
+    log = b""
+    for offset, line in enumerate(line for line in lines if not line.startswith("#")):
+        record = with_length(b"\0\0\0\1" + with_length(bytes.fromhex(line)) + b"\0")
+        header = HEADER.pack(offset, HEADER_BYTES - UNCOUNTED_BYTES + len(record), 1, 2, 0, 0, 0)
+        log += header.ljust(HEADER_BYTES, b"\0") + record
+    (directory / FOLDER).mkdir()
+    (directory / FOLDER / f"{0:020}.log").write_bytes(log)
+    return str(directory)

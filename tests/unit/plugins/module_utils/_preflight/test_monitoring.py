@@ -40,8 +40,8 @@ HELD = [
 @pytest.mark.parametrize(("held", "by"), HELD)
 def test_ports(running: Any, held: dict[str, Any], by: str) -> None:
     running.add_monitor()["listeners"] = [held]
-    line = f"{NAME}: port = {held['port']}: is in use by {by}. Stop that process, or choose another port."
-    assert running.problems() == ([line] if by else [])
+    line = f"{NAME}: port = {held['port']}: is in use by {by}. Stop that process, or choose another port in "
+    assert [found[: len(line)] for found in running.problems()] == ([line] if by else [])
 
 
 @pytest.mark.parametrize(

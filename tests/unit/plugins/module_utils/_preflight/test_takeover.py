@@ -145,3 +145,25 @@ def test_clients_keep_protocol_address_and_authorizer(old: Any, network: dict[st
 def test_a_directory_with_a_slash_at_its_end(old: Any) -> None:
     old.reports["broker-2"]["others"][0].update(metadata_log_dir=f"{METADATA}/", log_dirs=[f"{DATA}/"])
     assert old.problems() == []
+
+
+def test_nothing_is_installed_among_the_old_programs(old: Any) -> None:
+    old.reports["broker-1"]["old_files"] = {"programs": "/opt/kafka_2.13-4.3.1"}
+    [line] = old.problems()
+    assert line.endswith("Set kafka_program_dir: /opt/kraftops_kafka/kafka.")
+    old.model["nodes"]["broker-1"]["program_dir"] = "/opt/kraftops_kafka/kafka"
+    assert old.problems() == []
+
+
+def test_a_node_that_an_earlier_release_has_taken_over_gets_warnings(running: Any) -> None:
+    running.reports["broker-1"]["old_files"] = {"programs": "/opt/kafka", "open_secrets": ["/etc/kafka/jaas.conf"]}
+    assert running.problems() == []
+    said = str(running.preflight()["warnings"])
+    assert "Set kafka_program_dir: /opt/kraftops_kafka/kafka and run site.yml" in said
+    assert "/etc/kafka/jaas.conf" in said
+
+
+def test_the_refusal_of_a_node_exporter_names_its_variables(old: Any) -> None:
+    old.reports["broker-1"]["listeners"].append({"port": 9100, "user": "nobody", "pid": 0, "command": "", "unit": ""})
+    [line] = old.problems()
+    assert "in node_exporter_port. If it is a node exporter, set node_exporter_install: false" in line

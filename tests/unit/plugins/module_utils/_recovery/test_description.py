@@ -69,3 +69,8 @@ def test_what_belongs_to_the_canary_is_not_declared() -> None:
 
 def test_the_replicas_of_each_partition_are_listed() -> None:
     assert list_assignments([partition("11", replicas="13,11")]) == {"orders-3": [13, 11]}
+
+
+def test_a_name_with_braces_is_no_template() -> None:
+    acl = ACLS[2]._replace(name="{{ x }}")
+    assert '"group": !unsafe "{{ x }}"' in format_inventory("orders", [], {}, Access(acls=[acl]))

@@ -1,0 +1,32 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Check what another installation has left in /opt/kafka and /etc/kafka."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from .._base.problems import Problem
+from .._base.program_dirs import APART, USUAL
+from .._base.text import shorten_names
+from .._host.installation import find_predecessor
+
+
+def check_old_files(node: Mapping[str, Any], report: Mapping[str, Any]) -> tuple[list[Problem], list[Problem]]:
+    """Return problems and warnings. A node that is already set up only gets warnings, because moving its programs takes a restart."""
+    name, old = node["name"], report.get("old_files", {})
+    problems, warnings = [], []
+    if old.get("programs") and node.get("program_dir", USUAL) == USUAL:
+        why = f"is shared with another installation ({old['programs']}), so deleting that one could delete this node's programs"
+        fix = f"Set kafka_program_dir: {APART}"
+        if find_predecessor(report) and not report["manifest"]:
+            problems.append(Problem(name, "kafka_program_dir", USUAL, why, fix))
+        else:
+            fix += " and run site.yml, which restarts the nodes one at a time, before you delete anything there"
+            warnings.append(Problem(name, "kafka_program_dir", USUAL, why, fix))
+    if old.get("open_secrets"):
+        why = "may have keys or passwords, and every user of the host can read them"
+        fix = "Delete what is no longer needed, and restrict the rest with chmod o="
+        warnings.append(Problem(name, shorten_names(old["open_secrets"]), "", why, fix))
+    return problems, warnings
