@@ -8,7 +8,7 @@
     bus_home: /srv/message-bus
     bus_manifest: "{{ lookup('ansible.builtin.file', kafka_artifacts ~ '/manifest.json') | from_json }}"
     bus_archive: "{{ bus_manifest.artifacts | selectattr('name', 'eq', 'kafka') | selectattr('version', 'eq', bus_version) | first }}"
-    bus_java: /usr/bin/java -Xms384m -Xmx384m -XX:TieredStopAtLevel=1 -cp {{ bus_home }}/kafka_2.13-{{ bus_version }}/libs/*
+    bus_java: /usr/bin/java -Xms384m -Xmx384m -XX:TieredStopAtLevel=1 -cp {{ bus_programs | default(bus_home ~ '/kafka_2.13-' ~ bus_version) }}/libs/*
   tasks:
     - name: Install Java
       ansible.builtin.apt:
@@ -37,6 +37,13 @@
         src: "{{ kafka_artifacts }}/{{ bus_archive.file }}"
         dest: "{{ bus_home }}"
         creates: "{{ bus_home }}/kafka_2.13-{{ bus_version }}"
+      when: old_layout is not defined
+
+    - name: Add what a host collects over the years
+      ansible.builtin.include_tasks: tasks/lived_in.yml
+      vars:
+        lived_archive: "{{ bus_archive }}"
+      when: old_layout is defined
 
     - name: Write the configuration
       ansible.builtin.template:
@@ -45,8 +52,8 @@
         owner: bus
         mode: "0640"
       loop:
-        - {src: server.properties.j2, dest: "{{ bus_home }}/server.properties"}
-        - {src: log4j.properties.j2, dest: "{{ bus_home }}/log4j.properties"}
+        - {src: server.properties.j2, dest: "{{ bus_config | default(bus_home) }}/server.properties"}
+        - {src: log4j.properties.j2, dest: "{{ bus_config | default(bus_home) }}/log4j.properties"}
         - {src: message-bus.service.j2, dest: "/etc/systemd/system/{{ bus_unit }}.service"}
       loop_control: {label: "{{ item.dest }}"}
 
@@ -54,7 +61,7 @@
       ansible.builtin.command:
         argv: >-
           {{ bus_java.split(' ') + ['kafka.tools.StorageTool', 'format', '--cluster-id', 'q1Sh-9_ISia_zwGINzRvyQ',
-             '--config', bus_home ~ '/server.properties'] + (['--standalone'] if 'bootstrap' in bus_quorum else []) }}
+             '--config', (bus_config | default(bus_home)) ~ '/server.properties'] + (['--standalone'] if 'bootstrap' in bus_quorum else []) }}
         creates: /srv/messages/meta.properties
       become: true
       become_user: bus

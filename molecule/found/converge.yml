@@ -25,6 +25,13 @@
         src: "{{ kafka_artifacts }}/{{ old_archive.file }}"
         dest: /home/bus
         creates: /home/bus/kafka_2.13-{{ old_version }}
+      when: old_layout is not defined
+
+    - name: Add what a host collects over the years
+      ansible.builtin.include_tasks: ../adopt/tasks/lived_in.yml
+      vars:
+        lived_archive: "{{ old_archive }}"
+      when: old_layout is defined
 
     - name: Copy the library of the Python client
       ansible.builtin.copy:

@@ -14,6 +14,7 @@ from tests.lab.applications import Place, describe_java
 from tests.lab.change import SECRET
 from tests.lab.clients import AUTHORITY, Client, log_in, write
 from tests.lab.live import Live, wait_for
+from tests.lab.lived_in import AGENT
 from tests.lab.stores import Identity
 
 HOME, UNIT, MONITOR = "/home/bus", "message-bus.service", "monitor-1"
@@ -40,7 +41,8 @@ class OldCluster:
     """The hosts of one cluster. Clients can use it in place of Live."""
 
     run, everywhere, at_once = Live.run, Live.everywhere, Live.at_once
-    group, version, names, copies, options = "", "", (), 1, ""
+    group, version, names, copies, options = "", "", (), 1, AGENT
+    programs = "/opt/kafka"
 
     def __init__(self):
         self.hosts = {name: testinfra.get_host(f"ansible://{name}") for name in (*self.names, MONITOR)}
@@ -85,7 +87,9 @@ class OldCluster:
         files["server.properties"] = "".join(f"{key}={value}\n" for key, value in properties.items())
         for file, content in files.items():
             write(self, f"{HOME}/{file}", content, name)
-        java = f"/usr/bin/java -Xms384m -Xmx384m -XX:TieredStopAtLevel=1 -cp {HOME}/kafka_2.13-{self.version}/libs/*"
+        if "jaas.conf" in files:  # only its folder protects it, and a rollback needs it
+            self.run(name, f"install --mode=0644 {HOME}/jaas.conf /etc/kafka")
+        java = f"/usr/bin/java -Xms384m -Xmx384m -XX:TieredStopAtLevel=1 -cp {self.programs}/libs/*"
         write(self, f"/etc/systemd/system/{UNIT}", UNIT_TEXT.format(home=HOME, java=java, options=self.options), name)
         storage = f"kafka.tools.StorageTool format -t q1Sh-9_ISia_zwGINzRvyQ -c server.properties {self.list_format_options(name)}"
         prepare = f"cd {HOME}; mkdir /srv/messages; set -fa; . ./environment; {java} {storage} && chown -R bus: {HOME} /srv/messages"
@@ -121,7 +125,7 @@ class Bus(OldCluster):
     """Combined nodes with a static quorum, JKS stores, PLAIN from a JAAS file on both links, and resources that are open by default."""
 
     group, version, names, copies = "bus", "3.9.2", ("bus-1", "bus-2", "bus-3"), 3
-    options = "-Djava.security.auth.login.config=jaas.conf"
+    options = f"{AGENT} -Djava.security.auth.login.config=/etc/kafka/jaas.conf"
 
     def describe(self, name):
         return {
@@ -241,6 +245,7 @@ class Audit(OldCluster):
     """One node with SCRAM-SHA-256 for clients, PLAIN to its controller, and neither TLS nor an authorizer."""
 
     group, version, names = "audit", "4.3.2", ("audit-1",)
+    programs, options = f"{HOME}/kafka_2.13-{version}", ""
 
     def describe(self, name):
         return {

@@ -2,10 +2,13 @@
 # Clusters that this collection has not set up, so the inventory has none of its groups and variables. One unit is called kafka, too.
 message_bus:
   hosts:
-    bus-1: { bus_number: 1, bus_unit: message-bus }
-    bus-2: { bus_number: 2, bus_unit: message-bus }
-    bus-3: { bus_number: 3, bus_unit: kafka }
+    bus-1: { bus_number: 1, bus_unit: message-bus, old_layout: link }
+    bus-2: { bus_number: 2, bus_unit: message-bus, old_layout: folder }
+    bus-3: { bus_number: 3, bus_unit: kafka, old_layout: link }
   vars:
+    bus_programs: /opt/kafka
+    bus_config: /etc/kafka
+    bus_agent: -javaagent:/opt/old-agent/jmx_prometheus_javaagent.jar=7071:/opt/old-agent/rules.yml
     bus_version: 3.9.2
     bus_roles: broker,controller
     bus_copies: 3

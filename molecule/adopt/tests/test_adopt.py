@@ -15,6 +15,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.voters impor
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import SUPPORTED
 from tests.lab.change import SECRET, Background, Processes, docker, name_container, wait_until_whole, words
 from tests.lab.live import Live, figure, playbook
+from tests.lab.lived_in import check_neighbors, delete_old_installation
 from tests.lab.traffic import Traffic
 from tests.lab.wire import library
 
@@ -84,6 +85,9 @@ def show_processes(hosts: list[str]) -> list[str]:
 
 
 def test_the_inventory_is_written_without_the_password(folder: Path) -> None:
+    tool = "java -XX:TieredStopAtLevel=1 -cp /opt/kafka/libs/* org.apache.kafka.tools.TopicCommand --bootstrap-server bus-1:9092"
+    topic = "--create --if-not-exists --topic invoices --partitions 2 --config retention.ms=86400000"
+    docker("exec", name_container("bus-1"), *tool.split(), *topic.split())
     shown = playbook(*ADOPT, "-e", f"kafka_adopt_inventory={folder}", "--check", "--diff", "-vvv")
     assert (shown.code, folder.exists()) == (0, False), shown.output
     play = playbook(*ADOPT, "-e", f"kafka_adopt_inventory={folder}")
@@ -92,6 +96,8 @@ def test_the_inventory_is_written_without_the_password(folder: Path) -> None:
     written = "".join(path.read_text(encoding="utf-8") for path in folder.rglob("*.yml"))
     assert [text for text in (shown.output, play.output, written) if SECRET in text] == []
     assert "bus-1, bus-2: unit: message-bus.service → kafka.service" in words(play.output)
+    assert "node exporter: the one on port 9100 stays" in words(play.output)
+    assert "{name: invoices, partitions: 2, replication_factor: 3, config: {retention.ms: 86400000}}" in written
     assert "already exists" in words(playbook(*ADOPT, "-e", f"kafka_adopt_inventory={folder}").output)
 
 
@@ -104,12 +110,13 @@ def test_the_plan_shows_the_takeover_and_changes_nothing(adopted: Live) -> None:
     refused = playbook("playbooks/rolling_restart.yml")
     assert "and this collection has not taken it over yet. Run site.yml first." in words(refused.output)
     assert find_processes(adopted) == before
-    assert set(adopted.everywhere("find /etc/kafka /opt/kafka /var/lib/kraftops 2>/dev/null || true").values()) == {""}
+    ours = "find /etc/kafka/*.json /etc/kafka/*.yml /opt/kraftops_kafka /var/lib/kraftops 2>/dev/null || true"
+    assert set(adopted.everywhere(ours).values()) == {""}
 
 
 def test_a_node_that_does_not_start_goes_back_to_its_old_unit(adopted: Live) -> None:
     """First whichever has its turn, then the one whose old unit has the name of ours."""
-    broken = json.dumps({"kafka_java_options": ["-javaagent:/missing.jar"]})
+    broken = json.dumps({"kafka_java_options": ["-javaagent:/etc/os-release"]})
     for limit in ((), ("--limit", "bus-3")):
         before = find_processes(adopted)
         play = playbook("site.yml", "--tags", TAGS, "-e", broken, *limit)
@@ -121,6 +128,7 @@ def test_a_node_that_does_not_start_goes_back_to_its_old_unit(adopted: Live) -> 
         assert [host for host in UNITS if before[host] != after[host]] == [name]
         assert adopted.run(name, f"systemctl is-enabled {UNITS[name]}").strip() == "enabled"
         assert set(adopted.run(name, "stat --format=%U /srv/messages /srv/messages/*").split()) == {"bus"}
+        assert "/srv/message-bus/logs" in adopted.run(name, "cat /etc/kafka/log4j.properties")
         wait_until_whole(adopted)
     assert name == "bus-3"
 
@@ -147,6 +155,21 @@ def test_nodes_are_taken_over_while_messages_flow(adopted: Live) -> None:
 def test_the_next_run_changes_nothing(adopted: Live) -> None:
     again = playbook("site.yml")
     assert (again.code, again.total("changed")) == (0, 0), again.output
+
+
+def test_the_exported_topics_change_nothing(adopted: Live) -> None:
+    applied = playbook("playbooks/topics.yml")
+    assert (applied.code, applied.total("changed")) == (0, 0), applied.output
+
+
+def test_the_nodes_restart_without_the_old_installation(adopted: Live) -> None:
+    check_neighbors(adopted)
+    delete_old_installation(adopted, "/srv/message-bus")
+    before = Processes(adopted)
+    rolled = playbook("playbooks/rolling_restart.yml")
+    assert rolled.code == 0, rolled.output
+    assert set(before.restarted(Processes(adopted))) == set(UNITS)
+    wait_until_whole(adopted)
 
 
 def edit_variables(folder: Path, pattern: str, new: str) -> None:
@@ -197,7 +220,8 @@ def test_an_uninstalled_cluster_comes_back_with_its_messages(adopted: Live) -> N
         wait_until_whole(adopted)
     removed = playbook("playbooks/uninstall.yml", "-e", "kafka_uninstall=payments")
     assert removed.code == 0, removed.output
-    left = "ls -d /etc/systemd/system/kafka* /opt/kafka /usr/local/bin/kafka-* 2>/dev/null; ps -C java -o args= || true"
+    paths = "/etc/systemd/system/kafka* /opt/kafka /opt/kraftops_kafka/kafka /usr/local/bin/kafka-*"
+    left = f"ls -d {paths} 2>/dev/null; ps -C java -o args= || true"
     assert set(adopted.everywhere(left).values()) == {""}
     back = playbook("site.yml", "--tags", "host,kafka")
     assert back.code == 0, back.output

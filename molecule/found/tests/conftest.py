@@ -64,6 +64,20 @@ class Takeover:
         for topic in (*(f"app-{kind}" for kind in KINDS), "salaries"):
             self.old.use_tool("kafka-topics", f"--create --topic {topic} --partitions 3")
 
+    def apply_export(self, *expected):
+        """Check that the inventory declares these things, and that applying it changes nothing."""
+        written = "".join(path.read_text(encoding="utf-8") for path in self.folder.glob("kafka_*.yml"))
+        assert [text for text in expected if text not in written] == [], written
+        for book in ("topics", "users"):
+            play = self.run(book)
+            assert play.total("changed") == 0, play.output
+
+    def list_access(self):
+        """Return the ACLs, users and quotas as Kafka's own tools show them."""
+        acls = self.old.use_tool("kafka-acls", "--list")
+        users = self.old.use_tool("kafka-configs", "--describe --entity-type users")
+        return sorted(line.strip() for line in (acls + users).splitlines() if "=" in line)
+
     def monitor(self, port, mechanism, password):
         """Add the monitoring host, and wait until its lag exporter sees the applications' group."""
         (self.folder / "monitoring.yml").write_text(

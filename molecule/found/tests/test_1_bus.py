@@ -1,4 +1,4 @@
-"""Kafka 3.9 on combined nodes, with JKS stores and a JAAS file in a home folder, and clients behind a port forwarder."""
+"""Kafka 3.9 on combined nodes, with JKS stores in a home folder, a JAAS file in /etc/kafka, and clients behind a port forwarder."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ import re
 from tests.lab.applications import run_applications
 from tests.lab.certificates import probe_metric
 from tests.lab.change import Background, words
+from tests.lab.lived_in import check_neighbors, delete_old_installation
 from tests.lab.old_clusters import CLIENTS, HOME, OF_APP, UNIT, Bus
 
 CLUSTER = Bus
@@ -17,7 +18,12 @@ DYNAMIC = "listener.name.external.ssl.keystore.location"
 def test_a_store_that_is_newer_than_its_process_is_refused_until_a_restart(takeover):
     old = takeover.old
     takeover.create_topics()
-    old.use_tool("kafka-acls", "--add --allow-principal User:payroll --operation all --topic salaries")
+    old.use_tool(
+        "kafka-acls", "--add --allow-principal User:payroll --operation all --topic salaries --group '{{ pay }}'"
+    )
+    old.use_tool(
+        "kafka-configs", "--alter --entity-type users --entity-name payroll --add-config producer_byte_rate=1024"
+    )
     old.run("bus-2", f"touch {HOME}/trust.jks")
     refused = takeover.adopt()
     assert (refused.code, takeover.folder.exists()) == (2, False)
@@ -34,12 +40,17 @@ def test_the_plan_and_check_mode_change_nothing(takeover):
     assert "bus: 3 nodes to restart, one at a time" in words(takeover.run("plan").output)
     takeover.run("site", *KAFKA, "--check", "--diff")
     assert takeover.old.list_processes() == before
-    assert set(takeover.old.everywhere("ls /etc/kafka 2>/dev/null || true").values()) == {""}
+    assert set(takeover.old.everywhere("stat --format=%a /etc/kafka /etc/kafka/*").values()) == {"750\n644\n644\n"}
 
 
 def test_an_inventory_that_would_remove_the_security_is_refused(takeover):
     assert "a takeover would remove TLS and logins" in takeover.refuse(
-        "plan", kafka_security="plaintext", kafka_properties={}, kafka_host_properties={}
+        "plan",
+        kafka_security="plaintext",
+        kafka_properties={},
+        kafka_host_properties={},
+        kafka_acls=[],
+        kafka_quotas=[],
     )
 
 
@@ -52,8 +63,9 @@ def test_a_dynamic_store_is_refused_before_any_stop(takeover):
 
 def test_nodes_are_taken_over_and_upgraded_while_messages_flow(takeover):
     old = takeover.old
+    access = takeover.list_access()
     with run_applications(old.app, "app", place=CLIENTS):
-        broken = takeover.run("site", *KAFKA, code=2, kafka_gc_options=["-javaagent:/missing.jar"])
+        broken = takeover.run("site", *KAFKA, code=2, kafka_gc_options=["-javaagent:/etc/os-release"])
         assert re.search(r"Rolled back \S+ to its previous files; the node is serving again.", words(broken.output))
         assert {process.split()[1] for process in old.list_processes().values()} == {"bus"}
         old.wait_until_whole()
@@ -66,11 +78,14 @@ def test_nodes_are_taken_over_and_upgraded_while_messages_flow(takeover):
         takeover.run("site", *KAFKA)
         assert {process.split()[1] for process in old.list_processes().values()} == {"kafka"}
 
-        old.everywhere(f"rm -r {HOME}")
+        check_neighbors(old)
+        delete_old_installation(old, HOME)
         takeover.run("upgrade", "--tags", "kafka", kafka_version="4.3.2")
         path = takeover.folder / "group_vars/kafka.yml"
         path.write_text(path.read_text(encoding="utf-8").replace("3.9.2", "4.3.2"), encoding="utf-8")
         old.wait_until_whole()
+    takeover.apply_export("name: salaries", "group: !unsafe '{{ pay }}'", "producer_byte_rate: 1024")
+    assert takeover.list_access() == access
     assert "authorization failed" in old.app.produce("salaries")
     assert set(old.everywhere("ps -e -o args= | grep -c 'planted-passw[0]rd' || true").values()) == {"0\n"}
     assert set(old.everywhere("find /etc/kafka/found -perm /o=rwx").values()) == {""}

@@ -12,6 +12,7 @@ from tests.lab.applications import run_applications
 from tests.lab.certificates import probe_metric
 from tests.lab.clients import write
 from tests.lab.live import wait_for
+from tests.lab.lived_in import check_neighbors, delete_old_installation
 from tests.lab.old_clusters import CLIENTS, HOME, OF_APP, Ledger
 
 pytestmark = pytest.mark.long
@@ -27,6 +28,10 @@ def test_nodes_are_taken_over_while_messages_flow(takeover):
     takeover.create_topics()
     resources = "--resource-pattern-type prefixed --topic app- --group app- --transactional-id app-"
     old.use_tool("kafka-acls", f"--add --allow-principal User:app --operation all {resources}")
+    old.use_tool(
+        "kafka-configs", "--alter --entity-type users --entity-name payroll --add-config producer_byte_rate=1024"
+    )
+    access = takeover.list_access()
     written = takeover.adopt()
     assert written.code == 0, written.output
     with run_applications(old.app, "app", place=CLIENTS):
@@ -35,6 +40,11 @@ def test_nodes_are_taken_over_while_messages_flow(takeover):
         takeover.run("site", *KAFKA)
         assert {process.split()[1] for process in old.list_processes().values()} == {"kafka"}
         old.wait_until_whole()
+    check_neighbors(old)
+    takeover.apply_export(
+        "name: salaries", "keep_password: true", "transactional_id: app-*", "producer_byte_rate: 1024"
+    )
+    assert takeover.list_access() == access
     assert "authorization failed" in old.app.produce("salaries")
 
 
@@ -53,7 +63,7 @@ def test_the_tools_work_on_the_dedicated_controller(takeover):
 
 def test_a_renewed_store_restarts_only_its_node(takeover):
     old, before = takeover.old, takeover.old.list_processes()
-    old.everywhere(f"rm -r {HOME}")
+    delete_old_installation(old, HOME)
     old.run("ledger-1", f"rm {STORE}")
     assert f"ledger-1: {STORE}: is missing" in takeover.refuse("site", *KAFKA)
     write(old, STORE, old.make_key_store("ledger-1", days=400), "ledger-1")
