@@ -11,7 +11,10 @@
   register: __kafka_levels_verified
   failed_when: false
   ignore_unreachable: true
-  when: __kafka_levels_due
+  when:
+    - __kafka_levels_due
+    # Until a node is taken over, the file may be that of the other installation.
+    - __kafka_predecessor | length == 0 or (__kafka_turn_ready.cluster_id is defined and __kafka_turn_failed is not defined)
 
 - name: Log levels | Show notes
   kraftops.kafka.show_text:
