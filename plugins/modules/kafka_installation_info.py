@@ -57,6 +57,7 @@ processes:
       description: The C(topics), C(users), C(acls) and C(quotas), or the C(error) of reading them.
       returned: for a controller, with O(resources)
       type: dict
+    open_files: {description: The number of its open files and connections., returned: if known, type: int}
     java_home: {description: "The Java installation, or empty.", type: str}
     jvm_options: {description: "The options of the JVM, from wherever Java has read them.", type: list}
     path: {description: The C(server.properties) with which it was started., type: str}

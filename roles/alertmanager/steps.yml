@@ -20,6 +20,16 @@
       {{ inventory_hostname }}: alertmanager_data_dir is now {{ alertmanager_data_dir }}, but the silences stay in <found>.
       To keep using them, set the variable to that directory. Otherwise, delete the old files after the run.
 
+- name: Warn about another retention
+  when: alertmanager_install | bool
+  leftovers:
+    glob: /etc/systemd/system/alertmanager.service
+    pattern: --data.retention=([\w.]+)
+    declared: ["{{ alertmanager_retention }}"]
+    msg: >-
+      {{ inventory_hostname }}: alertmanager_retention changes from <found> to {{ alertmanager_retention }}.
+      Alertmanager forgets expired silences and sent notifications after that time.
+
 - when: alertmanager_install | bool
   cache: [__alertmanager_made]
   block:

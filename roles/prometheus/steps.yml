@@ -20,6 +20,17 @@
       {{ inventory_hostname }}: prometheus_data_dir is now {{ prometheus_data_dir }}, but the stored metrics stay in <found>.
       To keep using them, set the variable to that directory. Otherwise, delete the old files after the run.
 
+- name: Warn about another retention {{ item.name }}
+  when: prometheus_install | bool
+  loop: [{name: time, value: "{{ prometheus_retention_time }}"}, {name: size, value: "{{ prometheus_retention_size }}"}]
+  leftovers:
+    glob: /etc/systemd/system/prometheus.service
+    pattern: --storage.tsdb.retention.{{ item.name }}=([\w.]+)
+    declared: ["{{ item.value }}"]
+    msg: >-
+      {{ inventory_hostname }}: prometheus_retention_{{ item.name }} changes from <found> to {{ item.value }}.
+      Prometheus deletes any metrics beyond the new limit when it restarts.
+
 - when: prometheus_install | bool
   block:
     - name: Install Prometheus

@@ -14,6 +14,8 @@ from .found_node import FoundNode
 from .found_security import list_options
 from .java_options import find_java_variables, find_metrics_agent
 
+# LimitNOFILE in kafka.service.j2.
+OPEN_FILES = 100_000
 TEXTFILE_OPTION = "--collector.textfile.directory=/var/lib/node_exporter/textfile"
 
 
@@ -33,6 +35,11 @@ def ask_about_neighbors(node: FoundNode, kept: Mapping[str, str]) -> Iterator[st
         yield from (f"node exporter: {text}" for text in _ask_about_exporter(node.node_exporter))
     if (find_metrics_agent(node.process["jvm_options"]) or "").endswith(f":{OWN_RULES}"):
         yield f"{OWN_RULES}: site.yml replaces these rules before the first restart. Copy them if you want to keep them."
+    if node.process.get("open_files", 0) > OPEN_FILES // 2:
+        yield (
+            f"open files: Kafka has {node.process['open_files']}, and the collection's unit allows {OPEN_FILES}. "
+            "Set a higher LimitNOFILE in a drop-in in /etc/systemd/system/kafka.service.d before the takeover."
+        )
     options = find_java_variables(list_options(node))["kafka_java_options"]
     used = [node.metadata_log_dir, *node.process["log_dirs"], node.process["java_home"], *options, *kept.values()]
     if needed := list(dict.fromkeys(filter(node.is_in_home, used))):

@@ -233,6 +233,7 @@ def describe_process(pid: int, words: Sequence[str]) -> dict[str, Any]:
         "own": OWN_OPTIONS in words,
         "version": kafka_version(pid) or find_library(find_class_path(options, environment)),
         "homes": find_homes(find_class_path(options, environment), folder),
+        "open_files": len(glob.glob(f"/proc/{pid}/fd/*")),
         "java_home": find_java_home(pid, words[0]),
         "jvm_options": [hide_secret(option) for option in options],
         "path": path,

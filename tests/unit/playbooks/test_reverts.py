@@ -178,3 +178,13 @@ def test_an_uninstall_leaves_no_secret_of_an_earlier_inventory(host, replay):
     host.apply({call.module: call.arguments} for call in run.orders() if call.host == "broker-3")
     assert host.find_secret() == kept
     assert "The hosts keep their backups in /var/lib/kraftops/backup, which may contain passwords" in run.said
+
+
+def test_a_retention_that_falls_back_to_its_default_is_named(host, render):
+    declared = render(
+        SERVERS, prometheus_retention_time="1y", prometheus_retention_size="1TB", alertmanager_retention="900h"
+    )
+    host.apply(declared)
+    assert host.compare(declared) == []
+    said = " ".join(host.compare(render(SERVERS)))
+    assert dict(re.findall(r"changes from (\w+) to (\w+)", said)) == {"1y": "15d", "1TB": "10GB", "900h": "120h"}

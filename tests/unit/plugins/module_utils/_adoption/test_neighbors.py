@@ -130,3 +130,8 @@ def test_opening_the_folder_opens_no_old_file(run_module, monkeypatch, tmp_path,
             (folder / name).stat().st_mode & 0o777 for name in ("", "jaas.conf", "ssl", "jmx_exporter.yml")
         ] == expected
         assert len(find_open_secrets(str(folder))) == exposed
+
+
+@pytest.mark.parametrize(("count", "warns"), [(3000, False), (70_000, True)])
+def test_a_node_that_comes_near_the_units_limit_of_open_files_is_named(count, warns):
+    assert ("LimitNOFILE" in adopt({"open_files": count})[1]) == warns
