@@ -19,6 +19,12 @@ _SIZES = ("log.retention.bytes", "log.local.retention.bytes")
 # At -2, the limit of the local copy follows the limit of all copies.
 _FOLLOWS = {"log.local.retention.ms": "log.retention.ms", "log.local.retention.bytes": "log.retention.bytes"}
 _FOLLOW, _FOREVER = -2, -1
+# Other limits on how long Kafka keeps something: what they keep, and their unit in milliseconds.
+_KEPT = {
+    "log.cleaner.min.compaction.lag.ms": ("older values of a key", 1),
+    "log.cleaner.delete.retention.ms": ("tombstones", 1),
+    "offsets.retention.minutes": ("the offsets of idle consumer groups", 60_000),
+}
 _POLICIES = {
     "delete": "compacted topics would start to delete messages by age and size",
     "compact": "only the last message of each key would be kept, and messages without a key would be rejected",
@@ -94,17 +100,24 @@ def describe_danger(key: str, old: Values, new: Values, beyond: Optional[Beyond]
         return f"the data loss cannot be estimated, because the value {unread[-1]} cannot be parsed"
     if key in _TIMES or key in _SIZES:
         return _shorter(key, parse_limit(key, old), parse_limit(key, new), beyond)
-    if key == "min.insync.replicas":
-        before, after = whole_number(old.get(key)), whole_number(new.get(key))
-        if before is None or after is None or after >= before:
-            return ""
-        return (
-            f"acknowledged messages would be guaranteed on {after} instead of {before} replicas, "
-            f"so losing {after} of the replicas can lose those messages"
-        )
+    if key == "min.insync.replicas" or key in _KEPT:
+        return _describe_lower(key, whole_number(old.get(key)), whole_number(new.get(key)))
     if key == "unclean.leader.election.enable" and new.get(key) == "true" and old.get(key) == "false":
         return "a replica that lacks acknowledged messages could become leader, and those messages would be lost"
     return _describe_policy(old.get(key), new.get(key)) if key == "log.cleanup.policy" else ""
+
+
+def _describe_lower(key: str, before: Optional[int], after: Optional[int]) -> str:
+    if before is None or after is None or after >= before:
+        return ""
+    if key in _KEPT:
+        what, unit = _KEPT[key]
+        old, new = describe_duration(before * unit), describe_duration(after * unit)
+        return f"{what} would be kept for {new} instead of {old}"
+    return (
+        f"acknowledged messages would be guaranteed on {after} instead of {before} replicas, "
+        f"so losing {after} of the replicas can lose those messages"
+    )
 
 
 def _describe_policy(old: Optional[str], new: Optional[str]) -> str:
