@@ -11,6 +11,7 @@
   hosts: kafka
   become: true
   gather_facts: false
+  strategy: linear
   vars:
     __kafka_levels_temporary: false
   tasks:
@@ -30,7 +31,10 @@
         dest: "{{ kafka_log_report_file }}"
         mode: "0644"
       delegate_to: localhost
-      become: false
+      # The inventory's ansible_become outranks the keyword. -e outranks this too, but becoming oneself needs no sudo.
+      vars:
+        ansible_become: false
+        ansible_become_user: "{{ lookup('ansible.builtin.env', 'USER') }}"
       run_once: true
       changed_when: false
       check_mode: false

@@ -5,7 +5,10 @@
     state: directory
     mode: "0700"
   delegate_to: localhost
-  become: false
+  # The inventory's ansible_become outranks the keyword. -e outranks this too, but becoming oneself needs no sudo.
+  vars:
+    ansible_become: false
+    ansible_become_user: "{{ lookup('ansible.builtin.env', 'USER') }}"
 
 - name: Backup | Fetch the files
   ansible.builtin.fetch:

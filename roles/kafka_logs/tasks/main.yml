@@ -28,7 +28,10 @@
         prefix: kafka-logs-
       register: __kafka_logs_folder
       delegate_to: localhost
-      become: false
+      # The inventory's ansible_become outranks the keyword. -e outranks this too, but becoming oneself needs no sudo.
+      vars: &without_sudo
+        ansible_become: false
+        ansible_become_user: "{{ lookup('ansible.builtin.env', 'USER') }}"
       run_once: true
       changed_when: false
       check_mode: false
@@ -54,7 +57,7 @@
         missing: "{{ (hostvars | kraftops.kafka.fetched_logs(ansible_play_hosts_all)).missing }}"
       register: __kafka_logs_merged
       delegate_to: localhost
-      become: false
+      vars: *without_sudo
       run_once: true
   always:
     - name: Logs | Remove the temporary folder
@@ -62,7 +65,7 @@
         path: "{{ __kafka_logs_folder.path }}"
         state: absent
       delegate_to: localhost
-      become: false
+      vars: *without_sudo
       run_once: true
       changed_when: false
       check_mode: false

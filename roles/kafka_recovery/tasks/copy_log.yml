@@ -8,7 +8,10 @@
         prefix: kafka-recovery-
       register: __kafka_recovery_folder
       delegate_to: localhost
-      become: false
+      # The inventory's ansible_become outranks the keyword. -e outranks this too, but becoming oneself needs no sudo.
+      vars: &without_sudo
+        ansible_become: false
+        ansible_become_user: "{{ lookup('ansible.builtin.env', 'USER') }}"
       run_once: true
 
     - name: Recovery | Fetch the metadata log
@@ -30,6 +33,6 @@
         path: "{{ __kafka_recovery_folder.path }}"
         state: absent
       delegate_to: localhost
-      become: false
+      vars: *without_sudo
       run_once: true
       when: __kafka_recovery_folder.path is defined

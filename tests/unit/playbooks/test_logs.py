@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import getpass
+import json
 import sys
 import tempfile
 from collections.abc import Iterator
@@ -43,6 +45,20 @@ def test_a_host_that_does_not_answer_is_named_and_the_rest_goes_on(validate: Any
     assert "The logs of 1 hosts are missing (reasons above): broker-1." in done.output
     assert "controller-1: " not in done.output.partition("Collect the logs")[2].partition("PLAY RECAP")[0]
     assert (tmp_path / "all.log").read_text().count("broker-2: java.io.IOException: x\n") == 2
+
+
+@pytest.mark.parametrize("on_command_line", [False, True])
+def test_ansible_become_calls_no_sudo_on_the_control_node(
+    validate: Any, environment: dict[str, str], tmp_path: Path, on_command_line: bool
+) -> None:
+    # Another user than root, because Ansible skips sudo if the tests run as the user to become.
+    become = {"ansible_become": True, "ansible_become_user": "nobody", "ansible_become_exe": "/bin/false"}
+    (tmp_path / "become.json").write_text(json.dumps({"all": {"vars": become}}))
+    environment["USER"] = getpass.getuser() if on_command_line else ""
+    options = ["--inventory=become.json", "--limit=broker-1", "-e", f"kafka_logs_file={tmp_path}/all.log"]
+    done = validate(EXAMPLE, *options, *(["-e", "ansible_become=true"] if on_command_line else []), playbook=PLAYBOOK)
+    assert "broker-1: MISSING, host unreachable" in done.output
+    assert (tmp_path / "all.log").owner() == getpass.getuser()
 
 
 def test_a_range_that_means_nothing_is_refused_before_anybody_is_asked(validate: Any, tmp_path: Path) -> None:
