@@ -14,6 +14,7 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
+from tools.newer_core import compare_with_index
 from tools.runner import claims, repeat
 from tools.runner.claims import README, ROOT, Part, Plan, read_plan, render_table, replace_table
 from tools.runner.execute import OUTPUT, execute, say, stop_on_signals
@@ -91,7 +92,10 @@ def run_groups(options: argparse.Namespace) -> int:
     if "molecule" in groups:
         SLOWNESS.write_text(f"{measure_slowness(results):.2f}\n", encoding="utf-8")
     results += not_run
-    print(*summarize(results, time.monotonic() - started), sep="\n", flush=True)
+    *details, total = summarize(results, time.monotonic() - started)
+    if LONG in groups:  # not a step, which would be skipped once it has passed
+        details.append(compare_with_index())
+    print(*details, total, sep="\n", flush=True)
     return 0 if all(result.word in (PASSED, POSTPONED) for result in results) else 1
 
 
