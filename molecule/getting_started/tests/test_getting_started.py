@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import os
 import re
-import shutil
-import subprocess
-import sys
+import tempfile
 from pathlib import Path
 
 import pytest
+import yaml
 
 from tests.lab.live import figure
-from tests.lab.pages import GETTING_STARTED, ROOT, read_blocks
+from tests.lab.newcomer import Newcomer
+from tests.lab.pages import GETTING_STARTED, read_blocks
+from tools.check_core_versions import NEWEST
 
 RUN = Path(os.environ["KRAFTOPS_RUN"])
 # Progress lines are not counted, because their number depends on how busy this machine is.
@@ -20,38 +21,25 @@ PROGRESS = re.compile(r".*\(\d+ s so far\)$")
 
 
 @pytest.fixture(scope="module")
-def typed(tmp_path_factory):
+def reader():
+    """Return the reader of the page. The home is not in pytest's temporary folder, which only its owner can enter."""
+    with tempfile.TemporaryDirectory(prefix="kraftops-", dir="/tmp") as home:
+        newcomer = Newcomer(Path(home))
+        newcomer.add_hosts(RUN / "getting-started")
+        newcomer.add_artifacts(RUN / "artifacts.yml")
+        newcomer.hand_over()
+        yield newcomer
+
+
+@pytest.fixture(scope="module")
+def typed(reader):
     """Follow the page; return what each command printed, in order."""
-    home = tmp_path_factory.mktemp("home")
-    folder, programs = home / "kafka", home / "bin"
-    (folder / "inventory").mkdir(parents=True)
-    # These replace what a reader already has: hosts that ssh can reach, and the official downloads.
-    programs.mkdir()
-    for name in ("ssh", "scp"):
-        (programs / name).write_text(f'#!/bin/sh\nexec {shutil.which(name)} -F {RUN}/getting-started/ssh_config "$@"\n')
-        (programs / name).chmod(0o755)
-    for inventory in (RUN / "getting-started/connection.yml", RUN / "artifacts.yml"):
-        shutil.copy(inventory, folder / "inventory")
-    path = os.pathsep.join([str(programs), str(Path(sys.executable).parent), os.environ["PATH"]])
-    environment = {"HOME": str(home), "PATH": path, "LANG": "C.UTF-8"}
-    environment["ANSIBLE_TIMEOUT"] = "120"  # on a busy machine, sudo takes longer than ten seconds
-
-    def run(command):
-        streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
-        done = subprocess.run(
-            ["bash", "-o", "pipefail", "-ec", command], cwd=folder, env=environment, text=True, check=False, **streams
-        )
-        print(f"$ {command}\n{done.stdout}")
-        assert done.returncode == 0, f"{command}\n{done.stdout}"
-        return done.stdout
-
-    run(f"ansible-galaxy collection build {ROOT}")
     outputs = []
     for block in read_blocks(GETTING_STARTED.read_text(encoding="utf-8")):
         if block.path:
-            (folder / block.path).write_text(block.text, encoding="utf-8")
+            reader.run(f"cat > {block.path}", block.text)
         else:
-            outputs += [(command, run(command)) for command in block.text.replace("\\\n", "").splitlines()]
+            outputs += [(command, reader.run(command)) for command in block.text.replace("\\\n", "").splitlines()]
     return outputs
 
 
@@ -64,6 +52,28 @@ def check_length(what, output, most):
     waits = sum(bool(PROGRESS.match(line)) for line in lines)
     figure(f"{what}: {len(lines) - waits} lines, and {waits} of progress")
     assert len(lines) - waits <= most, output
+
+
+def test_the_reader_is_not_root_and_has_the_newest_ansible(reader):
+    assert int(reader.run("id -u")) != 0
+    assert f"[core {NEWEST.version}]" in reader.run("ansible-playbook --version")
+
+
+def test_the_output_is_readable_and_has_no_secret(reader, typed):
+    passwords = yaml.safe_load(reader.run("ansible-vault view inventory/group_vars/all.yml 2>/dev/null")).values()
+    unwanted = ["REDACTED", "********", "DEPRECATION", "PRIVATE KEY", *passwords]
+    outputs = find_outputs(typed, "ansible-playbook")
+    assert outputs
+    for output in outputs:
+        assert [text for text in unwanted if text in output] == [], output
+
+
+@pytest.mark.usefixtures("typed")
+def test_logs_are_collected_without_sudo_on_the_control_node(reader):
+    """The inventory of the containers sets ansible_become for the group all."""
+    reader.run("ansible-playbook -i inventory kraftops.kafka.logs -e kafka_logs_file=$PWD/all.log")
+    assert (reader.folder / "all.log").owner() == reader.account.pw_name
+    assert "broker-1" in (reader.folder / "all.log").read_text(encoding="utf-8")
 
 
 def test_the_first_run_ends_with_what_an_application_needs(typed):
