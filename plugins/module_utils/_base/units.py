@@ -125,3 +125,8 @@ def _parts(seconds: int) -> list[tuple[int, str]]:
 
 def _counted(number: int | str, unit: str) -> str:
     return f"{number} {unit}" if str(number) == "1" else f"{number} {unit}s"
+
+
+def write_size(size: int) -> str:
+    """Return a size as the inventory takes it, rounded down."""
+    return f"{size >> 20}MiB" if size >> 20 else f"{size >> 10}KiB"

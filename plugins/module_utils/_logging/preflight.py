@@ -10,10 +10,10 @@ from dataclasses import replace
 from typing import Any
 
 from .._base.problems import Problem
-from .._base.units import format_size
+from .._base.units import format_size, write_size
 from .._model.model import Model, Node
 from .config import GC_LOG, HEAP_DUMP, compute_log_limits, list_rolled_files
-from .sizes import MIB, Filesystem, compute_total, fit_log_sizes, has_room, shrink_files
+from .sizes import Filesystem, compute_total, fit_log_sizes, has_room, shrink_files
 
 
 def judge_logs(model: Model, reports: Mapping[str, Any]) -> tuple[list[Problem], list[Problem]]:
@@ -23,7 +23,7 @@ def judge_logs(model: Model, reports: Mapping[str, Any]) -> tuple[list[Problem],
         size, default = node.log_file_size, model.nodes[name].log_file_size
         if size != default and has_room(node, reports[name]["log_filesystem"]):
             why = f"Kafka's logs are rolled at {format_size(size)} instead of {format_size(default)}, so that they fit their file system"
-            fix = f"Set it to {_write_size(size)} to accept that, or give {node.app_log_dir} a larger file system"
+            fix = f"Set it to {write_size(size)} to accept that, or give {node.app_log_dir} a larger file system"
             warnings.append(Problem(name, "kafka_log_file_size", "", why, fix))
     return check_logs(fitted, reports), warnings
 
@@ -56,12 +56,7 @@ def _advise(node: Node, disk: Filesystem) -> str:
     for count in (node.log_file_count, min(node.log_file_count, 10), 1):
         smaller = shrink_files(replace(node, log_file_count=count), disk)
         if has_room(smaller, disk):
-            sizes = f"kafka_log_file_size: {_write_size(smaller.log_file_size)} and kafka_log_file_count: {count}"
+            sizes = f"kafka_log_file_size: {write_size(smaller.log_file_size)} and kafka_log_file_count: {count}"
             return f"Set {sizes}, give the directory a larger file system, {share}"
     needed = math.ceil(sum(compute_log_limits(node).values()) / node.log_filesystem_share / (1 << 30))
     return f"Give the directory its own file system of at least {needed} GiB, lower kafka_heap, {share}"
-
-
-def _write_size(size: int) -> str:
-    """Return a size as the inventory takes it, rounded down."""
-    return f"{size // MIB}MiB" if size >= MIB else f"{size >> 10}KiB"
