@@ -45,6 +45,7 @@ clusters:
   K29: {hosts: "`molecule/tiered/inventory`, Debian 13, with TLS, logins and ACLs"}
   K30: {hosts: "`molecule/first_release/inventory`, Debian 13"}
   K31: {hosts: "`molecule/second_release/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K40: {hosts: "`inventories/one_host`, Debian 13, with TLS, logins and ACLs"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
 claims:
@@ -178,6 +179,14 @@ claims:
     shows: >-
       five controllers, the host of one is frozen: the roll of the others goes on, and the run ends with an error; the last controller that a
       broker knows moves or leaves only after that broker's restart, and the broker finds the next active one
+  one_host:
+    cluster: K40
+    minutes: 5
+    limit: 25
+    affected_by: [inventories/one_host/*, plugins/module_utils/_logging/*, plugins/module_utils/_inventory/components.py]
+    shows: >-
+      Kafka and the monitoring run on one host, whose log files are sized for a file system of 6.8 GiB; JSON logs are switched on and off
+      without a restart
   upgrade:
     cluster: K6
     minutes: 9
@@ -223,7 +232,7 @@ claims:
       messages flow: runs that are killed at five points are finished by the next, voters and topics are the same, and no message is lost
   adopt:
     cluster: K10
-    minutes: 15
+    minutes: 17
     limit: 45
     fresh: true
     affected_by: [playbooks/adopt.yml, roles/kafka_adoption/*, plugins/module_utils/_adoption/*]
@@ -231,7 +240,9 @@ claims:
       three nodes of Kafka 3.9.2, set up by hand with their own units, user and paths: their inventory is written without their password, and
       the plan changes nothing; a node that does not start returns to its old unit; a killed run and the next one take over all nodes while
       messages flow, and none is lost; the next run changes nothing; after an upgrade to 4.x, the static quorum becomes dynamic, and no message
-      is lost; one combined node of Kafka 4.x with a dynamic quorum, and a dedicated controller and broker of 3.9.2, are taken over too
+      is lost; one combined node of Kafka 4.x with a dynamic quorum, and a dedicated controller and broker of 3.9.2, are taken over too;
+      the hosts have a JMX agent, a node exporter, `/opt/kafka` as a link or a folder, and a secret in `/etc/kafka`, which stays closed; the
+      exported topics change nothing; the nodes restart after the old installation is deleted
   found:
     cluster: K27
     minutes: 12
@@ -248,7 +259,7 @@ claims:
       *long:* a third, with PKCS#12 and PEM stores, SCRAM and client certificates, is taken over; a lost broker is replaced, and controllers are added
   logins:
     cluster: K26
-    minutes: 11
+    minutes: 15
     limit: 45
     fresh: true
     affected_by:
@@ -257,7 +268,8 @@ claims:
     shows: >-
       a running cluster gets both SCRAMs, PLAIN and OAuth; on Kafka 3.9 and 4, only signed tokens for this cluster are accepted; a removed user
       loses all logins; no node stops while the issuer is down; a listener has its own address and certificate, which is renewed without a
-      restart; librdkafka, Java and Python lose nothing in a roll and an upgrade
+      restart; librdkafka, Java and Python lose nothing in a roll and an upgrade; a user who is deleted from the inventory is named, and each
+      password, mechanism, listener and super user that was ended is tried and fails
   alone:
     cluster: K17
     minutes: 7
@@ -292,10 +304,12 @@ claims:
     minutes: 6
     limit: 35
     fresh: true
-    affected_by: [README.md, docs/getting_started.md, plugins/callback/*, plugins/plugin_utils/_output.py, plugins/module_utils/_run/closing.py]
+    affected_by:
+      [README.md, docs/getting_started.md, plugins/callback/*, plugins/plugin_utils/_output.py, plugins/module_utils/_run/closing.py,
+       tools/requirements-newest.txt]
     shows: >-
       the README's quick start and `docs/getting_started.md` work word for word, from the tarball: first start, vault, first message,
-      log level; the output is short, and ends with what an application needs
+      log level; on the newest ansible-core, as a user who is not root; the output is short and readable, and ends with what an application needs
   alerting:
     cluster: K14
     minutes: 10
@@ -438,4 +452,5 @@ claims:
     shows: >-
       a running cluster of Kafka 3.9.2 gets plug-ins and tiered storage; messages that have left the brokers' disks are read back, also after an
       upgrade to 4.x; a wrong digest and JVM options that Java refuses stop no node; a plug-in that Kafka cannot load is rolled back; when copying
-      fails, the alert fires and the panels show it
+      fails, the alert fires and the panels show it; no node stops while a file of its start is missing; a revert is refused, and the printed
+      commands switch tiered storage off under traffic, with only the confirmed loss

@@ -188,6 +188,14 @@ def test_a_new_key_of_the_issuer_needs_no_run(live, operator):
     wait_for("the new key", 30, lambda: accepts_token(live.brokers[0].ip, MAIN, operator.issuer.sign("second")))
 
 
+def test_a_rolling_restart_installs_a_new_file_of_keys(live, operator):
+    broker, operator.issuer.keys["third"] = live.brokers[0], make_key()
+    (operator.folder / "keys.json").write_text(operator.issuer.key_set, encoding="utf-8")
+    assert not accepts_token(broker.ip, PUBLIC, operator.issuer.sign("third", aud=None))
+    operator.run("rolling_restart", "--limit", broker.name)
+    assert accepts_token(broker.ip, PUBLIC, operator.issuer.sign("third", aud=None))
+
+
 @pytest.fixture
 def partner(live, tmp_path):
     """Return a client with a certificate of the cluster's CA."""
@@ -222,6 +230,7 @@ def delete_settings(operator, partner):
         variables["kafka_users"][name] = {"state": "absent"}
     del variables["kafka_oauth"], variables["kafka_super_users"]
     variables |= {"kafka_sasl_mechanisms": [SCRAM_256], "kafka_listeners": {"legacy": {"port": LEGACY}}}
+    variables["kafka_properties"] = {}  # the limits of TLS and of the logins
     pending = operator.run("users", code=2)
     for text in ("User:ops", "OAUTHBEARER, PLAIN, SCRAM-SHA-512", f"PARTNERS://:{PARTNERS}"):
         assert f"still has {text}" in words(pending.output)
@@ -235,8 +244,12 @@ def test_each_ended_login_fails_while_messages_flow(live, operator, partner):
         delete_users(operator, partner)
         delete_settings(operator, partner)
         assert ops.produce("orders") == ""
+        # This roll also moves the programs, as a cluster must that an earlier release has taken over.
+        operator.variables["kafka_program_dir"] = "/opt/kraftops_kafka/kafka"
         said = words(operator.run("site").output)
         wait_until_whole(live)
+    opened = live.everywhere("ls -l /proc/$(systemctl show -P MainPID kafka)/fd", live.nodes).values()
+    assert {("/opt/kafka/" in files, "/opt/kraftops_kafka/kafka/" in files) for files in opened} == {(False, True)}
     assert "because it cannot be tried yet" in said
     assert "no listener uses the private key in /etc/kafka/tls/listener-public.pem" in said
     assert "authorization failed" in ops.produce("orders")

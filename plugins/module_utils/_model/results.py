@@ -121,7 +121,9 @@ class HostResults:
     def read(self, name: str) -> dict[str, Any]:
         """Return the result of a name, as plain data."""
         if name not in self._read:
-            self._read[name] = dict(untag_value(self._variables.get(PREFIX + name) or {}, templated=False))
+            result = self._variables.get(PREFIX + name) or {}
+            # The result of an empty loop has this deprecated key, and Ansible warns whenever it is read.
+            self._read[name] = untag_value({key: result[key] for key in result if key != "skipped_reason"})
         return self._read[name]
 
     def read_part(self, name: str, *keys: str) -> Any:

@@ -233,6 +233,7 @@ def replay(tmp_path: Path, validate: Callable[..., Outcome]) -> Callable[..., Re
         done = validate(None, *inventories, *arguments, playbook=str(ROOT / playbook), replay=given)
         assert [line["problem"] for line in read_lines(journal) if "problem" in line] == [], done.output
         assert not done.connected, done.output
+        assert "will be removed from ansible-core" not in " ".join(done.output.split()), done.output
         return Replayed(done.code, done.output, read_calls(journal))
 
     return run

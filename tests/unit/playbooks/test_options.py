@@ -27,6 +27,7 @@ LEFT = {
     "kafka_cut_copies": {"config"},
     "kafka_directories": {"config"},
     "kafka_directory_drain": {"wait"},
+    "kafka_start_info": {"folder", "unit", "user"},
     # Released, so they stay; the playbooks use the defaults.
     "alertmanager_silence": {"author"},
     "grafana_password": {"run_as", "timeout"},
@@ -48,7 +49,7 @@ LEFT = {
 # For people's own playbooks, as README.md says; the run uses the same code.
 FOR_PEOPLE = {"placement", "quorum"}
 # No role needs these, but a release has offered them.
-RELEASED = {"logs_link"}
+RELEASED = {"logs_link", "stale_logins"}
 RELEASED_MODULES = {"kafka_config_info"}
 
 

@@ -131,6 +131,11 @@ SMALL = [
     "legacy: kafka_rack: no host has a rack, so the placement cannot be checked. "
     "Set it on every host, or ignore this warning.",
 ]
+ONE_HOST = [
+    *(line.replace("legacy", "dev") for line in SMALL[:2]),
+    COMBINED.replace("small", "dev").replace("node-1, node-2, node-3", "dev-1"),
+    SMALL[2].replace("legacy", "dev"),
+]
 RACK = "survives the loss of any one rack, controllers:"
 # folder of inventories/, warnings, first sentence, sentence about the racks of the controllers
 GOOD = [
@@ -143,6 +148,7 @@ GOOD = [
         "payments: tolerates the loss of 1 of 3 controllers (majority 2).",
         f"payments: {RACK} yes,",
     ),
+    ("one_host", ONE_HOST, "dev: tolerates the loss of 0 of 1 controllers (majority 1).", f"dev: {RACK} unknown,"),
     ("kafka39", SMALL, "legacy: tolerates the loss of 0 of 1 controllers (majority 1).", f"legacy: {RACK} unknown,"),
 ]
 
@@ -342,7 +348,7 @@ def vaulted_inventory(tmp_path: Path) -> tuple[Path, Path]:
     inventory, password, other = tmp_path / "inventory", tmp_path / "password", tmp_path / "other"
     (inventory / "group_vars").mkdir(parents=True)
     (inventory / "hosts.yml").write_text((ROOT / "inventories/example/hosts.yml").read_text())
-    password.write_text("one\n")
+    password.write_text("first-password\n")  # ansible-core 2.22 would hide an ordinary word in all output
     other.write_text("two\n")
     (inventory / "group_vars" / "kafka.yml").write_text(
         "kafka_heap: '{{ nowhere }}'\n"

@@ -189,7 +189,11 @@ def test_a_refusal_without_a_journal_is_told_by_the_metrics(
 @pytest.mark.parametrize(
     ("takes", "message"),
     [
-        ("nothing", NOT_TAKEN.replace("{said}", "See `journalctl -u prometheus.service` for the reason.")),
+        (
+            "nothing",
+            "{program} at {url} has not reported the end of its reload. "
+            "See `journalctl -u prometheus.service` for what it is doing, and run again.",
+        ),
         (
             "no unit",
             "{url}/-/reload returns status 403, and prometheus.service could not be reloaded: Unit prometheus.service not found.",
@@ -227,3 +231,16 @@ def test_nobody_answers(run_module: Any, files: list[str]) -> None:
     arguments = {"url": "http://127.0.0.1:1", "paths": files, "timeout": 0}
     assert run_module(prometheus_reload.main, arguments)["msg"] == "Prometheus does not answer at http://127.0.0.1:1."
     assert run_module(prometheus_reload.main, arguments, check=True)["changed"] is True
+
+
+def test_a_reload_that_waits_for_a_removed_remote_write(
+    reload: Reload, program: Program, web: Any, clock: Clock
+) -> None:
+    program.takes, started = "nothing", program.when
+
+    def answer(request: Any) -> tuple[int, str]:
+        program.when = started + (125 if clock.now > 125 else 0)
+        return program(request)
+
+    web.answer = answer
+    assert reload(timeout=60)["reloaded_at"] == started + 125

@@ -21,7 +21,7 @@ from tests.unit.plugins.module_utils._adoption.found import (
     make_dedicated,
     read_security,
 )
-from tests.unit.plugins.module_utils._adoption.test_plan import adopt, read_files, render
+from tests.unit.plugins.module_utils._adoption.test_plan import BESIDES, adopt, list_changed, read_files, render
 from tools import rule_render
 
 SECRET = "planted-passw0rd-4711"
@@ -294,7 +294,7 @@ def test_tools_on_a_dedicated_controller_say_where_to_go():
         file["path"].rpartition("/")[2]: file["content"]
         for file in tool_files(model["nodes"]["c-1"], model["clusters"]["payments"], "java")
     }
-    assert "--command-config /etc/kafka/found/tools/controller.properties" in scripts["kafka-metadata-quorum"]
+    assert "config=/etc/kafka/found/tools/controller.properties" in scripts["kafka-metadata-quorum"]
     assert "Run it on a broker" in scripts["kafka-topics"]
 
 
@@ -366,3 +366,25 @@ def test_the_kind_of_cluster_cannot_change(taken):
     assert "this node has the collection's own listeners" in check_hosts(taken)
     blank = {host: report_host(directories=[{"path": "/srv/messages", "meta": None}]) for host in make_secured()}
     assert "For a new cluster, use tls+scram" in check_hosts(blank)
+
+
+def test_only_real_changes_are_listed():
+    assert list_changed(adopt(make_secured()).lines, "bus-1") == BESIDES
+
+
+def test_the_stores_and_secrets_of_the_tiered_metadata_client_are_kept(tmp_path):
+    client = Identity("CN=tiering", Identity("CN=Company CA"))
+    (tmp_path / "client.pem").write_text(client.format_key() + client.chain)
+    prefix = "rlmm.config.remote.log.metadata."
+    store, login = f"{prefix}producer.ssl.keystore.location", f"{prefix}common.client.sasl.jaas.config"
+    found = make_secured(
+        {store: f"{tmp_path}/client.pem", f"{prefix}common.client.ssl.keystore.type": "PEM", login: PLAIN}
+    )
+    assert [(item["key"], item["subject"]) for item in found["bus-1"]["security"]["stores"]] == [(store, "CN=tiering")]
+    plan = adopt(found)
+    properties = plan.files["group_vars/kafka.yml"]["kafka_properties"]
+    assert properties[store] == "/etc/kafka/found/client.pem"
+    assert properties[login] == f"${{found:/etc/kafka/found/secrets.properties:{login}}}"
+    assert SECRET not in str(plan)
+    assert "rlmm" not in " ".join(plan.lines)
+    assert check(found)["problems"] == []
