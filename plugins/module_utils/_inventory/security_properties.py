@@ -90,4 +90,4 @@ def check_security_value(name: str, text: str) -> None:
     if name in SMALLEST and int(text) < SMALLEST[name]:
         raise BadValueError("too small: logins would fail", f"Use {SMALLEST[name]} or more")
     if name == f"{OF_OAUTH}scope.claim.name" and not text.strip():
-        raise BadValueError("empty: Kafka would not start", "Remove it, or name a claim")
+        raise BadValueError("empty, but a listener with OAuth needs a name here", "Remove it, or name a claim")

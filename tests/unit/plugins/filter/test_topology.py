@@ -190,6 +190,7 @@ BROKER = {
     "jaas_file": "",
     "plugins": [],
     "plugin_dirs": [],
+    "program_dir": "/opt/kafka",
     "java_options": {"kafka_gc_options": ANY, "kafka_java_options": []},
 }
 
