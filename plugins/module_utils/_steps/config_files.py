@@ -70,6 +70,10 @@ def set_attributes(module: AnsibleModule, entry: dict[str, Any]) -> bool:
     """Correct owner, group and mode of an existing path; in check mode, only report whether that is needed."""
     if not os.path.exists(entry["path"]):
         return True
+    try:
+        owner_ids(entry["path"], entry["owner"], entry["group"])
+    except OSError:  # only check mode gets this far, in which an earlier step has not created the user
+        return True
     return bool(module.set_fs_attributes_if_different(file_attributes(module, entry), False))
 
 

@@ -548,3 +548,12 @@ def test_an_unknown_owner_or_group_is_found_before_anything_is_written(folder: P
     result = run(entry(folder / "x"), entry(folder / "y", **{unknown: "no-such-name"}))
     assert result["msg"].startswith(f"{folder}/y: cannot set the {unknown}: no ")
     assert names(folder) == []
+
+
+@pytest.mark.parametrize("missing", [{"owner": "not-yet"}, {"group": "not-yet"}])
+def test_check_mode_accepts_an_existing_path_whose_new_owner_is_yet_to_be_created(run, folder, missing):
+    (folder / "old").write_text("text")
+    file, directories = {"path": f"{folder}/old", "content": "text", **missing}, [{"path": str(folder), **missing}]
+    checked = run(file, directories=directories, check=True)
+    assert (checked.get("created"), checked.get("changed_files")) == ([str(folder)], [file["path"]]), checked
+    assert "not-yet" in run(file, directories=directories)["msg"]
