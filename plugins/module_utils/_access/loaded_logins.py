@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from .._base.mechanisms import PLAIN
 from .._base.problems import list_hosts
-from .._base.secrets import DIGEST, digest_secret
+from .._base.secrets import DIGEST, digest_secret, reference_of
 from .._config import jaas, oauth
 from .._config.found import JAAS_FILE, SECRETS_FILE, SUPER_USERS
 from .._config.listener import BOUND, ENABLED
@@ -51,7 +51,10 @@ def check_loaded_logins(model: Model, results: RunResults) -> LoginCheck:
             # Among the properties, the super users are only a digest.
             super_users = results[host].read_part("report", "report", "super_users") or ()
             loaded = {**state["properties"], SUPER_USERS: ";".join(super_users)}
-            reasons = list(describe_stale(complete_properties(model, host)[0], loaded))
+            declared = complete_properties(model, host)[0]
+            if cluster.is_found:
+                declared[SUPER_USERS] = model.nodes[host].found_properties.get(SUPER_USERS, "")
+            reasons = list(describe_stale(declared, loaded))
             edited = (path for path in state["changed_files"] or () if path in (JAAS_FILE, SECRETS_FILE))
             reasons += [f"Kafka has not loaded the changes of {path}" for path in edited]
             for reason in reasons:
@@ -79,7 +82,10 @@ def find_stale_passwords(declared: Mapping[str, str], loaded: Mapping[str, str])
 
 
 def _is_loaded(key: str, declared: Mapping[str, str], loaded: Mapping[str, str]) -> bool:
-    return key in declared and loaded.get(key) in (declared[key], digest_secret(key, declared[key]))
+    """Compare digests, because either side may be the only one that takes the value for a secret."""
+    if key not in declared or key not in loaded:
+        return False
+    return digest_secret(key, declared[key]) in (loaded[key], digest_secret(key, loaded[key]))
 
 
 def describe_stale(declared: Mapping[str, str], loaded: Mapping[str, str]) -> Iterator[str]:
@@ -90,7 +96,7 @@ def describe_stale(declared: Mapping[str, str], loaded: Mapping[str, str]) -> It
         is_list = key in (BOUND, SUPER_USERS) or key.endswith(ENABLED)
         if not (is_list or key.endswith(CONDITIONS)) or _is_loaded(key, declared, loaded):
             continue
-        if is_list and not DIGEST.fullmatch(value):
+        if is_list and not DIGEST.fullmatch(value) and not reference_of(declared.get(key)):
             if removed := _split_items(key, value) - _split_items(key, declared.get(key, "")):
                 yield f"{key} still has {', '.join(sorted(removed))}"
         # A condition that has gone with its listener or mechanism needs no sentence of its own.

@@ -13,9 +13,9 @@ from typing import Optional
 
 from .._admin.tiered import METADATA_TOPIC, REMOTE, TieredUse
 from .._base.next_step import AGAIN, NextStep
+from .._base.secrets import digest_secret
 from .._base.text import count_things, shorten_names
 from .._config import tiered_storage as tiered
-from .._config.property_types import whole_number
 from .._config.tiered_storage import ENABLED, has_switch
 from .data_loss import CONFIRM
 from .difference import ABSENT, DESTROYS_DATA, FORBIDDEN, Difference
@@ -123,8 +123,11 @@ def _refuse(cluster: str, nodes: Sequence[NodeState], effect: str, give_up: Next
 def _check_partitions(node: NodeState, existing: int) -> Iterator[Difference]:
     """Yield a refusal for another number of metadata partitions. A broker notices that only after it has begun to serve."""
     key = tiered.find_prefix(node.desired, tiered.METADATA_PREFIX) + PARTITIONS
-    wanted = whole_number(node.desired.get(key, DEFAULT_PARTITIONS))
-    if wanted not in (None, existing):
+    wanted = node.desired.get(key, DEFAULT_PARTITIONS)
+    is_unchanged = has_switch(node.before) and node.before.get(key, DEFAULT_PARTITIONS) == wanted
+    # The model has only a digest of each property of a plug-in.
+    if not is_unchanged and digest_secret(key, wanted) != digest_secret(key, str(existing)):
         why = f"the topic {METADATA_TOPIC} has {count_things(existing, 'partition')}, and tiered storage fails with any other number"
         step = NextStep(f"Set {key}: {existing} in kafka_broker_properties, then run again", AGAIN)
-        yield Difference(node.host, key, str(existing), str(wanted), FORBIDDEN, why, refused=True, step=step)
+        new = "another number" if key in node.desired else ABSENT
+        yield Difference(node.host, key, str(existing), new, FORBIDDEN, why, refused=True, step=step)

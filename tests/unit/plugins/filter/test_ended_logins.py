@@ -5,7 +5,9 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.filter.login_check import login_check
+from ansible_collections.kraftops.kafka.plugins.module_utils._access.loaded_logins import describe_stale
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets import Reference, digest_secret
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.properties import complete_properties
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.process_state import without_secrets
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
@@ -51,7 +53,8 @@ def start_nodes(model, changed_files=()):
     typed, hostvars = from_plain(model), {}
     for host in typed.nodes:
         declared = complete_properties(typed, host)[0]
-        properties, report = without_secrets(declared), {"super_users": declared["super.users"].split(";")}
+        super_users = (typed.nodes[host].found_properties or declared)["super.users"]
+        properties, report = without_secrets(declared), {"super_users": super_users.split(";")}
         state = {"known": True, "running": True, "properties": properties, "changed_files": list(changed_files)}
         hostvars[host] = {"__kafka_report": {"report": report}, "__kafka_users_loaded": {"state": state}}
     return hostvars
@@ -70,6 +73,13 @@ def test_users_names_what_was_removed_and_site_restarts_without_it(secured, case
     planned = {row[0]: row[3] for row in lines(node(desired=desired, was=was))}
     assert set(planned.values()) == {"restart"}
     assert planned.keys() == {key for key, value in desired.items() if was.get(key) != value}
+
+
+def test_a_value_from_a_vault_is_compared_by_its_digest():
+    key = "ssl.principal.mapping.rules"
+    declared = {key: Reference("kafka_properties", key, "broker-1", digest_secret(key, "DEFAULT")).as_text()}
+    assert list(describe_stale(declared, {key: "DEFAULT"})) == []
+    assert list(describe_stale(declared, {key: "RULE:^.*$/all/"})) == [f"{key} still has its previous value"]
 
 
 def test_what_is_added_leaves_no_login_open(secured):

@@ -64,8 +64,9 @@ def test_a_cluster_that_has_already_lost_the_switch_is_told_so_and_starts_no_bro
     assert site.plan()["refused"]
 
 
-def test_the_partitions_of_the_metadata_topic_stay_declared(site):
-    site.inventory.set("all", kafka_broker_properties=TIERED)
+@pytest.mark.parametrize("count", [{}, {COUNT: 5}])
+def test_the_partitions_of_the_metadata_topic_stay_declared(site, count):
+    site.inventory.set("all", kafka_broker_properties=TIERED | count)
     (step,) = site.plan()["next_steps"]
     assert step["text"].startswith(f"Set {COUNT}: 3 in kafka_broker_properties")
     site.inventory.set("all", kafka_broker_properties={**TIERED, COUNT: 3})
