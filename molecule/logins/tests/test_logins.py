@@ -248,8 +248,8 @@ def test_each_ended_login_fails_while_messages_flow(live, operator, partner):
         operator.variables["kafka_program_dir"] = "/opt/kraftops_kafka/kafka"
         said = words(operator.run("site").output)
         wait_until_whole(live)
-    opened = live.everywhere("ls -l /proc/$(systemctl show -P MainPID kafka)/fd", live.nodes).values()
-    assert {("/opt/kafka/" in files, "/opt/kraftops_kafka/kafka/" in files) for files in opened} == {(False, True)}
+    class_paths = live.everywhere("tail -n 1 /run/kafka/loaded/jvm.options", live.nodes).values()
+    assert set(class_paths) == {"/opt/kraftops_kafka/kafka/kafka-4.3.2/libs/*\n"}
     assert "because it cannot be tried yet" in said
     assert "no listener uses the private key in /etc/kafka/tls/listener-public.pem" in said
     assert "authorization failed" in ops.produce("orders")
