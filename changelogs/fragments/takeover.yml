@@ -9,3 +9,4 @@ bugfixes:
   - A takeover installs nothing into an old ``/opt/kafka``. For clusters that are already taken over, runs warn until you set
     ``kafka_program_dir``; do that before you delete the old programs.
   - A takeover copies the stores and secrets in ``rlmm.config.*``, and reads a JAAS value that a comment follows as Java does.
+  - An old ``/etc/kafka/server.properties`` stays unchanged until the node's turn, so that the old service can still restart.

@@ -79,7 +79,8 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
         phase = settle_phase(phase, declared)
         plan = replace(plan, phases=(phase,))
     on_disk = {host: found["state"]["disk"]["properties"] for host, found in facts.items()}
-    open_to_change = [node.host for node in state.nodes if not node.left_alone]
+    # Another installation may have its file at the same path, and needs it unchanged until its turn, and for a rollback.
+    open_to_change = [node.host for node in state.nodes if not node.left_alone and not node.predecessor]
     plain, components = plan.as_dict(), find_components(state, results) if options.set_up else {}
     lines = format_components(components)
     if not options.settle:

@@ -663,3 +663,11 @@ def test_a_stopped_node_is_not_started_with_another_release(site: Site) -> None:
     site.hostvars["broker-2"]["__kafka_preflight"]["nodes"]["broker-2"]["started"] = True
     refused = [one for one in phase_of(site.plan())["differences"] if one["refused"]]
     assert "broker-2" in [one["host"] for one in refused]
+
+
+def test_the_file_of_another_installation_is_not_written_before_its_turn(site):
+    """It may be /etc/kafka/server.properties too, which the old service needs for a restart or a rollback."""
+    old = {"unit": "bus.service", "metadata_log_dir": "/data"}
+    site.hostvars["broker-2"]["__kafka_report"]["report"] = {"directories": [{"path": "/data"}], "others": [old]}
+    plan = site.plan()
+    assert (plan["restart"], set(ORDER) - set(plan["staged"])) == (["broker-2"], {"broker-2"})
