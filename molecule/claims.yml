@@ -181,7 +181,7 @@ claims:
       broker knows moves or leaves only after that broker's restart, and the broker finds the next active one
   one_host:
     cluster: K40
-    minutes: 5
+    minutes: 3
     limit: 25
     affected_by: [inventories/one_host/*, plugins/module_utils/_logging/*, plugins/module_utils/_inventory/components.py]
     shows: >-
@@ -259,7 +259,7 @@ claims:
       *long:* a third, with PKCS#12 and PEM stores, SCRAM and client certificates, is taken over; a lost broker is replaced, and controllers are added
   logins:
     cluster: K26
-    minutes: 15
+    minutes: 12
     limit: 45
     fresh: true
     affected_by:
@@ -443,7 +443,7 @@ claims:
       an upgrade and two steps towards TLS take four turns each
   tiered:
     cluster: K29
-    minutes: 11
+    minutes: 14
     limit: 35
     fresh: true
     affected_by:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 """Find the users, ACLs and quotas that a cluster has beyond the inventory, and say how to remove them.
 
-No run removes them unasked: it cannot tell what was deleted from the inventory from what somebody else manages.
+No run removes them unasked: it cannot tell what was deleted from the inventory from what another tool manages.
 """
 
 from __future__ import annotations
