@@ -12,8 +12,9 @@ from tests.lab.metrics import Prometheus, series
 
 INTERVAL, WINDOW = 15, 300
 SERIES = {"controller": 300, "broker": 450}
-# Of the CPU time that Python needs for a million squares at the same moment: 0.10 s on a quiet machine, 0.16 s when it was busy.
-CPU_SHARE = 1.6
+# A scrape may take CPU_SECONDS. A slow or busy machine gets more: a multiple of the CPU time that Python needs for a million squares at
+# the same moment. That time varies from 0.03 to 0.16 s, and says too little about Java to lower the limit on a quick machine.
+CPU_SECONDS, CPU_SHARE = 0.1, 1.6
 # CPU of 20 scrapes by /proc/PID/stat, less what the process would have used meanwhile; the best of three times, since the broker has
 # other work too.
 COST = """
@@ -94,7 +95,7 @@ def test_a_scrape_costs_little(live: Live) -> None:
     for node in nodes:
         share, cpu, wall, idle = (float(number) for number in outputs[node.name].split())
         figure(f"scrape of a {node.role}: {cpu:.3f} CPU-s, {wall:.3f} s wall; idle {idle * 100:.1f} % of a core")
-        assert share <= CPU_SHARE
+        assert cpu <= CPU_SECONDS or share <= CPU_SHARE
 
 
 def test_the_dashboard_shows_the_lag_to_the_message(load: Load, then: Prometheus) -> None:
