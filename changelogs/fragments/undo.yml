@@ -1,6 +1,7 @@
 ---
 minor_changes:
   - A run names what stays when topics, topic configs, the firewall, kernel settings, directories or the log shipper leave the inventory (docs/undo.md).
+  - A run warns when a monitoring host has left the inventory, because its services and logins remain.
   - A shorter compaction lag, and a shorter retention of tombstones or consumer offsets, now need ``kafka_confirm_data_loss``.
 bugfixes:
   - A run refuses to rename the listeners of a running adopted cluster, or to change their ports.

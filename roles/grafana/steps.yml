@@ -20,6 +20,25 @@
       {{ inventory_hostname }}: grafana_data_dir is now {{ grafana_data_dir }}, but the users and their dashboards stay in <found>.
       To keep using them, set the variable to that directory. Otherwise, delete the old files after the run.
 
+- name: Warn about data sources that are left behind
+  when: grafana_install | bool
+  leftovers:
+    glob: /etc/grafana/grafana.ini
+    pattern: ^provisioning = "*(/[^"\n]+)
+    declared: ["{{ grafana_provisioning_dir }}"]
+    msg: >-
+      {{ inventory_hostname }}: grafana_provisioning_dir is now {{ grafana_provisioning_dir }}, but the old data sources stay in <found>.
+      Delete them after the run, because they may contain passwords.
+
+- name: Warn about dashboards that are left behind
+  leftovers:
+    glob: "{{ grafana_provisioning_dir }}/dashboards/kafka.yml"
+    pattern: '^ +path: "(.+)"'
+    declared: ["{{ grafana_dashboards_dir }}"]
+    msg: >-
+      {{ inventory_hostname }}: grafana_dashboards_dir is now {{ grafana_dashboards_dir }}, but the old dashboards stay in <found>.
+      Delete them after the run.
+
 - name: Warn about a key that the database still needs
   when: grafana_install | bool and not grafana_settings.get('security', {}).get('secret_key')
   leftovers:

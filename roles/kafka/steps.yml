@@ -98,6 +98,7 @@
       - {path: /etc/systemd/system/kafka-log-levels.timer, template: kafka-log-levels.timer.j2}
       - {path: /etc/kafka/probe.json, content: "{{ __kafka_probe_facts | to_nice_json(sort_keys=true) }}\n"}
       - {path: /etc/kafka/node.json, content: "{{ __kafka_host_node | to_nice_json(sort_keys=true) }}\n"}
+      - {path: /etc/kafka/monitoring-hosts, content: "{{ __kafka_model.monitoring | sort | join(' ') }}\n"}
       - {path: /etc/kafka/logging.json, content: "{{ __kafka_log_config.host | to_nice_json(sort_keys=true) }}\n"}
     # Files of other versions of the collection would otherwise remain importable and executable.
     absent_globs: ["{{ __kafka_command_home }}/bin/*", "{{ __kafka_command_home }}/lib/ansible_collections/**/*.py"]
@@ -140,3 +141,15 @@
     msg: >-
       kafka_app_log_dir is now {{ __kafka_node.app_log_dir }}, but Kafka's older log files stay in <found>.
       Delete them after the nodes have restarted.
+
+# No run contacts such a host again, so only the nodes can remember it.
+- name: Warn about monitoring hosts that have left the inventory
+  stage: probes
+  leftovers:
+    glob: /etc/kafka/monitoring-hosts
+    pattern: \S+
+    declared: "{{ __kafka_model.monitoring }}"
+    msg: >-
+      The group monitoring no longer has <found>. The services there keep running, and their logins to the cluster
+      {{ __kafka_node.cluster }} stay valid. Unless the host was only renamed, disable the services,
+      and delete /etc/kafka_exporter and /etc/kafka_canary. For a host that you cannot reach, see "Retire a monitoring host" in docs/undo.md.

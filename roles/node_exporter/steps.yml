@@ -10,6 +10,16 @@
       node_exporter_install is false, but the exporter in /opt/node_exporter stays installed, and is no longer updated.
       To remove it, run `systemctl disable --now node_exporter` and delete /etc/systemd/system/node_exporter.service.
 
+- name: Warn about metrics that are left behind
+  when: node_exporter_install | bool
+  leftovers:
+    glob: /etc/systemd/system/node_exporter.service
+    pattern: --collector.textfile.directory=([^"\s]+)
+    declared: ["{{ node_exporter_textfile_dir }}"]
+    msg: >-
+      node_exporter_textfile_dir is now {{ node_exporter_textfile_dir }}, but the old files with metrics stay in <found>.
+      Point your own jobs to the new directory, and delete the old files after the run.
+
 - when: node_exporter_install | bool
   block:
     - name: Install node_exporter

@@ -20,6 +20,19 @@
       {{ inventory_hostname }}: prometheus_data_dir is now {{ prometheus_data_dir }}, but the stored metrics stay in <found>.
       To keep using them, set the variable to that directory. Otherwise, delete the old files after the run.
 
+- name: Warn about the old directory of the {{ item.name }}
+  when: prometheus_install | bool
+  loop:
+    - {name: rules, path: "{{ prometheus_rules_dir }}", pattern: '^rule_files: \["(.+)/\*\.yml"\]'}
+    - {name: targets, path: "{{ prometheus_targets_dir }}", pattern: 'job_name: kafka\n.+\n.+\n +- files: \["(.+)/kafka\.json"\]'}
+  leftovers:
+    glob: /etc/prometheus/prometheus.yml
+    pattern: "{{ item.pattern }}"
+    declared: ["{{ item.path }}"]
+    msg: >-
+      {{ inventory_hostname }}: prometheus_{{ item.name }}_dir is now {{ item.path }}, but the old {{ item.name }} stay in <found>.
+      Delete them after the run.
+
 - name: Warn about another retention {{ item.name }}
   when: prometheus_install | bool
   loop: [{name: time, value: "{{ prometheus_retention_time }}"}, {name: size, value: "{{ prometheus_retention_size }}"}]

@@ -72,6 +72,9 @@ cases:
   - variables: alertmanager_receivers grafana_prometheus_password grafana_logs_password prometheus_data_dir alertmanager_data_dir grafana_data_dir
     tests:
       - tests/unit/playbooks/test_reverts.py::test_the_monitoring_servers_lose_their_secrets_and_name_their_old_data
+  - variables: prometheus_rules_dir prometheus_targets_dir grafana_provisioning_dir grafana_dashboards_dir node_exporter_textfile_dir
+    tests:
+      - tests/unit/playbooks/test_reverts.py::test_the_old_directories_of_rules_targets_and_dashboards_are_named
   - variables: prometheus_retention_time prometheus_retention_size alertmanager_retention
     tests:
       - tests/unit/playbooks/test_reverts.py::test_a_retention_that_falls_back_to_its_default_is_named
@@ -127,8 +130,7 @@ cases:
 
 # These leave state that no run looks at, so docs/undo.md says what happens. None of them holds Kafka's messages or logins.
 unnoticed: >-
-  host_packages host_package_names host_install_java host_kafka_uid host_kafka_gid kafka_replication_factor prometheus_rules_dir
-  prometheus_targets_dir grafana_provisioning_dir grafana_dashboards_dir node_exporter_textfile_dir log_shipper_index_settings
+  host_packages host_package_names host_install_java host_kafka_uid host_kafka_gid kafka_replication_factor log_shipper_index_settings
 
 # These steer what a run checks or does, and describe no state.
 only_the_run: >-

@@ -11,7 +11,7 @@ from tests.lab.answers import Record
 from tests.unit.playbooks.conftest import ROOT
 
 SMALL = {"log_filesystem": {"path": "/var/log/kafka", "mountpoint": "/", "size_bytes": 6963 << 20, "journal_bytes": 0}}
-# Only a task that asks about the file system is told about it.
+# Only a task that asks about the file system gets an answer about it.
 ASKED = {"log_dir": "/var/log/kafka"}
 SHOW = """
 - ansible.builtin.import_playbook: kraftops.kafka.validate

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import json
 import re
 from pathlib import Path
@@ -17,7 +18,7 @@ from tests.unit.plugins.programs import answer_programs
 
 SECRET = "Zq8vN2xLr7Tk"
 SERVERS = ["node_exporter", "prometheus", "alertmanager", "grafana"]
-# The example's Grafana cannot be installed here, so the steps are told that it is.
+# The example's Grafana cannot be installed here, so these variables make the steps assume that it is.
 GRAFANA = {"__grafana_runs": True, "grafana_admin_password": "not-a-real-one"}
 
 
@@ -54,10 +55,13 @@ class Host:
     def compare(self, steps):
         """Return the warnings about leftovers."""
         self.warnings.clear()
-        moved = re.sub('"(?=/etc/)', f'"{self.root}', json.dumps([step for step in steps if "leftovers" in step]))
-        assert not self.run(component_info.main, {"components": {"all": json.loads(moved)}})["components"]["all"][
-            "changed"
-        ]
+        moved = copy.deepcopy([step for step in steps if "leftovers" in step])
+        for step in moved:
+            given = step["leftovers"]
+            given["glob"] = f"{self.root}{given['glob']}"
+            if "pattern" not in given:
+                given["declared"] = [f"{self.root}{path}" for path in given.get("declared", [])]
+        assert not self.run(component_info.main, {"components": {"all": moved}})["components"]["all"]["changed"]
         return [text.replace(str(self.root), "") for text in self.warnings]
 
     def find_secret(self):
@@ -188,3 +192,39 @@ def test_a_retention_that_falls_back_to_its_default_is_named(host, render):
     assert host.compare(declared) == []
     said = " ".join(host.compare(render(SERVERS)))
     assert dict(re.findall(r"changes from (\w+) to (\w+)", said)) == {"1y": "15d", "1TB": "10GB", "900h": "120h"}
+
+
+@pytest.mark.parametrize(
+    "names",
+    [
+        ["prometheus_rules_dir", "grafana_provisioning_dir"],
+        ["prometheus_targets_dir", "grafana_dashboards_dir", "node_exporter_textfile_dir"],
+    ],
+)
+def test_the_old_directories_of_rules_targets_and_dashboards_are_named(host, render, names):
+    moved = {name: f"/srv/{name}" for name in names}
+    declared = render(SERVERS, **moved)
+    host.apply(declared)
+    assert host.compare(declared) == []
+    reverted = render(SERVERS)
+    assert dict(re.findall(r"(\w+) is now .* stay in (\S+)\.", "\n".join(host.compare(reverted)))) == moved
+    host.apply(reverted)
+    assert host.compare(reverted) == []
+
+
+def test_a_monitoring_host_that_leaves_the_inventory_is_named_with_its_logins(host, replay, tmp_path):
+    def plan(*options):
+        run = replay("playbooks/plan.yml", "--limit=broker-3", *options)
+        [call, *_] = [call for call in run.calls if call.module == "component_info"]
+        return call.arguments["components"]["kafka"]
+
+    (tmp_path / "more.yml").write_text("monitoring: {hosts: {monitor-0: {}}}")
+    one, two = plan(), plan(f"--inventory={tmp_path}/more.yml")
+    host.apply(one)
+    assert host.compare(two) == []
+    host.apply(two)
+    [warning] = host.compare(one)
+    assert warning.startswith("The group monitoring no longer has monitor-0.")
+    assert "delete /etc/kafka_exporter and /etc/kafka_canary" in warning
+    host.apply(one)
+    assert host.compare(one) == []
