@@ -30,7 +30,7 @@ class Leftovers(NamedTuple):
 
 
 def find_leftovers(declared: Access, seen: Seen, plan: AccessPlan, service_users: Collection[str]) -> Leftovers:
-    """Return what is left after the plan, except for what belongs to the users that the cluster itself needs."""
+    """Return the users, ACLs and quotas that remain after the plan, except for those that the cluster itself needs."""
     passwords = seen.users - {user.name for user in declared.users} - {*service_users}
     explained = declared.principals | {f"User:{name}" for name in (*passwords, *service_users)}
     # Principals of other types belong to an authorizer from a plug-in, and cannot be declared.

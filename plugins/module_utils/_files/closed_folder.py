@@ -9,6 +9,7 @@ import stat
 from collections.abc import Collection
 
 from .._base.errors import InputError
+from .directories import has_access_list
 
 
 def protect_entries(folder: str, own: Collection[str]) -> None:
@@ -25,7 +26,7 @@ def protect_entries(folder: str, own: Collection[str]) -> None:
         of_others = inner.st_mode & stat.S_IRWXO
         if stat.S_ISLNK(inner.st_mode) or not of_others:
             continue
-        if _has_acl(folder):
+        if has_access_list(folder):
             raise InputError(
                 f"{folder} must become readable for all users, but only its ACL protects {path}. Give each entry of the folder "
                 "the ACL that it needs, remove the access of others with chmod o=, and run again"
@@ -33,10 +34,3 @@ def protect_entries(folder: str, own: Collection[str]) -> None:
         of_group = inner.st_mode & stat.S_IRWXG if inner.st_gid == outer.st_gid else of_others << 3
         os.chown(path, inner.st_uid or outer.st_uid, outer.st_gid, follow_symlinks=False)
         os.chmod(path, inner.st_mode & stat.S_IRWXU | (of_group if outer.st_mode & stat.S_IXGRP else 0))
-
-
-def _has_acl(path: str) -> bool:
-    try:
-        return "system.posix_acl_access" in os.listxattr(path)
-    except OSError:  # the file system has no such attributes
-        return False

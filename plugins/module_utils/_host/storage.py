@@ -18,6 +18,7 @@ import uuid
 from typing import Any, Optional
 
 from .._base.confirmations import split_items
+from .._files.directories import has_access_list
 from .._files.java_properties import parse_properties
 from .info import group_name, read_text, user_name
 from .kafka_files import find_foreign, list_partitions
@@ -28,7 +29,6 @@ from .partition_names import LOST_FOUND, is_partition
 MANIFEST = "/etc/kafka/manifest.json"
 CONFIG = "/etc/kafka/server.properties"
 MANIFEST_KEYS = {"cluster_id", "cluster_name", "directories", "initial_controllers", "node_id", "started"}
-ACCESS_LIST = "system.posix_acl_access"
 
 
 def random_id() -> str:
@@ -115,14 +115,6 @@ def is_open(path: str) -> bool:
     if found.st_mode & stat.S_IXOTH or has_access_list(path):
         return True
     return "kafka" in (user_name(found.st_uid), group_name(found.st_gid))
-
-
-def has_access_list(path: str) -> bool:
-    """Return whether a directory has an access control list, acl(5)."""
-    try:
-        return ACCESS_LIST in os.listxattr(path)
-    except OSError:
-        return False  # a file system without them
 
 
 def describe_directory(path: str, table: MountTable) -> dict[str, Any]:

@@ -14,6 +14,7 @@ from .._artifact.source import find_refusal
 from .._base import values
 from .._base.problems import Findings
 from .._base.program_dirs import PROGRAM_DIRS, USUAL
+from .._files.directories import is_within
 from .._model.model import Model, Node
 
 VARIABLE, DIRECTORIES = "kafka_plugins", "kafka_plugin_dirs"
@@ -70,11 +71,6 @@ def parse_directories(value: Any) -> list[str]:
     """Return the directories that plug-ins may write to."""
     found = values.parse_elements(value, values.parse_service_directory, "directories", '["/srv/tiered-cache"]')
     return list(dict.fromkeys(found))
-
-
-def is_within(path: str, directory: str) -> bool:
-    """Return whether a path is a directory, or lies below it."""
-    return f"{path}/".startswith(f"{directory}/")
 
 
 def check_plugins(model: Model, sources: Mapping[str, str], findings: Findings) -> None:

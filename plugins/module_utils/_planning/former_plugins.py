@@ -9,6 +9,7 @@ import re
 from .._base.problems import list_hosts
 from .._config.property_types import split_list
 from .._config.tiered_storage import STORAGE_PATH
+from .._files.directories import is_within
 from .._model.model import Model, Node
 from .._model.results import HostResults, RunResults
 from .facts import find_files
@@ -46,4 +47,4 @@ def _find_former(node: Node, results: HostResults) -> list[str]:
 
 
 def _overlaps(path: str, other: str) -> bool:
-    return f"{path}/".startswith(f"{other}/") or other.startswith(f"{path}/")
+    return is_within(path, other) or is_within(other, path)
