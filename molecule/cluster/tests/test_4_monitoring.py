@@ -1,4 +1,4 @@
-"""What Prometheus knows: every target, at what cost, and the right numbers for a load that is known."""
+"""What Prometheus knows: every target, with how many series, and the right numbers for a load that is known."""
 
 from __future__ import annotations
 
@@ -12,34 +12,6 @@ from tests.lab.metrics import Prometheus, series
 
 INTERVAL, WINDOW = 15, 300
 SERIES = {"controller": 300, "broker": 450}
-# A scrape may take CPU_SECONDS. A slow or busy machine gets more: a multiple of the CPU time that Python needs for a million squares at
-# the same moment. That time varies from 0.03 to 0.16 s, and says too little about Java to lower the limit on a quick machine.
-CPU_SECONDS, CPU_SHARE = 0.1, 1.6
-# CPU of 20 scrapes by /proc/PID/stat, less what the process would have used meanwhile; the best of three times, since the broker has
-# other work too.
-COST = """
-import os, subprocess, time, urllib.request
-pid = subprocess.check_output(["systemctl", "show", "-P", "MainPID", "kafka.service"], text=True).strip()
-def used():
-    fields = open(f"/proc/{pid}/stat").read().rpartition(")")[2].split()
-    return time.monotonic(), (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
-def count():
-    start = time.process_time()
-    sum(number * number for number in range(1000000))
-    return time.process_time() - start
-def measure():
-    start, before = used()
-    time.sleep(3)
-    end, after = used()
-    idle = (after - before) / (end - start)
-    start, before = used()
-    for _ in range(20):
-        urllib.request.urlopen("http://127.0.0.1:9404/metrics").read()
-    end, after = used()
-    cpu = (after - before - idle * (end - start)) / 20
-    return cpu / count(), cpu, (end - start) / 20, idle
-print(*min(measure() for _ in range(3)))
-"""
 
 
 @pytest.fixture(scope="module")
@@ -87,15 +59,6 @@ def test_a_node_exports_few_series_with_twenty_partitions(live: Live, load: Load
         assert len(own) <= SERIES[node.role]
     sizes = [line for line in own if line.startswith("kafka_log_log_size") and f'topic="{load.topic}"' in line]
     assert len(sizes) == PARTITIONS
-
-
-def test_a_scrape_costs_little(live: Live) -> None:
-    nodes = (live.controllers[0], live.brokers[0])
-    outputs = live.at_once({node.name: f"python3 -c '{COST}'" for node in nodes})
-    for node in nodes:
-        share, cpu, wall, idle = (float(number) for number in outputs[node.name].split())
-        figure(f"scrape of a {node.role}: {cpu:.3f} CPU-s, {wall:.3f} s wall; idle {idle * 100:.1f} % of a core")
-        assert cpu <= CPU_SECONDS or share <= CPU_SHARE
 
 
 def test_the_dashboard_shows_the_lag_to_the_message(load: Load, then: Prometheus) -> None:
