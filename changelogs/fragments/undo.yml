@@ -10,3 +10,4 @@ bugfixes:
   - Slack's ``update_message`` works, and a slow reload of Prometheus is no longer reported as a rejection.
 security_fixes:
   - The playbook ``uninstall`` deletes the previous ``server.properties``, the keys of former listeners and the password of a former log shipper.
+  - A backup described an ACL for a literal name such as ``orders*`` as a prefix, so restoring it granted more. It is now listed in a comment.

@@ -19,6 +19,7 @@ HEAD = """\
 # Topics, users, ACLs and quotas of cluster {name} as variables of an inventory. To create them elsewhere, add this file to the variables
 # of the group kafka, set the passwords, which Kafka does not reveal, and run topics.yml and users.yml.
 """
+OTHER_ACLS = "# kafka_acls cannot express the following ACLs. Create them with kafka-acls.\n"
 CLUSTER = "cluster"
 USER = "User:"
 PREFIXED = "prefixed"
@@ -45,7 +46,9 @@ def format_inventory(
         for user in sorted(access.users)
         if user != canary.USER
     )
-    acls = "".join(f"  - {_write_text(describe_acl(acl))}\n" for acl in sorted(access.acls) if acl.name != canary.TOPIC)
+    entries = [acl for acl in sorted(access.acls) if acl.name != canary.TOPIC]
+    acls = "".join(f"  - {_write_text(describe_acl(acl))}\n" for acl in entries if _is_declarable(acl))
+    comments = "".join(f"# {json.dumps(acl._asdict())}\n" for acl in entries if not _is_declarable(acl))
     others = sorted(access.quotas.keys() - {QuotaEntity(user) for user in access.users})
     quotas = "".join(f"  - {_write_text({**entity.parts, 'quota': access.quotas[entity]})}\n" for entity in others)
     parts = [
@@ -54,9 +57,14 @@ def format_inventory(
         ("kafka_acls", acls, "[]"),
         ("kafka_quotas", quotas, "[]"),
     ]
-    return HEAD.format(name=name) + "".join(
-        f"{key}:\n{text}" if text else f"{key}: {none}\n" for key, text, none in parts
-    )
+    variables = "".join(f"{key}:\n{text}" if text else f"{key}: {none}\n" for key, text, none in parts)
+    return HEAD.format(name=name) + variables + (OTHER_ACLS + comments if comments else "")
+
+
+def _is_declarable(acl: AclEntry) -> bool:
+    """Return whether kafka_acls can express an ACL. There, every principal is a user, and a final * makes a name a prefix."""
+    looks_like_prefix = acl.pattern != PREFIXED and acl.name != "*" and acl.name.endswith("*")
+    return acl.principal.startswith(USER) and not looks_like_prefix
 
 
 def _write_text(value: Any) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 import yaml
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._access.declared import find_problems, parse_access
@@ -74,3 +75,13 @@ def test_the_replicas_of_each_partition_are_listed() -> None:
 def test_a_name_with_braces_is_no_template() -> None:
     acl = ACLS[2]._replace(name="{{ x }}")
     assert '"group": !unsafe "{{ x }}"' in format_inventory("orders", [], {}, Access(acls=[acl]))
+
+
+@pytest.mark.parametrize(
+    ("principal", "name"), [("User:shop", "orders*"), ("User:shop", "two\nlines*"), ("Group:admins", "orders")]
+)
+def test_an_acl_that_would_mean_something_else_is_kept_as_a_comment(principal, name):
+    acl = AclEntry(principal, "group", "literal", name, "read", "allow", "*")
+    text = format_inventory("orders", [], {}, Access(acls=[acl]))
+    assert yaml.safe_load(text)["kafka_acls"] == []
+    assert yaml.safe_load(text.splitlines()[-1].removeprefix("#")) == acl._asdict()
