@@ -2,7 +2,7 @@
 # The same metric names for offsets, whichever exporter provides them: danielqsj/kafka_exporter (kafka_topic_partition_*,
 # kafka_consumergroup_current_offset, label consumergroup) or klag-exporter (kafka_partition_*, kafka_consumergroup_group_*, label
 # group). `max by` removes duplicates when a cluster has both. Share groups come from the probe (kafka_sharegroup_*); their start offset
-# counts as committed.
+# counts as committed. The built-in exporter has danielqsj's names, and reports the time of its reading as klag-exporter does.
 #
 # Both omit partitions whose leader does not answer, so while a broker is down, a sum over their series is not the total. Values of a group
 # in a topic therefore exist twice:
@@ -21,7 +21,8 @@ groups:
       # scraped series. With two exporters, the later reading has the higher offsets.
       - record: kafka:cluster:offsets_read_timestamp_seconds
         expr: >-
-          max by (cluster) (kafka_lag_exporter_last_update_timestamp_seconds or timestamp(kafka_topic_partition_current_offset))
+          max by (cluster) (kafka_lag_exporter_last_update_timestamp_seconds
+          or ignoring (topic, partition) timestamp(kafka_topic_partition_current_offset))
           or max by (cluster) (timestamp(kafka_partition_latest_offset))
       # The file of a probe that has stopped is still scraped, and its offsets would look like a group that has stopped.
       - record: kafka:node:probe_outdated

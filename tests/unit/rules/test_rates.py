@@ -63,6 +63,17 @@ def scrape_klag() -> Series:
     }
 
 
+def scrape_builtin() -> Series:
+    """Return the series of a built-in exporter that reads every 35 seconds, so that its page has another age at each scrape."""
+    factors = {
+        'kafka_lag_exporter_last_update_timestamp_seconds{cluster="a",instance="m1"}': 1,
+        f'kafka_topic_partition_current_offset{{instance="m1",{PARTITION}}}': 48,
+        f'kafka_consumergroup_current_offset{{instance="m1",consumergroup="g",{PARTITION}}}': 24,
+    }
+    series = {name: write_values(lambda at, factor=factor: factor * (at - at % 35)) for name, factor in factors.items()}
+    return {**series, 'kafka_brokers{cluster="a",instance="m1"}': write_values(lambda _moment: 3)}
+
+
 def lose_broker(lost: int, delays: Mapping[int, Optional[int]]) -> Series:
     """Return the series when a broker is lost, and the head waits 30 seconds for its replica."""
     return {
@@ -97,6 +108,7 @@ CASES = {
     "a scrape reads a held head": (lose_broker(650, {}), 0),
     "a held head stays because the next scrape waits": (lose_broker(650, {720: 30}), 0),
     "both exporters": ({**scrape_danielqsj({}), **scrape_klag()}, 0),
+    "the built-in exporter": (scrape_builtin(), 0),
     "a share group": (probe_share_group(), 0),
 }
 
