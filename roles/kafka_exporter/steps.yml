@@ -4,6 +4,11 @@
 # Each exporter reports a whole cluster, so only one monitoring host runs it; a second one would double the load and every sum.
 - when: inventory_hostname == __kafka_model.monitoring | first
   cache: [__kafka_exporter_clusters]
+  vars:
+    # The built-in exporter imports modules of the collection, which are installed beside it.
+    __kafka_exporter_library: >-
+      {{ lookup('kraftops.kafka.host_library', role_path ~ '/files/kafka-lag-exporter', directory='/opt/kafka_lag_exporter/lib')
+         if kafka_exporter_implementation == 'builtin' else {'directories': [], 'files': []} }}
   block:
     # Deleting a key would not end its login, and another authority may have signed it.
     - name: Warn about certificates that no exporter uses
@@ -26,12 +31,24 @@
 
     - name: Write the unit and the configuration for each cluster
       config_files:
-        directories: [{path: /etc/kafka_exporter}]
+        directories:
+          - {path: /etc/kafka_exporter}
+          - when: kafka_exporter_implementation == 'builtin'
+            block: [{path: /opt/kafka_lag_exporter}, {path: /opt/kafka_lag_exporter/bin}, "{{ __kafka_exporter_library.directories }}"]
         files:
+          - when: kafka_exporter_implementation == 'builtin'
+            block:
+              - "{{ __kafka_exporter_library.files }}"
+              - path: "{{ __kafka_exporter_program.binary }}"
+                content: "#!/usr/bin/python3\n{{ lookup('ansible.builtin.file', 'kafka-lag-exporter', rstrip=False) }}"
+                mode: "0755"
           - loop: "{{ __kafka_exporter_clusters }}"
             vars: {__kafka_exporter_cluster: "{{ item }}"}
             block:
               - {path: "/etc/systemd/system/kafka_exporter-{{ item.name }}.service", template: kafka_exporter.service.j2}
+              - path: /etc/kafka_exporter/{{ item.name }}-builtin.json
+                when: kafka_exporter_implementation == 'builtin'
+                template: builtin.json.j2
               - path: /etc/kafka_exporter/{{ item.name }}.toml
                 template: klag-exporter.toml.j2
                 group: kafka_exporter
@@ -53,7 +70,14 @@
             block:
               - {path: /etc/systemd/system/kafka_exporter_check.service, template: kafka_exporter_check.service.j2}
               - {path: /etc/systemd/system/kafka_exporter_check.timer, template: kafka_exporter_check.timer.j2}
-        absent_globs: [/etc/kafka_exporter/*.toml, /etc/kafka_exporter/*.env, /etc/kafka_exporter/*-ca.crt, /etc/kafka_exporter/*-client.key]
+        absent_globs:
+          - /etc/kafka_exporter/*.toml
+          - /etc/kafka_exporter/*.env
+          - /etc/kafka_exporter/*-ca.crt
+          - /etc/kafka_exporter/*-client.key
+          - /etc/kafka_exporter/*-builtin.json
+          - /opt/kafka_lag_exporter/bin/kafka-lag-exporter
+          - /opt/kafka_lag_exporter/lib/ansible_collections/**/*.py
 
     - name: Issue or renew the certificate for {{ item.name }}
       loop: "{{ __kafka_exporter_clusters }}"
@@ -76,6 +100,8 @@
             files:
               - "{{ __kafka_exporter_program.binary }}"
               - /etc/kafka_exporter/{{ item.name }}.toml
+              - when: kafka_exporter_implementation == 'builtin'
+                block: ["/etc/kafka_exporter/{{ item.name }}-builtin.json", "{{ __kafka_exporter_library.files | map(attribute='path') | list }}"]
               - when: item.secured | default(false)
                 block: ["/etc/kafka_exporter/{{ item.name }}.pem", "/etc/kafka_exporter/{{ item.name }}-trust.pem"]
               - {when: "item.user | default('') != ''", block: ["/etc/kafka_exporter/{{ item.name }}.env"]}

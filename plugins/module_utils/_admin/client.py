@@ -151,6 +151,11 @@ class ClientConnection:
         for result in answer.topics[0].partitions:
             _check(result.error_code)
 
+    def send(self, request: Any, version: int) -> Any:
+        """Send any request in the given version, and return its response without looking for errors in it."""
+        request.API_VERSION = version
+        return self._ask(request)
+
     def _ask(self, request: Any) -> Any:
         """Send one request and return its response."""
         from kafka.errors import KafkaError

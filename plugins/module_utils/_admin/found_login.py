@@ -24,7 +24,7 @@ class Login:
     user: str = ""
     password: str = field(default="", repr=False)
     trust: str = ""
-    """The file with the trusted certificates; empty without TLS."""
+    """The file with the trusted certificates; empty without TLS, or to use those that the host trusts."""
     identity: str = ""
     """The file with the node's key and certificate; empty if it has none."""
     checks_names: bool = True
@@ -39,7 +39,10 @@ def _make_context(login: Login) -> ssl.SSLContext:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.minimum_version, context.check_hostname = ssl.TLSVersion.TLSv1_2, login.checks_names
     context.verify_flags |= PARTIAL_CHAIN
-    context.load_verify_locations(login.trust)
+    if login.trust:
+        context.load_verify_locations(login.trust)
+    else:
+        context.load_default_certs()
     if login.identity:
         context.load_cert_chain(login.identity)
     return context

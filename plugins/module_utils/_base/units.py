@@ -81,6 +81,12 @@ def read_milliseconds(text: str) -> int:
     return sum(int(number or 0) * size for number, size in zip(match.groups(), _TIME_UNITS.values()))
 
 
+def read_go_seconds(text: str) -> float:
+    """Return a valid duration of Go, such as 1.5s or 1m30s, in seconds."""
+    milliseconds = {**_TIME_UNITS, "us": 1e-3, "ns": 1e-6}
+    return sum(float(number) * milliseconds[unit] for number, unit in re.findall(r"([0-9.]+)([a-z]+)", text)) / 1000
+
+
 def write_milliseconds(count: int) -> str:
     """Return milliseconds as other programs read them: 90s, or 1500ms if they are not whole seconds."""
     return f"{count}ms" if count % 1000 else f"{count // 1000}s"

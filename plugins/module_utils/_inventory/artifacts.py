@@ -60,6 +60,8 @@ class Reader(HostReader):
             found["kafka_python"] = Wanted(SOURCE, self.get(SOURCE), "kafka_python", KAFKA_PYTHON)
         if "kafka_exporter" in found and self.get(IMPLEMENTATION) == "klag-exporter":
             found["kafka_exporter"] = self._read_version("klag_exporter", KLAG_VERSION)
+        elif "kafka_exporter" in found and self.get(IMPLEMENTATION) == "builtin":
+            found["kafka_exporter"] = Wanted(SOURCE, self.get(SOURCE), "kafka_python", KAFKA_PYTHON)
         return found
 
     def _read_version(self, component: str, variable: str) -> Wanted:

@@ -145,7 +145,7 @@ PARSERS: Mapping[str, Parse] = {
     "kafka_exporter_bind_address": values.bind_ip,
     "kafka_exporter_group_exclude": _monitoring.parse_pattern,
     "kafka_exporter_group_filter": _monitoring.parse_pattern,
-    "kafka_exporter_implementation": values.one_of("danielqsj", "klag-exporter"),
+    "kafka_exporter_implementation": values.one_of("danielqsj", "builtin", "klag-exporter"),
     "kafka_exporter_klag_version": values.parse_text,
     "kafka_exporter_poll_interval": _monitoring.parse_go_duration,
     "kafka_exporter_topic_exclude": _monitoring.parse_pattern,

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""The filters of the lag exporter, for the probe and the doctor, which leave out the same groups and topics."""
+"""The filters of the lag exporter. The probe and the doctor leave out the same groups and topics."""
 
 from __future__ import annotations
 
@@ -19,9 +19,11 @@ class Filters:
 
     def covers(self, group: str, topic: str = "") -> bool:
         """Return whether the exporter reports a group, in one topic or at all."""
-        return _passes(group, self.group_filter, self.group_exclude) and (
-            not topic or _passes(topic, self.topic_filter, self.topic_exclude)
-        )
+        return _passes(group, self.group_filter, self.group_exclude) and (not topic or self.covers_topic(topic))
+
+    def covers_topic(self, topic: str) -> bool:
+        """Return whether the exporter reports a topic."""
+        return _passes(topic, self.topic_filter, self.topic_exclude)
 
 
 def _passes(name: str, include: str, exclude: str) -> bool:

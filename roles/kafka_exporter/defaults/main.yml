@@ -1,6 +1,6 @@
 ---
-# The exporter for offsets: danielqsj (kafka_exporter, from its official releases) or klag-exporter (can be built from a package
-# registry). Recording rules give both the same metric names.
+# The exporter for offsets: danielqsj (kafka_exporter, from its official releases), builtin (part of the collection, and made for
+# large clusters) or klag-exporter (can be built from a package registry). Recording rules give all of them the same metric names.
 kafka_exporter_implementation: danielqsj
 # Version of danielqsj/kafka_exporter.
 kafka_exporter_version: "1.9.0"
@@ -20,7 +20,7 @@ kafka_exporter_group_exclude: "^(console-consumer-|console-share-consumer$|perf-
 # Query every group for all partitions (danielqsj only). Disable it on large clusters, to query active groups only for the partitions that
 # they own.
 kafka_exporter_show_all: true
-# How often klag-exporter queries the cluster; danielqsj's exporter does so at each scrape.
+# How often builtin and klag-exporter query the cluster; danielqsj's exporter does so at each scrape.
 kafka_exporter_poll_interval: 15s
 # Additional command line arguments, one per entry; spaces and quotes are passed literally.
 kafka_exporter_arguments: []

@@ -9,10 +9,10 @@ argument_specs:
       kafka_exporter_implementation:
         type: str
         description: >-
-          The exporter for offsets, danielqsj (kafka_exporter, from its official releases) or klag-exporter (can be built from a package
-          registry). Recording rules give both the same metric names.
+          The exporter for offsets, danielqsj (kafka_exporter, from its official releases), builtin (part of the collection, and made for
+          large clusters) or klag-exporter (can be built from a package registry). Recording rules give all of them the same metric names.
         default: "danielqsj"
-        choices: [danielqsj, klag-exporter]
+        choices: [danielqsj, builtin, klag-exporter]
       kafka_exporter_version:
         type: str
         description: Version of danielqsj/kafka_exporter.
@@ -56,7 +56,7 @@ argument_specs:
         default: true
       kafka_exporter_poll_interval:
         type: str
-        description: How often klag-exporter queries the cluster; danielqsj's exporter does so at each scrape.
+        description: How often builtin and klag-exporter query the cluster; danielqsj's exporter does so at each scrape.
         default: "15s"
       kafka_exporter_arguments:
         type: list

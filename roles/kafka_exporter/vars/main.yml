@@ -12,6 +12,12 @@ __kafka_exporter_programs:
     binary: "/opt/klag_exporter/klag_exporter-{{ kafka_exporter_klag_version }}/klag-exporter"
     packages: [curl, openssl, libsasl2-2, zlib1g]
     ready: /  # it keeps running without a broker
+  builtin:
+    component: kafka_python
+    version: 3.0.12
+    binary: /opt/kafka_lag_exporter/bin/kafka-lag-exporter
+    packages: []
+    ready: /healthz  # served only while it has offsets
 __kafka_exporter_program: "{{ __kafka_exporter_programs[kafka_exporter_implementation] }}"
 # For these clusters, the inventory supplies the exporter's login.
 __kafka_exporter_logins: "{{ __kafka_model.found_exporters.values() | list + __kafka_model.external_clusters.values() | list }}"

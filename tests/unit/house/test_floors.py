@@ -14,7 +14,7 @@ FLOORS = (
     ("_admin", "_files", "_model"),
     ("_canary", "_guard"),
     ("_artifact", "_balance", "_config", "_log_shipping", "_logs", "_monitoring", "_rolling"),
-    ("_host",),
+    ("_host", "_lag"),
     ("_firewall",),
     ("_logging", "_preflight", "_recovery", "_run"),
     ("_doctor", "_steps"),

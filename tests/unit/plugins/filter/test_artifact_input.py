@@ -161,3 +161,7 @@ def test_what_a_folder_cannot_have(inventory: Any, versions: dict[str, Any], tmp
         f"monitor-1: kafka_exporter_version = 1.9.0: is not in {tmp_path}: it is in no registry. "
         "Add the program to that source, or point kafka_artifacts to a source that has it."
     ]
+
+
+def test_the_built_in_lag_exporter_needs_no_other(inventory, versions):
+    assert problems(inventory, versions, kafka_exporter_implementation="builtin", kafka_exporter_version="9") == []

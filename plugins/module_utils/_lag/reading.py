@@ -1,0 +1,125 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Read the offsets of a whole cluster, from all brokers at once."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple, Optional
+
+from .._admin.client_node import ClientNode
+from .._admin.groups import EARLIEST, SHARE, Share
+from .._admin.moves import Name
+from .._admin.node import AdminError, ask_all
+from .._admin.resources import split_batches
+from .._admin.topics import BATCH, LATEST, Metadata, Partition
+from .._base import canary
+from .._base.endpoint import Endpoint
+from .._monitoring.lag_filters import Filters
+
+EMPTY = "Empty"
+
+
+class Group(NamedTuple):
+    """A group of any kind. A share group has `shares` instead of `commits`."""
+
+    members: Optional[int]
+    commits: Mapping[Name, int]
+    shares: Mapping[Name, Share]
+
+
+@dataclass
+class Reading:
+    """What the brokers have answered. The groups and offsets of a broker that has not answered are missing."""
+
+    timestamp: float
+    brokers: Mapping[int, Endpoint]
+    partitions: Sequence[Partition]
+    groups: dict[str, Group] = field(default_factory=dict)
+    heads: dict[Name, int] = field(default_factory=dict)
+    oldest: dict[Name, int] = field(default_factory=dict)
+    failures: dict[int, str] = field(default_factory=dict)
+
+
+class Reader:
+    """Reads one cluster again and again. Each reading connects anew, so that it notices a login that has ended."""
+
+    def __init__(
+        self, bootstrap: Sequence[Endpoint], filters: Filters, connect: Callable[[Endpoint], ClientNode]
+    ) -> None:
+        """Keep the settings; nothing is connected yet."""
+        self._bootstrap, self._filters, self._connect = bootstrap, filters, connect
+        self._last_reached: list[Endpoint] = []
+
+    def read(self) -> Reading:
+        """Return a new reading; raise AdminError if no broker answers."""
+        metadata, silent = self._read_metadata()
+
+        def connect(_node_id: int, endpoint: Endpoint) -> ClientNode:
+            if endpoint in silent:
+                raise AdminError(silent[endpoint])
+            return self._connect(endpoint)
+
+        # Silent brokers are waited for here. Between commits and heads, that wait would count as lag of every group.
+        nodes, failures = ask_all(metadata.endpoints, connect)
+        if not nodes:
+            raise AdminError("; ".join(failures.values()) or "the cluster has no active broker")
+        # A broker that is cut off from the controllers would name former leaders for ever.
+        self._last_reached = [node.endpoint for node in sorted(nodes.values(), key=lambda node: -node.metadata_offset)]
+        topics = {item.topic for item in metadata.partitions} - {canary.TOPIC}
+        topics = set(filter(self._filters.covers_topic, topics))
+        partitions = [item for item in metadata.partitions if item.topic in topics]
+        reading = Reading(time.time(), metadata.endpoints, partitions, failures=failures)
+        try:
+            self._add_answers(reading, nodes)
+        finally:
+            for node in nodes.values():
+                node.close()
+        return reading
+
+    def _read_metadata(self) -> tuple[Metadata, dict[Endpoint, str]]:
+        """Return the first answer, and the errors of the brokers that were asked before."""
+        silent: dict[Endpoint, str] = {}
+        for endpoint in dict.fromkeys([*self._last_reached, *self._bootstrap]):
+            try:
+                with self._connect(endpoint) as node:
+                    return node.known_metadata(), silent
+            except AdminError as problem:
+                silent[endpoint] = str(problem)
+        raise AdminError("; ".join(silent.values()))
+
+    def _add_answers(self, reading: Reading, nodes: Mapping[int, ClientNode]) -> None:
+        """Read the oldest offsets, then the commits, then the heads: in any other order, a healthy group could seem outside the log."""
+        oldest, without_oldest = ask_all(nodes, lambda node_id, node: _read_ends(node_id, node, reading, EARLIEST))
+        groups, without_groups = ask_all(nodes, lambda _node_id, node: self._read_groups(node))
+        heads, without_heads = ask_all(nodes, lambda node_id, node: _read_ends(node_id, node, reading, LATEST))
+        for node_id in nodes:
+            reading.oldest.update(oldest.get(node_id, {}))
+            reading.groups.update(groups.get(node_id, {}))
+            reading.heads.update(heads.get(node_id, {}))
+        # A broker's first error names the cause.
+        reading.failures.update({**without_heads, **without_groups, **without_oldest})
+
+    def _read_groups(self, node: ClientNode) -> dict[str, Group]:
+        listed = {name: group for name, group in node.list_groups().items() if self._filters.covers(name)}
+        listed.pop(canary.GROUP, None)
+        members = node.find_members({name: group for name, group in listed.items() if group.state != EMPTY})
+        members.update({name: [] for name, group in listed.items() if group.state == EMPTY})
+        shares = node.read_shares(name for name, group in listed.items() if group.protocol == SHARE)
+        commits = node.read_commits(name for name, group in listed.items() if group.protocol != SHARE)
+        groups = {}
+        for name in (*commits, *shares):
+            count = len(members[name]) if name in members else None
+            groups[name] = Group(count, commits.get(name, {}), shares.get(name, {}))
+        return groups
+
+
+def _read_ends(node_id: int, node: ClientNode, reading: Reading, end: int) -> dict[Name, int]:
+    """Return one end of the partitions that a broker leads."""
+    led = [(item.topic, item.number) for item in reading.partitions if item.leader == node_id]
+    offsets: dict[Name, int] = {}
+    for batch in split_batches(led, BATCH):
+        offsets.update(node.find_offsets(dict.fromkeys(batch, end)))
+    return {name: offset for name, offset in offsets.items() if offset >= 0}
