@@ -45,6 +45,7 @@ clusters:
   K29: {hosts: "`molecule/tiered/inventory`, Debian 13, with TLS, logins and ACLs"}
   K30: {hosts: "`molecule/first_release/inventory`, Debian 13"}
   K31: {hosts: "`molecule/second_release/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K32: {hosts: "`molecule/full/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
   K40: {hosts: "`inventories/one_host`, Debian 13, with TLS, logins and ACLs"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
@@ -414,6 +415,17 @@ claims:
       the canary writes, reads and commits with rights to one topic, and is in no graph of messages or lag; with one broker's port for clients
       blocked, the alert names that broker and the stage, and a rolling restart stops; a broker that leads nothing is not probed until a run gives it
       a partition; switched off it is gone, and no node restarts
+  full:
+    cluster: K32
+    minutes: 8
+    limit: 45
+    affected_by:
+      [roles/kafka_exporter/*, plugins/module_utils/_lag/*, plugins/module_utils/_admin/client*, plugins/module_utils/_admin/groups.py,
+       templates/rules/offsets.yml, tests/lab/full.py]
+    shows: >-
+      with 1,000 topics, 400 users and 600 groups, every offset of the built-in lag exporter equals that of `kafka-consumer-groups`; it reads
+      classic, consumer and share groups; odd names stay text; a silent broker costs only its own partitions and groups; it names a wrong password
+      and keeps trying; it can be replaced with another exporter and chosen again
   systems:
     cluster: K23
     minutes: 11

@@ -1,0 +1,3 @@
+---
+- name: Set up the cluster with its topics and users
+  ansible.builtin.import_playbook: ../../site.yml
