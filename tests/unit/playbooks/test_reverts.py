@@ -215,7 +215,7 @@ def test_the_old_directories_of_rules_targets_and_dashboards_are_named(host, ren
 def test_a_monitoring_host_that_leaves_the_inventory_is_named_with_its_logins(host, replay, tmp_path):
     def plan(*options):
         run = replay("playbooks/plan.yml", "--limit=broker-3", *options)
-        [call, *_] = [call for call in run.calls if call.module == "component_info"]
+        call = next(call for call in run.calls if call.module == "component_info")
         return call.arguments["components"]["kafka"]
 
     (tmp_path / "more.yml").write_text("monitoring: {hosts: {monitor-0: {}}}")
