@@ -9,6 +9,7 @@ from typing import Any
 
 from tests.lab.live import Live
 from tools.dashboards import queries
+from tools.dashboards.largest import LINES
 from tools.dashboards.may_be_empty import MAY_BE_EMPTY
 from tools.dashboards.queries import Source
 
@@ -56,8 +57,8 @@ class Prometheus:
     def panel(self, title: str, topic: str, group: str) -> str:
         """The first query of a panel of the dashboard Kafka overview, with the variables filled in."""
         panel = next(panel for panel in queries.panels(self._overview()) if panel["title"] == title)
-        choices = {"cluster": self.cluster, "topic": topic, "group": group}
-        return next(queries.expressions(panel, Source(self.url), choices))
+        choices = {"cluster": self.cluster, "topic": topic, "group": group, "lines": LINES[0]}
+        return next(queries.expressions(panel, Source(self.url), choices, step=1, seconds=2))
 
     @staticmethod
     def _overview() -> dict[str, Any]:

@@ -47,7 +47,7 @@ def _bare(expr: str) -> str:
     bare = re.sub(r'(\{[^{}]*\})|"[^"]*"', lambda found: found[1] or " ", expr)
     bare = re.sub(r"\b(by|without|on|ignoring|group_left|group_right)\s*\([^)]*\)", " ", bare)
     bare = re.sub(r"\[[^\]]*\]", " ", bare)
-    return re.sub(r"\boffset\s+\w+", " ", bare)
+    return re.sub(r"\boffset\s+\w+|\$lines\b", " ", bare)
 
 
 def selectors(expr: str) -> Iterator[tuple[str, str]]:
@@ -190,8 +190,8 @@ def _menu(board: Dashboard, tags: Set[str]) -> Iterator[str]:
 
 
 def _choices(board: Dashboard) -> set[str]:
-    """Return the names of what can be chosen at the top."""
-    return {variable["name"] for variable in board["templating"]["list"]}
+    """Return the names of the selectors that say what a dashboard is about."""
+    return {variable["name"] for variable in board["templating"]["list"]} - {"lines"}
 
 
 def _clicks(panel: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:

@@ -14,6 +14,7 @@ from grafana_foundation_sdk.models import common as common_model
 from grafana_foundation_sdk.models import dashboard as model
 from grafana_foundation_sdk.models import prometheus as prometheus_model
 
+from tools.dashboards.largest import LINES, is_limited, limit_lines
 from tools.dashboards.links import OPENS, Link, Links
 from tools.dashboards.may_be_empty import MAY_BE_EMPTY
 from tools.dashboards.panels import Dashboard, Event, Panel, Query, Variable
@@ -67,6 +68,7 @@ class Sheet:
 
     def _panel(self, number: int, panel: Panel, place: model.GridPos) -> dict[str, Any]:
         """Return one panel."""
+        panel = limit_lines(panel)
         built = draw(panel, self.links, MAY_BE_EMPTY.get((self.dashboard.uid, panel.title), ""))
         built = built.id(number).title(panel.title).description(panel.description).datasource(SOURCE).grid_pos(place)
         built = built.targets([_target(at, query, panel) for at, query in enumerate(_queries(panel))])
@@ -109,6 +111,13 @@ def _variable(variable: Variable) -> build_dashboard.QueryVariable:
     return built
 
 
+def _lines() -> build_dashboard.CustomVariable:
+    """Return the selector for the number of lines in a graph."""
+    options = [model.VariableOption(selected=count == LINES[0], text=count, value=count) for count in LINES]
+    built = build_dashboard.CustomVariable("lines").label("Lines per graph").values(",".join(LINES))
+    return built.options(options).current(options[0])
+
+
 def _source() -> build_dashboard.DatasourceVariable:
     """Return the selector for the data source; the default is the one that the role grafana creates."""
     chosen = model.VariableOption(text="Kafka Prometheus", value="kraftops-prometheus")
@@ -135,6 +144,8 @@ def build(dashboard: Dashboard, boards: Mapping[str, Dashboard]) -> dict[str, An
     built = built.tooltip(model.DashboardCursorSync.CROSSHAIR).links([_menu()]).with_variable(_source())
     for variable in dashboard.variables:
         built = built.with_variable(_variable(variable))
+    if any(is_limited(panel) for row in dashboard.rows for panel in row.panels):
+        built = built.with_variable(_lines())
     for event in dashboard.events:
         built = built.annotation(_event(event))
     data = _plain(built)

@@ -9,7 +9,7 @@ from tools.dashboards.panels import CLUSTER, RATE, Query, States, at_width, grap
 COORDINATOR = "kafka_server_groupcoordinatormetrics"
 GROUP = f'{CLUSTER}, consumergroup=~"$group"'
 # klag-exporter uses 0 to 7. kafka_exporter only reports members, and none for KIP-848 groups, so 8 and 9 are derived from its members and
-# from commits.
+# from commits. The same goes for the built-in exporter, which lacks the members of share groups.
 STATES: States = {
     "0": ("unknown", "orange"),
     "1": ("rebalancing", "orange"),
@@ -43,7 +43,7 @@ MEMBERS = replace(
         Query(f"sum by (consumergroup) (kafka:group_topic:lag{{{GROUP}}})", "Lag"),
         Query(
             f"max by (consumergroup) ({_by_klag('kafka_consumergroup_group_state')}) "
-            f"or 9 - clamp_max({HAS_MEMBERS} + {COMMITS}, 1) or {HAS_MEMBERS} * 8",
+            f"or 9 - clamp_max({HAS_MEMBERS} + {COMMITS}, 1) or {HAS_MEMBERS} * 8 or ({COMMITS} > 0) * 8",
             "State",
             states=STATES,
         ),

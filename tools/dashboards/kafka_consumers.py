@@ -23,6 +23,7 @@ from tools.dashboards.panels import (
     number,
     table,
 )
+from tools.dashboards.trouble import STALLED_GROUPS
 
 TOPIC = f'{CLUSTER}, topic=~"$topic"'
 GROUP = f'{TOPIC}, consumergroup=~"$group"'
@@ -193,23 +194,18 @@ BEHIND = (
         steps=high(300, 900),
     ),
     graph(
-        "Lagging partitions, by age of the lag",
-        "Partitions in which a group has not committed what already existed that long ago (1, 5, 15, 60 minutes). "
-        "Measured from offsets, not estimated. Normal: 0 for five minutes and more. There is no data until Prometheus "
-        "has that much history.",
-        Query(
-            f"sum by (consumergroup, topic, le) (kafka:group_topic:lag_older_than_seconds{{{GROUP}}})",
-            "{{consumergroup}} · {{topic}}: {{le}} s",
-        ),
-        unit="none",
+        "Lag in time, measured",
+        "The group has not committed what already existed this long ago, in steps of 1, 5, 15 and 60 minutes. This is "
+        "measured from offsets, and correct even while producers pause. Normal: at most a minute. A step appears only "
+        "once Prometheus has that much history.",
+        Query(pair("max", each("kafka:group_topic:lag_seconds_at_least")), NAMES),
+        unit="s",
     ),
     graph(
-        "The 20 partitions with the most lag",
+        "Partitions with the most lag",
         "How the lag is distributed. Normal: evenly. One partition far above the others means a hot key or a stuck "
         "consumer; look for the partition number in the consumer's log.",
-        Query(
-            f"topk(20, sum by (consumergroup, topic, partition) ({LAG}))", "{{consumergroup}} · {{topic}}/{{partition}}"
-        ),
+        Query(f"sum by (consumergroup, topic, partition) ({LAG})", "{{consumergroup}} · {{topic}}/{{partition}}"),
         width=24,
     ),
 )
@@ -217,7 +213,7 @@ BEHIND = (
 FLOW = (
     graph(
         "Written and committed",
-        "Messages written to the selected topics, and messages that each group commits. Normal: both lines are close "
+        "Messages that each group commits, and messages written to its topic. Normal: both lines are close "
         "together. If committed is below written, the lag grows by the difference.",
         Query(f"sum by (topic) (kafka:topic:messages_in:rate5m{{{TOPIC}}})", "written to {{topic}}"),
         Query(pair("sum", each("kafka:group_topic:messages_consumed:rate5m")), "{{consumergroup}} · {{topic}}"),
@@ -253,6 +249,7 @@ LOSS = (
             Query(pair("min", KEPT), NAMES),
         ),
         minimum=None,
+        lowest=True,
     ),
 )
 
@@ -260,10 +257,10 @@ STUCK = replace(
     table(
         "Partitions that are stuck",
         "Partitions with lag but without a commit for 20 minutes. Normal: none. Skip or repair the message, or "
-        "restart the consumer that owns the partition.",
+        "restart the consumer that owns the partition. The table has the 500 with the most lag.",
         (*PAIR, ("partition", "Partition")),
         Query(
-            f"sum by (consumergroup, topic, partition) ({LAG} > 0 and changes({COMMITTED}[20m]) == 0 and {KNOWN})",
+            f"topk(500, sum by (consumergroup, topic, partition) ({LAG} > 0 and changes({COMMITTED}[20m]) == 0 and {KNOWN}))",
             "Lag",
         ),
     ),
@@ -277,7 +274,7 @@ DASHBOARD = Dashboard(
     variables=(CLUSTERS, GROUPS, TOPICS),
     events=EVENTS,
     rows=(
-        Row("", (*NOW, MEMBERS, STUCK, TABLE)),
+        Row("", (*NOW, *STALLED_GROUPS, MEMBERS, STUCK, TABLE)),
         Row("Lag", BEHIND),
         Row("Is it catching up?", FLOW),
         Row("Will it lose data?", LOSS),

@@ -157,6 +157,14 @@ SCRAPES = (
         ),
         unit="s",
     ),
+    graph(
+        "Reading time of the lag exporter",
+        "How long the built-in lag exporter takes to read all offsets. It reads in the background, so this is not part "
+        "of its scrape. Normal: a few seconds at most. If it jumps, a broker is slow or silent: check the exporter's log.",
+        Query(f"max by (instance) (kafka_lag_exporter_reading_seconds{{{CLUSTER}}})", "{{instance}}"),
+        unit="s",
+        width=24,
+    ),
 )
 
 PROMETHEUS = at_width(

@@ -27,7 +27,7 @@ from tools.dashboards.panels import (
     number,
     with_yesterday,
 )
-from tools.dashboards.trouble import NODES, PARTITIONS, alerts
+from tools.dashboards.trouble import NODES, PARTITIONS, STALLED_GROUPS, alerts
 
 TOPIC = f'{CLUSTER}, topic=~"$topic"'
 GROUP = f'{TOPIC}, consumergroup=~"$group"'
@@ -163,7 +163,7 @@ TOPIC_SIZES = Panel(
     "Partitions per topic",
     "The number of partitions of each topic. With more partitions, more consumers of a group can work in "
     "parallel; partitions cannot be removed.",
-    (Query(f"sort_desc(max by (topic) (kafka:topic:partitions{{{TOPIC}}}))", "{{topic}}"),),
+    (Query(f"max by (topic) (kafka:topic:partitions{{{TOPIC}}})", "{{topic}}"),),
     kind="bargauge",
     unit="none",
     width=8,
@@ -339,13 +339,9 @@ ROOM = (
 )
 
 FIRST = (
-    *HEALTH,
     *(replace(with_yesterday(panel), height=6, extreme=False) for panel in FLOW),
     TOPIC_SIZES,
     ACTIVE_ALERTS,
-    *WARNINGS,
-    NODES,
-    PARTITIONS,
 )
 DASHBOARD = Dashboard(
     uid="kafka-overview",
@@ -353,5 +349,12 @@ DASHBOARD = Dashboard(
     description="Health, traffic, consumer lag and free space of the cluster.",
     variables=(CLUSTERS, TOPICS, GROUPS),
     events=EVENTS,
-    rows=(Row("", FIRST), Row("Canary", CANARY), Row("Requests", REQUESTS), Row("Traffic and disk space", ROOM)),
+    rows=(
+        Row("", HEALTH),
+        Row("The largest topics and groups: at most $lines lines or bars each", FIRST),
+        Row("Problems", (*WARNINGS, NODES, PARTITIONS, *STALLED_GROUPS)),
+        Row("Canary", CANARY),
+        Row("Requests", REQUESTS),
+        Row("Traffic and disk space", ROOM),
+    ),
 )

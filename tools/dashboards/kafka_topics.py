@@ -180,11 +180,11 @@ ROOM = (
 
 SPREAD = (
     graph(
-        "The 20 busiest partitions",
+        "Busiest partitions",
         "Messages per second. Normal: the partitions of a topic are close together. One far above the others means a "
         "hot key, whose load falls on a single broker and a single consumer.",
         Query(
-            f"topk(20, sum by (topic, partition) (kafka:partition:messages_in:rate5m{{{TOPIC}}}))",
+            f"sum by (topic, partition) (kafka:partition:messages_in:rate5m{{{TOPIC}}})",
             "{{topic}}/{{partition}}",
         ),
         unit="mps",

@@ -13,6 +13,7 @@ _NO_ALERT = "No alert is pending or firing"
 _NO_TLS = "No node reports a certificate"
 _NOT_TIERED = "No broker has tiered storage"
 _NONE_DRAINS = "No group is catching up with a lag"
+_NONE_STALLED = "No stalled groups known"
 _NO_CANARY = "No canary is running: see kafka_canary_enabled"
 MAY_BE_EMPTY: Mapping[tuple[str, str], str] = {
     (OVERVIEW, "Availability"): "no canary",
@@ -24,6 +25,8 @@ MAY_BE_EMPTY: Mapping[tuple[str, str], str] = {
     (OVERVIEW, "Round trip"): _NO_CANARY,
     (OVERVIEW, "Alerts"): _NO_ALERT,
     (OVERVIEW, "Unavailable nodes"): "All nodes are available",
+    (OVERVIEW, "Stalled"): "not known",
+    (OVERVIEW, "Stalled groups"): _NONE_STALLED,
     (OVERVIEW, "Unhealthy partitions"): "None at the last check",
     (OVERVIEW, "Message in per second: {{topic}}, yesterday"): _NO_YESTERDAY,
     (OVERVIEW, "Message in per minute: {{topic}}, yesterday"): _NO_YESTERDAY,
@@ -41,6 +44,8 @@ MAY_BE_EMPTY: Mapping[tuple[str, str], str] = {
     (BROKERS, "Remote storage: traffic"): _NOT_TIERED,
     (BROKERS, "Remote storage: errors per minute"): _NOT_TIERED,
     (CONSUMERS, "Partitions 15 min behind"): "not known yet",
+    (CONSUMERS, "Stalled"): "not known",
+    (CONSUMERS, "Stalled groups"): _NONE_STALLED,
     (CONSUMERS, "Nearest to data loss"): "no risk known",
     (CONSUMERS, "Distance from data loss"): "Not known, or retention has not deleted anything yet",
     (CONSUMERS, "Partitions that are stuck"): "No stuck partitions known",
@@ -50,6 +55,7 @@ MAY_BE_EMPTY: Mapping[tuple[str, str], str] = {
     (CONSUMERS, "Groups and topics: From data loss"): "retention has not deleted anything yet",
     ("kafka-balance", "First disk full in"): "no disk is filling",
     ("kafka-monitoring", "Alerts about monitoring"): _NO_ALERT,
+    ("kafka-monitoring", "Reading time of the lag exporter"): "Only the built-in lag exporter reports this",
     (LOGS, "Loggers with errors and warnings"): "No errors or warnings in the selected time range",
     (LOGS, "Errors and warnings, by host"): "No errors or warnings in the selected time range",
     (LOGS, "Undeclared levels"): "All levels are as declared",
@@ -108,7 +114,7 @@ _STEADY: Mapping[tuple[str, str], tuple[str, ...]] = {
         "KIP-848 groups by state",
         "Rebalances per minute",
         "Coordinator partitions by state",
-        "Lagging partitions, by age of the lag",
+        "Lag in time, measured",
     ),
     (CONSUMERS, _HEALTHY): ("Stuck partitions", "Lost messages", "Never committed", "Partitions without lag data"),
     ("kafka-topics", _PLAN): ("Topics", "Partitions", "Replicas, by broker"),

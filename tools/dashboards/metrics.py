@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._lag import page
+
 ROOT = Path(__file__).resolve().parents[2]
 RECORDED = ROOT / "tests" / "fixtures" / "metrics"
 RULES = ROOT / "templates" / "rules"
@@ -32,7 +34,7 @@ def made_by_rules(path: Path) -> set[str]:
 
 def known() -> set[str]:
     """Return all names."""
-    names = set(ITS_OWN)
+    names = {*ITS_OWN, *page.HELP}
     for path in RECORDED.glob("*.txt"):
         names |= recorded(path)
     for path in RULES.glob("*.yml"):

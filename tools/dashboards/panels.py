@@ -66,6 +66,9 @@ class Panel:
     )
     sort: tuple[str, ...] = ()  # of a table: headings to sort by, ascending; default: the first value, descending
     details: str = ""  # uid of the dashboard with the details
+    lowest: bool = False  # of a graph without thresholds: low values are bad
+    axis: str = ""  # of a graph: the text along its axis
+    points: int | None = None  # of a graph: about how many points a line has; default: one for each pixel
 
     @property
     def instant(self) -> bool:
@@ -75,6 +78,8 @@ class Panel:
     @property
     def low_is_bad(self) -> bool:
         """Whether the lowest values are those to look at."""
+        if self.lowest:
+            return True
         return bool(self.steps) and self.steps[0] == ("red", BELOW) and self.steps[-1][0] == "green"
 
 

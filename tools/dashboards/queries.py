@@ -101,13 +101,15 @@ def written(variable: Mapping[str, Any], values: Sequence[str]) -> str:
 
 
 def chosen(dashboard: Mapping[str, Any], source: Source, wanted: Mapping[str, Sequence[str]] | None = None) -> Choices:
-    """Select Grafana's defaults, variable by variable: the first cluster, and all values of the others."""
+    """Select Grafana's defaults, variable by variable: the first cluster, the preset number of lines, and all values of the others."""
     choices: dict[str, str] = {}
     for variable in dashboard["templating"]["list"]:
         name = variable["name"]
-        if variable["type"] != "query":
+        if variable["type"] == "datasource":
             continue
         values = list((wanted or {}).get(name, ()))
+        if not values and variable["type"] == "custom":
+            values = [variable["current"]["value"]]
         if not values and variable.get("includeAll"):
             values = [EVERYTHING]
         if not values:
@@ -126,7 +128,13 @@ def offered(variable: Mapping[str, Any], source: Source, choices: Choices) -> li
     return sorted(source.label_values(found[1], found[2]))
 
 
-def expressions(panel: Mapping[str, Any], source: Source, choices: Choices, step: float = 15) -> Iterator[str]:
-    """Yield the queries of a panel, ready to be sent."""
-    moments = {"__rate_interval": source.rate_interval(step), "__interval": f"{int(step)}s", "__range": "3600s"}
+def expressions(
+    panel: Mapping[str, Any], source: Source, choices: Choices, step: float = 15, seconds: float = 3600
+) -> Iterator[str]:
+    """Yield the queries of a panel, ready to be sent for a time range of so many seconds."""
+    moments = {
+        "__rate_interval": source.rate_interval(step),
+        "__interval": f"{int(step)}s",
+        "__range": f"{int(seconds)}s",
+    }
     return (fill(target["expr"], {**choices, **moments}) for target in panel["targets"])

@@ -1,11 +1,11 @@
-"""Tables that list problems by name: alerts, unavailable nodes, unhealthy partitions. All are empty on a healthy cluster."""
+"""Tables that list problems by name: alerts, unavailable nodes, unhealthy partitions, stalled groups. All are normally empty."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
 from tools.dashboards.links import RUNBOOK_COLUMN, RUNBOOK_LABEL
-from tools.dashboards.panels import CLUSTER, Panel, Query, States, table
+from tools.dashboards.panels import BAD, CLUSTER, Panel, Query, States, number, table
 
 # Labels that an alert may have, most important first.
 NAMED = ("instance", "broker", "consumergroup", "topic", "partition", "mountpoint", "device")
@@ -25,6 +25,12 @@ PARTITION_STATES: States = {
 }
 HEARTBEAT = "kafka_controller_kafkacontroller_timesincelastheartbeatreceivedms"
 PROBED = f'kafka_probe_last_success_timestamp_seconds{{{CLUSTER}, probe="cluster"}} > time() - 600'
+GROUP = f'{CLUSTER}, topic=~"$topic", consumergroup=~"$group"'
+# The condition of KafkaConsumerStalled at the end of the time range. ALERTS would lack the groups whose alerts are switched off.
+STALLED = (
+    f"kafka:group_partition:overdue{{{GROUP}}} @ end() "
+    f"unless on (consumergroup, topic) kafka:group_partition:moved{{{GROUP}}} @ end()"
+)
 
 
 def alerts(title: str, description: str, selector: str) -> Panel:
@@ -42,6 +48,31 @@ def alerts(title: str, description: str, selector: str) -> Panel:
     )
 
 
+STALLED_GROUPS = (
+    replace(
+        number(
+            "Stalled",
+            "The number of groups in the table Stalled groups. Normal: 0. If many stall at once, check the brokers first.",
+            # Zero is only known with 15 minutes of history, and with all partitions in view.
+            f"count(count by (consumergroup) ({STALLED})) "
+            f'or 0 * count(kafka:group_topic:lag_older_than_seconds{{{GROUP}, le="900"}}) '
+            f"unless on () kafka:cluster:partitions_unseen{{{CLUSTER}}} > 0",
+            steps=BAD,
+        ),
+        height=6,
+    ),
+    replace(
+        table(
+            "Stalled groups",
+            "Every selected group that has stopped committing in a topic, although messages have waited for 15 minutes, "
+            "or for longer than its policy allows. Normal: none. Click a name to open the group.",
+            (("consumergroup", "Group"), ("topic", "Topic")),
+            Query(f"sum by (consumergroup, topic) ({STALLED})", "Overdue messages"),
+        ),
+        width=20,
+        height=6,
+    ),
+)
 NODES = replace(
     table(
         "Unavailable nodes",

@@ -83,6 +83,10 @@ def _timeseries(panel: Panel, _links: Links) -> timeseries.Panel:
     built = built.show_points(common_model.VisibilityMode.NEVER)
     if panel.maximum is None:
         built = built.axis_soft_max(LEAST_TOP.get(panel.unit, 1.0))
+    if panel.axis:
+        built = built.axis_label(panel.axis)
+    if panel.points:
+        built = built.max_data_points(panel.points)
     if panel.stack:
         built = built.stacking(common.StackingConfig().mode(common_model.StackingMode.NORMAL).group("A"))
     if panel.steps:

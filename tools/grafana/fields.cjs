@@ -36,7 +36,9 @@ exports.use = (data, transformV2, theme, isLazy = true) => {
   );
 
   const setting = (id, path, processor, isCustom) => ({
-    id, path, name: id, isCustom, process: processor, override: processor, shouldApply: () => true, settings: {},
+    id, path, name: id, isCustom, process: processor, override: processor, settings: {},
+    // As in Grafana's addAxisConfig, the time axis does not get the label.
+    shouldApply: (field) => path !== 'axisLabel' || field.type !== 'time',
   });
   const registry = (fieldConfig) =>
     new data.FieldConfigOptionsRegistry(() => [

@@ -51,7 +51,8 @@ def draw(
     places = {panel["id"]: place(panel["gridPos"], size) for panel in built["panels"]}
     head = "   ".join([built["title"], *(f"{name}: {value}" for name, value in choices.items())])
     range_ = {"from": 1000 * span.start, "to": 1000 * span.end}
-    dashboard = {"panels": built["panels"], "places": places, "results": results, "range": range_, "head": head}
+    titled = [{**panel, "title": queries.fill(panel["title"], choices)} for panel in built["panels"]]
+    dashboard = {"panels": titled, "places": places, "results": results, "range": range_, "head": head}
     height = int(max(frame["top"] + frame["height"] for frame in places.values())) + screen.GAP
     studio.draw(dashboard, target, size[0], height)
     empty = [panel["title"] for panel in queries.panels(built) if not has_data(results[panel["id"]])]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from tools.dashboards import queries
@@ -29,7 +29,9 @@ def read_results(panel: Mapping[str, Any], source: Source, choices: Choices, spa
     """Ask all queries of a panel; return the result of each with its series: labels, moments in milliseconds, values (None for NaN)."""
     results = []
     instant = queries.is_instant(panel)
-    for target, expr in zip(panel["targets"], queries.expressions(panel, source, choices, span.step)):
+    span = replace(span, points=panel.get("maxDataPoints", span.points))
+    expressions = queries.expressions(panel, source, choices, span.step, span.end - span.start)
+    for target, expr in zip(panel["targets"], expressions):
         # All at the same moment, as Grafana asks: a table joins the rows of its queries by their time, too.
         answer = source.instant(expr, span.end) if instant else source.range(expr, span.start, span.end, span.step)
         series = [read_series(item["metric"], [item["value"]] if instant else item["values"]) for item in answer]
