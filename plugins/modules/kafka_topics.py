@@ -92,6 +92,11 @@ factors:
   type: dict
 undeclared: {description: "Undeclared configs of declared topics, by topic.", returned: success, type: dict}
 lines: {description: "Warnings and notes.", returned: success, type: list, elements: str}
+summary:
+  description: RV(lines) with one line for many of one kind. In diff mode, it equals RV(lines).
+  returned: unless the module fails
+  type: list
+  elements: str
 problems: {description: "All problems.", returned: failure, type: list, elements: str}
 next_steps:
   description: The way out, each step with a C(text), and a C(playbook) with its C(variables) if a run follows.
@@ -107,11 +112,13 @@ from ..module_utils._admin.failures import add_next_steps
 from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ..module_utils._admin.node import first_current
 from ..module_utils._admin.resources import ResourcesNode
+from ..module_utils._base.grouping import LISTED
 from ..module_utils._base.next_step import DIAGNOSE, list_steps
 from ..module_utils._base.text import shorten_names
 from ..module_utils._topics.apply import add_sizes, apply_plan, find_objections, read_topics
-from ..module_utils._topics.declared import parse_topics
+from ..module_utils._topics.declared import Seen, parse_topics
 from ..module_utils._topics.plan import INTERNAL, Permissions, TopicPlan, find_next_step, plan_topics, show_value
+from ..module_utils._topics.summary import UNDECLARED, summarize_messages
 
 NAMED = 10
 
@@ -145,11 +152,9 @@ def lines(plan: TopicPlan) -> list[str]:
         for name, (before, after) in plan.factors.items()
     ]
     others = [
-        f"{name}: set but not declared, left unchanged: {', '.join(f'{key}={show_value(value)}' for key, value in keys.items())}"
+        f"{name}: {UNDECLARED}, left unchanged: {', '.join(f'{key}={show_value(value)}' for key, value in keys.items())}"
         for name, keys in plan.undeclared.items()
     ]
-    if len(others) > NAMED:
-        others = [*others[:NAMED], f"... and {len(others) - NAMED} more topics with undeclared configs"]
     if others:
         others.append("To remove such a config, declare it as null and run topics.yml")
     return warnings + others
@@ -192,6 +197,11 @@ def as_diff(plan: TopicPlan) -> dict[str, str]:
     }
 
 
+def shorten_messages(module: KafkaModule, messages: list[str], seen: Seen) -> list[str]:
+    """Return the messages to print. With --diff that is all of them, because the diff has neither warnings nor problems."""
+    return messages if module._diff else summarize_messages(messages, seen.bytes)
+
+
 def keep_topics(module: KafkaModule) -> dict[str, Any]:
     """Apply the declaration and return the module's result."""
     params = module.params
@@ -206,26 +216,29 @@ def keep_topics(module: KafkaModule) -> dict[str, Any]:
         others = sorted(name for name in undeclared if not name.startswith(INTERNAL))
         if params["create_only"]:
             differing = sorted({*plan.grow, *plan.configs, *plan.delete, *plan.factors})
+            if len(differing) > LISTED:
+                differing = list(dict.fromkeys([*plan.delete, *differing]))
             topics = [topic for topic in topics if topic.name not in seen.names]
             plan = replace(plan_topics(topics, seen, allowed), undeclared=plan.undeclared)
             plan.warnings += [
-                f"topic {name} differs from kafka_topics and was left unchanged; run topics.yml"
-                for name in differing[:NAMED]
+                f"topic {name} differs from kafka_topics and was left unchanged; run topics.yml" for name in differing
             ]
-            if differing[NAMED:]:
-                plan.warnings.append(f"... and {len(differing) - NAMED} more topics that differ")
         if plan.problems or plan.delete:
             # The sizes of topics matter only now.
-            plan = plan_topics(topics, add_sizes(node, topics, seen), allowed)
+            seen = add_sizes(node, topics, seen)
+            plan = plan_topics(topics, seen, allowed)
         plan.problems += find_objections(node, plan)
         if plan.problems:
-            message = f"nothing was changed, {len(plan.problems)} problem(s): " + "; ".join(plan.problems)
+            listed = "; ".join(shorten_messages(module, plan.problems, seen))
+            message = f"nothing was changed, {len(plan.problems)} problem(s): {listed}"
             steps = list_steps([find_next_step(plan, params["cluster"])])
             module.fail_json(msg=message, problems=plan.problems, next_steps=steps)
         failures = apply_plan(node, plan, params["timeout"]) if plan.changed and not module.check_mode else []
+    result = result_of(plan, others)
     if failures:
-        module.fail_json(msg="; ".join(failures), next_steps=list_steps([DIAGNOSE]), **result_of(plan, others))
-    return result_of(plan, others)
+        message = "; ".join(shorten_messages(module, failures, seen))
+        module.fail_json(msg=message, problems=failures, next_steps=list_steps([DIAGNOSE]), **result)
+    return {**result, "summary": shorten_messages(module, result["lines"], seen)}
 
 
 def main() -> None:

@@ -108,6 +108,11 @@ lines:
   type: list
   elements: str
   sample: ["create user shop", "grant: User:shop may write topic orders"]
+summary:
+  description: RV(lines) with one line for many changes of one kind.
+  returned: unless the module fails
+  type: list
+  elements: str
 users: {description: The declared users that may log in., returned: success, type: list, elements: str}
 has_notes: {description: Whether RV(lines) has such notes., returned: success, type: bool}
 undeclared:
@@ -136,6 +141,8 @@ from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ..module_utils._admin.node import first_current
 from ..module_utils._base import canary
 from ..module_utils._base.errors import InputError
+from ..module_utils._base.grouping import LISTED
+from ..module_utils._base.text import shorten_changes
 from ..module_utils._base.unlogged import UnloggedOptionModule
 
 
@@ -182,7 +189,8 @@ def keep_users(module: KafkaModule) -> dict[str, Any]:
         protect_nodes(plan)
         if params["acl_default"] == "allow" and not params["confirmed"]:
             if closing := [str(acl) for acl in find_uncovered(plan.grant, seen.acls)]:
-                why = f"these would be the first ACLs on their resources, and would shut everyone else out: {'; '.join(closing)}"
+                listed = shorten_changes(closing, len(closing) if module._diff else LISTED, ", which --diff lists")
+                why = f"these would be the first ACLs on their resources, and would shut everyone else out: {listed}"
                 module.fail_json(msg=f"No user was changed, because {why}.", closing=closing)
             plan = keep_closed(plan, seen)
         if plan.lines and not module.check_mode:
@@ -198,6 +206,7 @@ def keep_users(module: KafkaModule) -> dict[str, Any]:
     return {
         "changed": bool(plan.lines),
         "lines": plan.lines + notes,
+        "summary": plan.summary + notes,
         "has_notes": bool(notes),
         "users": users,
         "undeclared": {kind: list(map(str, items)) for kind, items in left._asdict().items()},

@@ -8,13 +8,14 @@ removed only if the operator asks for it, because a client may depend on it.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from .._admin.access import QuotaEntity
-from .._base.text import shorten_names
-from .declared import ABSENT, DENY, PREFIXED, PRESENT, Access, Acl, User
+from .._base.grouping import EXAMPLES, SEE_ALL, group_many
+from .._base.text import shorten_changes, shorten_names
+from .declared import ABSENT, CLUSTER, DENY, PREFIXED, PRESENT, Access, Acl, User
 
 Quotas = Mapping[str, float]
 
@@ -33,6 +34,17 @@ class Seen:
     """For each SCRAM mechanism of the listeners, the users who have a password for it."""
     why_untried: str = ""
     """Why the passwords could not be tried; `logins` is then empty."""
+
+
+class Change(NamedTuple):
+    """How a change is shown, alone and among many."""
+
+    line: str
+    kind: str = ""
+    """The heading for many such changes, with {} for their number."""
+    example: str = ""
+    rank: float = 0
+    """The lowest ranks become the examples."""
 
 
 @dataclass(frozen=True)
@@ -63,26 +75,55 @@ class AccessPlan:
     @property
     def lines(self) -> list[str]:
         """The changes as readable lines."""
-        passwords = [f"change the password of {user.name}" for user in self.change]
-        if passwords and self.why_untried:
+        return [change.line for change in self._list_changes()]
+
+    @property
+    def summary(self) -> list[str]:
+        """The same with one line for many changes of one kind."""
+        changes = list(self._list_changes())
+        lines = [_describe_group(group) for group in group_many(changes, lambda change: change.kind)]
+        return [*lines, SEE_ALL] if len(lines) < len(changes) else lines
+
+    def _list_changes(self) -> Iterator[Change]:
+        for user in self.create:
+            yield Change(f"create user {user.name}", "create {} users", user.name)
+        if self.change and self.why_untried:
             names = shorten_names(user.name for user in self.change)
-            passwords = [f"set the declared password of {names}, because it cannot be tried yet: {self.why_untried}"]
-        return [
-            *(f"create user {user.name}" for user in self.create),
-            *passwords,
-            *(f"grant: {acl}" for acl in self.grant),
-            *(f"{name}: {key} = {_show(value)}" for name, keys in self.quotas.items() for key, value in keys.items()),
-            *(f"revoke: {acl}" for acl in self.revoke),
-            *(f"lock out user {name}" for name in self.lock_out),
-            *(
-                f"disable the password of {user.name}, who logs in with a {'token' if user.has_token else 'certificate'}"
-                for user in self.moved
-            ),
-        ]
+            yield Change(f"set the declared password of {names}, because it cannot be tried yet: {self.why_untried}")
+        else:
+            for user in self.change:
+                yield Change(f"change the password of {user.name}", "change the passwords of {} users", user.name)
+        yield from (_describe_acl("grant", acl) for acl in self.grant)
+        for entity, quotas in self.quotas.items():
+            yield from (_describe_quota(entity, key, value) for key, value in quotas.items())
+        yield from (_describe_acl("revoke", acl) for acl in self.revoke)
+        for name in self.lock_out:
+            yield Change(f"lock out user {name}", "lock out {} users", name)
+        for user in self.moved:
+            why = f"{user.name}, who logs in with a {'token' if user.has_token else 'certificate'}"
+            yield Change(f"disable the password of {why}", "disable the passwords of {} users", why)
 
 
-def _show(value: Optional[float]) -> str:
-    return "no limit" if value is None else f"{value:.15g}"
+def _describe_acl(verb: str, acl: Acl) -> Change:
+    """Describe a grant or a revocation. The ACLs that reach furthest rank first."""
+    everything = (acl.principal == "User:*", acl.name == "*" or acl.resource == CLUSTER, acl.operation == "all")
+    reach = 0 if acl.operation.startswith("describe") else 1 + (acl.pattern == PREFIXED) + 2 * sum(everything)
+    noun = "deny rules" if acl.permission == DENY else "permissions"
+    return Change(f"{verb}: {acl}", f"{verb} {{}} {noun}", str(acl), -reach)
+
+
+def _describe_quota(entity: QuotaEntity, key: str, value: Optional[float]) -> Change:
+    """Describe a new value of a quota. The lowest limits rank first."""
+    if value is None:
+        return Change(f"{entity}: {key} = no limit", f"remove {{}} quotas of {key}", str(entity))
+    return Change(f"{entity}: {key} = {value:.15g}", f"set {{}} quotas of {key}", f"{entity} = {value:.15g}", value)
+
+
+def _describe_group(changes: list[Change]) -> str:
+    if len(changes) == 1:
+        return changes[0].line
+    examples = [change.example for change in sorted(changes, key=lambda change: change.rank)]
+    return f"{changes[0].kind.format(len(changes))}: {shorten_changes(examples, EXAMPLES)}"
 
 
 def plan_access(declared: Access, seen: Seen, remove_acls: bool = False) -> AccessPlan:

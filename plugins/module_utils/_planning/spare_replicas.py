@@ -99,11 +99,14 @@ def _add_replicas(cluster: Cluster, weak: Collection[str], host: HostResults) ->
     # The canary's topic must not be declared.
     excluded = [topic for topic in missing if topic in INTERNAL_TOPICS and not declared.get(topic)]
     undeclared = [topic for topic in missing if topic not in excluded]
+    names = shorten_names(undeclared, NAMED)
+    if len(undeclared) > NAMED:
+        names += (
+            f" (kafka-topics --describe shows them with a ReplicationFactor of at most {cluster.min_insync_replicas})"
+        )
     edits = [
         *(
-            [
-                f"Give these topics replication_factor: {cluster.replication_factor} in kafka_topics: {', '.join(undeclared)}"
-            ]
+            [f"Give these topics replication_factor: {cluster.replication_factor} in kafka_topics: {names}"]
             if undeclared
             else []
         ),

@@ -12,7 +12,7 @@
 
     - name: Topics | Name the topics that differ
       kraftops.kafka.show_text:
-        lines: "{{ __kafka_topics_created.lines }}"
+        lines: "{{ __kafka_topics_created.summary | default(__kafka_topics_created.lines) }}"
   rescue:
     - name: Topics | Record the failure
       ansible.builtin.set_fact:

@@ -22,5 +22,5 @@
 
 - name: Topics | Show warnings and notes
   kraftops.kafka.show_text:
-    lines: "{{ __kafka_topics_done.lines }}"
+    lines: "{{ __kafka_topics_done.summary | default(__kafka_topics_done.lines) }}"
   when: __kafka_topics_done.lines | default([]) | length > 0

@@ -30,7 +30,9 @@
 - name: Users | Show the changes
   kraftops.kafka.show_text:
     title: "Users of cluster {{ __kafka_cluster.name }}:"
-    lines: "{{ __kafka_users_done.lines + ([__kafka_users_removal] if __kafka_users_done.removable | default([]) else []) }}"
+    lines: >-
+      {{ __kafka_users_done.summary | default(__kafka_users_done.lines)
+         + ([__kafka_users_removal] if __kafka_users_done.removable | default([]) else []) }}
   vars:
     __kafka_users_removal: >-
       To remove all undeclared ACLs of declared users at once, add -e kafka_acls_remove={{ __kafka_cluster.name }}

@@ -237,7 +237,47 @@ def test_many_undeclared_are_counted(topics: Run, cluster: Cluster) -> None:
     names = [f"t{n:02}" for n in range(12)]
     cluster.topics.update(dict.fromkeys(names, 1))
     cluster.own.update({name: {"segment.ms": "1"} for name in names})
-    assert topics(*({"name": name} for name in names))["lines"][10] == ("... and 2 more topics with undeclared configs")
+    cluster.own["t03"]["segment.ms"] = "2"
+    result = topics(*({"name": name} for name in names))
+    assert result["summary"][0].endswith("segment.ms=1 (and 11 more of this kind: t01, t02, t03, t04, t05, ...)")
+    assert result["summary"][1:3] == result["lines"][12:]
+
+
+@pytest.fixture
+def many(cluster):
+    """Return the names of 1,000 empty topics, which all sort before the topic that has messages."""
+    names = [f"app-{number:03}" for number in range(1000)]
+    cluster.topics.update(dict.fromkeys(names, 1))
+    cluster.own.update({name: {} for name in names})
+    return names
+
+
+def test_one_deletion_stands_out_among_many_changes(topics, many):
+    declared = [*({"name": name, "partitions": 2} for name in many), {"name": "orders", "state": "absent"}]
+    waiting = topics(*declared, create_only=True)["summary"]
+    assert waiting[0].startswith("topic orders differs")
+    result = topics(*declared, allow_delete=True, check=True)
+    grown, deleted, hint = result["summary"]
+    assert ("999 more" in grown, deleted, "--diff" in hint) == (True, "orders: deleted with 3 MiB of messages", True)
+    assert len(result["lines"]) == 1001
+    assert topics(*declared, allow_delete=True, _ansible_diff=True)["summary"] == result["lines"]
+
+
+def test_many_deletions_begin_with_the_largest(topics, many):
+    declared = [{"name": name, "state": "absent"} for name in (*many, "orders")]
+    refused = topics(*declared)
+    assert refused["msg"].startswith("nothing was changed, 1001 problem(s): orders: would be deleted with 3 MiB")
+    assert (len(refused["msg"]) < 400, len(refused["problems"])) == (True, 1001)
+    assert topics(*declared, _ansible_diff=True)["msg"].count("would be deleted") == 1001
+    confirmed = refused["next_steps"][0]["variables"]["kafka_topics_allow_delete"].split(",")
+    done = topics(*declared, confirm_delete=confirmed)
+    assert done["summary"][0].startswith("orders: deleted with 3 MiB of messages (and 1000 more")
+
+
+def test_a_shorter_retention_is_not_hidden_among_longer_ones(topics, many):
+    limits = {**dict.fromkeys(many, 86400000), "app-500": 1000}
+    message = topics(*({"name": name, "config": {"retention.ms": limit}} for name, limit in limits.items()))["msg"]
+    assert ("998 more" in message, "app-500: retention.ms=1000:" in message) == (True, True)
 
 
 @pytest.mark.parametrize("create_only", [False, True])
@@ -290,7 +330,7 @@ def test_a_thousand_topics_take_few_lines(topics, cluster):
     cluster.own.update({name: {"segment.ms": "1"} for name in names})
     [line] = topics()["lines"]
     assert "and 991 more" in line
-    assert len(topics(*({"name": name, "partitions": 2} for name in names), create_only=True)["lines"]) < 25
+    assert len(topics(*({"name": name, "partitions": 2} for name in names), create_only=True)["summary"]) < 25
 
 
 @pytest.mark.parametrize("key", ["retention.ms", "min.compaction.lag.ms", "delete.retention.ms"])

@@ -225,3 +225,38 @@ def test_a_listener_that_waits_for_its_restart_does_not_end_the_run(broker, run,
         f"set the declared password of shop, because it cannot be tried yet: 127.0.0.1:{unready_port}"
     )
     assert broker.list_mechanisms("shop", NEW) == [SCRAM_512]
+
+
+def test_a_few_changes_are_all_shown(run):
+    run(users={"shop": {**SHOP, **LIMIT}, "bulk": SHOP})
+    assert run.result["summary"] == run.result["lines"]
+
+
+def test_many_changes_do_not_hide_those_that_take_access_away(run):
+    run(users={"shop": {**SHOP, **LIMIT}})
+    users = {f"user-{number}": {**SHOP, **LIMIT} for number in range(400)}
+    acls = [
+        {"principal": "user-7", "operation": "read", "topic": "pay", "permission": "deny"},
+        {"principal": "user-99", "operation": "all", "topic": "*"},
+    ]
+    users["user-50"] = {**SHOP, "quota": {"producer_byte_rate": 1}}
+    run(users={**users, "shop": ABSENT}, acls=acls)
+    assert [line.split(";")[0] for line in run.result["summary"]] == [
+        "create 400 users: user-0",
+        "grant: User:user-7 may not read topic pay",
+        "grant 401 permissions: User:user-99 may all topic *",
+        "set 400 quotas of producer_byte_rate: user-50 = 1",
+        "shop: producer_byte_rate = no limit",
+        "revoke: User:shop may write topic orders",
+        "lock out user shop",
+        "With --diff, a run lists them all.",
+    ]
+    assert run.result["diff"]["after"].splitlines() == run.result["lines"]
+    assert len(run.result["lines"]) == 1205
+    run(users=dict.fromkeys(users, ABSENT))
+    assert [line.split(":")[0] for line in run.result["summary"][:-1]] == [
+        "remove 400 quotas of producer_byte_rate",
+        "revoke 401 permissions",
+        "revoke",
+        "lock out 400 users",
+    ]
