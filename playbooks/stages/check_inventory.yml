@@ -45,7 +45,8 @@
           ansible.builtin.set_fact:
             __kafka_check: >-
               {{ groups | kraftops.kafka.inventory_check(
-                   hostvars, digest_key=__kafka_digest_key, play_variables=query('kraftops.kafka.play_variables')) }}
+                   hostvars, digest_key=__kafka_digest_key, play_variables=query('kraftops.kafka.play_variables'),
+                   short=not ansible_diff_mode) }}
           no_log: true
       rescue:
         - name: Validate | Show why the inventory cannot be checked

@@ -29,7 +29,7 @@
 
     - name: Compare | Show what differs
       kraftops.kafka.show_text:
-        lines: "{{ groups['monitoring'] | kraftops.kafka.component_lines(hostvars) }}"
+        lines: "{{ groups['monitoring'] | kraftops.kafka.component_lines(hostvars, model=__kafka_model) }}"
       run_once: true
 
     - name: Compare | Join both comparisons of a Kafka node

@@ -22,6 +22,8 @@ OPTIONS = {
 SHORT_OUTPUT = "kraftops.kafka.short"
 # What the task returns of its steps, all in one list each.
 COLLECTED = ("diff", "written", "warnings", "deprecations")
+# These steps only lead to warnings in the plan. Skipping them saves calls to the host.
+ONLY_COMPARED = ("leftovers", "prometheus_usage")
 DAY = 86400
 
 Result = dict[str, Any]
@@ -39,7 +41,7 @@ class ActionModule(ActionBase):
         for role in map(str, options["role"]):
             steps = RoleSteps(role, self._loader, self._templar, self._variables)
             for step in steps.read(options["stage"]):
-                if step.kind == "leftovers":  # only the comparison warns, which saves a call to the host
+                if step.kind in ONLY_COMPARED:
                     continue
                 result = self._carry_out(role, step)
                 add_result(total, step, result)

@@ -16,6 +16,7 @@ positional: hostvars
 options:
   _input: {description: The hosts., type: list, elements: str, required: true}
   hostvars: {description: The variables of all hosts., type: dict, required: true}
+  model: {description: "The cluster model. With it, the lines also say what memory and disk space Prometheus needs.", type: dict}
 """
 
 EXAMPLES = r"""
@@ -30,14 +31,22 @@ _value: {description: Lines for people; empty if nothing differs., type: list, e
 
 from typing import Any
 
+from ..module_utils._model.model import from_plain
 from ..module_utils._model.results import read_results
 from ..module_utils._planning.components import compare_components, format_components
+from ..module_utils._planning.prometheus_size import describe_needs
+from ..module_utils._steps.prometheus_usage import Usage
 
 
-def component_lines(hosts: Any, hostvars: Any) -> list[str]:
+def component_lines(hosts: Any, hostvars: Any, model: Any = None) -> list[str]:
     """Return a line for each difference; see DOCUMENTATION."""
     results = read_results(hostvars, hosts)
-    return format_components({host: compare_components(result) for host, result in results.items()})
+    lines = format_components({host: compare_components(result) for host, result in results.items()})
+    for host, result in results.items():
+        usage = result.compared.get("components", {}).get("prometheus", {}).get("usage")
+        if usage and model:
+            lines += describe_needs(from_plain(model), host, Usage(**usage))
+    return lines
 
 
 class FilterModule:

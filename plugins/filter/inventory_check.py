@@ -41,6 +41,10 @@ options:
     type: list
     elements: str
     default: []
+  short:
+    description: Whether many findings of one kind share a line in C(lines) and C(findings).
+    type: bool
+    default: false
   defaults: {description: Deprecated. Values that override the role defaults. The filter reads those defaults itself., type: dict}
 """
 
@@ -67,12 +71,13 @@ def inventory_check(
     digest_key: str = "",
     play_variables: Collection[str] = (),
     defaults: Mapping[str, Any] | None = None,
+    short: bool = False,
 ) -> dict[str, Any]:
     """Check an inventory; see DOCUMENTATION."""
     use_key(digest_key)
     defaults = {**read_role_defaults(), **(defaults or {})}
     checked = _inventory_check.inventory_check(
-        groups, hostvars, defaults, read_role_specs(), components, play_variables
+        groups, hostvars, defaults, read_role_specs(), components, play_variables, short
     )
     answers = {line for lines in checked["answers"].values() for line in lines}
     return {**checked, "findings": [line for line in checked["lines"] if line not in answers], "defaults": defaults}

@@ -47,6 +47,7 @@ components:
     - C(changed) is whether anything would be changed, C(lines) is what, for people.
     - C(steps) are by module those that would change something or hold a file back. Those of C(config_files) have its C(changed_files) and
       C(held), and those of C(kafka_certificates) its C(reasons).
+    - For Prometheus, C(usage) has its series and stored data, and the memory and free disk space of its host.
   returned: always
   type: dict
   sample:

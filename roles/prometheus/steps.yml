@@ -46,6 +46,9 @@
 
 - when: prometheus_install | bool
   block:
+    - name: Read what Prometheus uses
+      prometheus_usage: {url: "{{ __prometheus_url }}", data_dir: "{{ prometheus_data_dir }}"}
+
     - name: Install Prometheus
       artifact_install: {component: prometheus, version: "{{ prometheus_version }}"}
 

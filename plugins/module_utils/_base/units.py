@@ -10,6 +10,7 @@ Other programs have their own syntax, in which a letter is a power of 1024: the 
 from __future__ import annotations
 
 import contextlib
+import math
 import re
 
 from .errors import InputError
@@ -59,6 +60,11 @@ def read_prometheus_size(text: str) -> int:
     return int(float(match.group(1) or 0) * 1024**power)
 
 
+def write_prometheus_size(count: float) -> str:
+    """Return bytes as Prometheus takes them, rounded up to whole mebibytes: 1536MB, or 2GB."""
+    return f"{math.ceil(count / BINARY['M'])}MB" if count % BINARY["G"] else f"{count // BINARY['G']:.0f}GB"
+
+
 def write_java_size(count: int) -> str:
     """Return bytes as the JVM takes them, in whole mebibytes: 384m."""
     return f"{count // BINARY['M']}m"
@@ -90,6 +96,11 @@ def read_go_seconds(text: str) -> float:
 def write_milliseconds(count: int) -> str:
     """Return milliseconds as other programs read them: 90s, or 1500ms if they are not whole seconds."""
     return f"{count}ms" if count % 1000 else f"{count // 1000}s"
+
+
+def write_hours(count: int) -> str:
+    """Return hours as Prometheus takes them, rounded down to whole days from two days on: 36h, or 6d."""
+    return f"{count // 24}d" if count >= 48 else f"{count}h"
 
 
 def read_seconds(text: str) -> int:

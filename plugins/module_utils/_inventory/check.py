@@ -8,6 +8,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
+from .._base.grouping import SEE_ALL, add_similar, group_many
 from .._base.problems import Findings, format_finding, merge_findings
 from .._base.untag import untag_value
 from .._config.properties import share_properties
@@ -56,11 +57,13 @@ def inventory_check(
     specs: Any,
     components: Callable[[dict[str, Any]], dict[str, Any]],
     play_variables: Collection[str] = (),
+    short: bool = False,
 ) -> dict[str, Any]:
     """Return the model, problems, warnings and answers, and all of it as readable lines. None of it contains secrets.
 
     `specs`: the parsed meta/argument_specs.yml of all roles, which define the variables that the model does not need.
     `components` returns the artifact catalogue merged with the user's own. `play_variables` are set by the playbook, not by the inventory.
+    With `short`, many findings of one kind share a line.
     """
     # Ansible recomputes all variables of a host on every access.
     hosts = dict.fromkeys(host for group in _topology.GROUPS for host in groups.get(group) or [] if host in hostvars)
@@ -96,6 +99,8 @@ def inventory_check(
     problems = merge_findings(problem for findings in plain for problem in findings["problems"])
     warnings = merge_findings(warning for findings in plain for warning in findings["warnings"])
     notes = {name: describe_tolerance(model, name) + describe_log_limits(model, name) for name in model.clusters}
+    if not problems:
+        model = replace(model, declared_partitions=_topics_input.count_partitions(model, readers))
     return {
         "model": to_plain(
             with_references(replace(with_plain_logins(model, readers), missing_programs=missing), hostvars)
@@ -104,7 +109,7 @@ def inventory_check(
         "problems": problems,
         "warnings": warnings,
         "answers": notes,
-        "lines": _lines(problems, warnings, notes),
+        "lines": _lines(problems, warnings, notes, short),
     }
 
 
@@ -152,16 +157,32 @@ def _warn_numeric_secrets(reader: HostReader, findings: Findings) -> None:
             findings.warning((reader.host, name), None, why, "Quote it")
 
 
-def _lines(problems: list[dict[str, str]], warnings: list[dict[str, str]], notes: dict[str, list[str]]) -> list[str]:
+def _lines(
+    problems: list[dict[str, str]], warnings: list[dict[str, str]], notes: dict[str, list[str]], short: bool = False
+) -> list[str]:
     """Return the problems and the warnings. Describe which failures each cluster survives only if there are no problems."""
     lines = []
     if problems:
-        lines += [_count(len(problems), "problem"), *(format_finding(problem) for problem in problems)]
+        lines += [_count(len(problems), "problem"), *_format_findings(problems, short)]
     if warnings:
-        lines += [_count(len(warnings), "warning"), *(format_finding(warning) for warning in warnings)]
+        lines += [_count(len(warnings), "warning"), *_format_findings(warnings, short)]
     if not problems:
         lines += [sentence for sentences in notes.values() for sentence in sentences]
     return lines
+
+
+def _format_findings(findings: list[dict[str, str]], short: bool) -> list[str]:
+    if not short:
+        return [format_finding(finding) for finding in findings]
+    lines = []
+    for first, *others in group_many(findings, _find_kind):
+        lines.append(add_similar(format_finding(first), [other["why"].partition(": ")[0] for other in others]))
+    return [*lines, SEE_ALL] if len(lines) < len(findings) else lines
+
+
+def _find_kind(finding: dict[str, str]) -> tuple[str, ...]:
+    """Return a finding without the topic, user or list entry that its reason begins with."""
+    return tuple({**finding, "why": finding["why"].split(": ", 1)[-1]}.values())
 
 
 def _count(number: int, what: str) -> str:

@@ -36,6 +36,17 @@ def check_topics(
             findings.problem((host, VARIABLE), None, why, fix or "Correct it")
 
 
+def count_partitions(model: Model, readers: Mapping[str, HostReader]) -> int:
+    """Return the partitions that all clusters of a valid inventory declare."""
+    total = 0
+    for cluster in model.clusters:
+        for broker in model.brokers_of(cluster)[:1]:
+            default = whole_number(broker.properties.get("num.partitions")) or 1
+            topics = _topics.parse_topics(readers[broker.name].given(VARIABLE) or [])
+            total += sum(int(topic.partitions or default) for topic in topics if topic.state == _topics.PRESENT)
+    return total
+
+
 def _problems(given: list[Mapping[str, object]], cluster: Cluster | None, untiered: list[str]) -> list[str]:
     try:
         topics = _topics.parse_topics(given)

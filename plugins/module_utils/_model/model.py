@@ -175,6 +175,8 @@ class MonitoringNode:
     alertmanager_install: bool
     grafana_install: bool = True
     prometheus_retention_size: str = ""
+    prometheus_retention_time: str = ""
+    prometheus_scrape_interval: str = ""
 
 
 @dataclass(frozen=True)
@@ -225,6 +227,8 @@ class Model:
     """By cluster, the entries of kafka_consumer_policies; only for clusters that have any."""
     found_exporters: dict[str, ExternalCluster] = field(default_factory=dict)
     """How the lag exporter connects to each found cluster that has one."""
+    declared_partitions: int = 0
+    """The partitions in kafka_topics of all clusters together."""
 
     @property
     def monitored_clusters(self) -> dict[str, Cluster | ExternalCluster]:
@@ -256,6 +260,7 @@ _ONLY_FOR_PYTHON = {
     "systems",
     "firewalls",
     "consumer_policies",
+    "declared_partitions",
     "missing_programs",
     "properties",
     "log_levels",

@@ -29,6 +29,7 @@ from . import (
     kafka_storage,
     leftovers,
     prometheus_reload,
+    prometheus_usage,
     search_index_template,
     system,
     systemd_units,
@@ -182,6 +183,9 @@ KINDS = {
         prometheus_reload.reload_files,
         lambda arguments, _result: [f"reload the program at {arguments['url']}"],
     ),
+    "prometheus_usage": Kind(
+        prometheus_usage.ARGUMENTS, prometheus_usage.read_usage, lambda _arguments, _result: [], has_module=False
+    ),
     "search_index_template": Kind(
         search_index_template.ARGUMENTS,
         search_index_template.put_template,
@@ -214,6 +218,8 @@ def compare_component(module: AnsibleModule, steps: Iterable[Mapping[str, Any]])
             found["lines"] += KINDS[name].describe(arguments, result)
         if result["changed"] or result.get("held"):
             add_details(found["steps"].setdefault(name, {}), result)
+        if "usage" in result:
+            found["usage"] = result["usage"]
         if "register" in step:
             found["registered"] = {key: result[key] for key in KINDS[name].answers}
         if KINDS[name].halts(result):
