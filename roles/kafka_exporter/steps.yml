@@ -68,10 +68,12 @@
                 sensitive: true
           - when: kafka_exporter_implementation == 'klag-exporter'
             block:
+              - {path: /etc/kafka_exporter/check.sh, template: check.sh.j2}
               - {path: /etc/systemd/system/kafka_exporter_check.service, template: kafka_exporter_check.service.j2}
               - {path: /etc/systemd/system/kafka_exporter_check.timer, template: kafka_exporter_check.timer.j2}
         absent_globs:
           - /etc/kafka_exporter/*.toml
+          - /etc/kafka_exporter/check.sh
           - /etc/kafka_exporter/*.env
           - /etc/kafka_exporter/*-ca.crt
           - /etc/kafka_exporter/*-client.key

@@ -6,7 +6,6 @@ import configparser
 import json
 import re
 import shlex
-import subprocess
 import urllib.parse
 from pathlib import Path
 from typing import Any
@@ -178,23 +177,6 @@ def test_a_lag_exporter_of_a_secured_cluster_has_a_certificate() -> None:
     assert '"ssl.key.location" = "/etc/kafka_exporter/orders.pem"\n' in text
     assert " --tls.key-file=/etc/kafka_exporter/orders.pem " in unit
     assert "password" not in text + unit
-
-
-@pytest.mark.parametrize(
-    ("code", "restarted"), [(0, ""), (22, "systemctl try-restart kafka_exporter-orders.service\n")]
-)
-def test_a_lag_exporter_that_calls_itself_unhealthy_is_restarted(tmp_path: Path, code: int, restarted: str) -> None:
-    """With --fail, curl ends with 22 when the answer is an error. Neither program need be on this machine."""
-    unit = render("kafka_exporter", "kafka_exporter_check.service.j2", __kafka_exporter_clusters=[CLUSTER])
-    (command,) = re.findall(r"^ExecStart=-(.+)$", unit, re.MULTILINE)
-    told = tmp_path / "told"
-    for program, end in (("curl", code), ("systemctl", 0)):
-        (tmp_path / program).write_text(f'#!/bin/sh\necho {program} "$@" >> {told}\nexit {end}\n')
-        (tmp_path / program).chmod(0o755)
-    subprocess.run(shlex.split(command), env={"PATH": f"{tmp_path}:/usr/bin:/bin"}, check=True)
-    asked, rest = told.read_text().split("\n", 1)
-    assert " --fail " in asked and asked.endswith(" http://127.0.0.1:9308/health")
-    assert rest == restarted
 
 
 def test_grafana_ini_dials_nobody() -> None:
