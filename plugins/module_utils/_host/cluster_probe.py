@@ -6,13 +6,13 @@ from __future__ import annotations
 
 import socket
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from typing import Optional
 
 from .._admin.moves import FOLLOWER_RATE, LEADER_RATE
-from .._admin.node import AT_ONCE
+from .._admin.node import AT_ONCE, QuorumView
 from .._admin.snapshot import Replication, read_replication
 from .._admin.topics import BrokerNode, Partition
 from .._base.endpoint import Endpoint
@@ -38,6 +38,8 @@ class View(Replication):
     rates: Mapping[int, Mapping[str, str]] = field(default_factory=dict)
     """Throttles of replica moves set on brokers, by config key."""
     voters: tuple[int, ...] = ()
+    seen: Mapping[int, float] = field(default_factory=dict)
+    """When each node was last at work, in Unix time."""
 
 
 def is_elected(lower: Iterable[str]) -> bool:
@@ -68,6 +70,18 @@ def read_weakened(node: BrokerNode, partitions: Iterable[Partition]) -> Replicat
     return read_replication(node, weak) if weak else Replication()
 
 
+def find_seen(quorum: QuorumView, fenced: Collection[int], now: float) -> dict[int, float]:
+    """Return when each node that is not fenced last fetched from the quorum's leader, by this host's clock."""
+    if not quorum.is_followed():
+        return {}
+    leader_now = quorum.voters[quorum.leader_id].last_caught_up_ms
+    return {
+        node_id: now - (leader_now - replica.last_fetch_ms) / 1000
+        for node_id, replica in {**quorum.observers, **quorum.voters}.items()
+        if replica.last_fetch_ms >= 0 and node_id not in fenced
+    }
+
+
 def cluster_metrics(view: View) -> list[Gauge]:
     """Return the metrics of a cluster."""
     return [
@@ -79,7 +93,15 @@ def cluster_metrics(view: View) -> list[Gauge]:
         *_per_topic(view),
         *_throttles(view),
         _members(view),
+        _seen(view),
     ]
+
+
+def _seen(view: View) -> Gauge:
+    gauge = Gauge("kafka_cluster_member_seen_timestamp_seconds", "When a node last fetched from the quorum's leader.")
+    for member, moment in sorted(view.seen.items()):
+        gauge.add(int(moment), member_id=str(member))
+    return gauge
 
 
 def _members(view: View) -> Gauge:

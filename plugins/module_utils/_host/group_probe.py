@@ -7,16 +7,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from .._admin.groups import SHARE, GroupsNode, Share
+from .._admin.groups import SHARE, Share
 from .._admin.moves import Name
 from .._admin.node import ask_all
 from .._admin.topics import LATEST, Metadata
 from .._base.endpoint import Endpoint
 from .._files.textfile import Gauge
 from .._monitoring.lag_filters import Filters
-
-# The probe has half a minute for all its questions.
-TIMEOUT_MS = 4000
+from .probe_limit import LONGEST_MS, ProbedNode
 
 
 class Offsets(NamedTuple):
@@ -31,7 +29,7 @@ def read_offsets(metadata: Metadata) -> list[Offsets]:
 
     def ask(node_id: int, endpoint: Endpoint) -> Offsets:
         led = [(item.topic, item.number) for item in metadata.partitions if item.leader == node_id]
-        with GroupsNode(endpoint, timeout_ms=TIMEOUT_MS) as node:
+        with ProbedNode(endpoint, longest_ms=LONGEST_MS) as node:
             stable = node.find_held(node.find_offsets(dict.fromkeys(led, LATEST)))
             groups = [name for name, group in node.list_groups().items() if group.protocol == SHARE]
             return Offsets(node.read_shares(groups), stable)

@@ -57,6 +57,9 @@ __kafka_probes:
     description: Probe of what no exporter knows
     command: "kafka-probe {{ __kafka_textfile_dir }}"
     seconds: 60
+    # Its work grows with the cluster. It ends itself when it makes no progress, so this time limit is only a last resort.
+    timeout: 900
+    memory: 1G
 __kafka_textfile_dir: "{{ node_exporter_textfile_dir | default(__kafka_defaults.node_exporter_textfile_dir) }}"
 __kafka_host_node: >-
   {{ {'name': inventory_hostname, 'node_id': __kafka_node.node_id, 'cluster': __kafka_node.cluster,
