@@ -421,11 +421,11 @@ claims:
     limit: 45
     affected_by:
       [roles/kafka_exporter/*, plugins/module_utils/_lag/*, plugins/module_utils/_admin/client*, plugins/module_utils/_admin/groups.py,
-       templates/rules/offsets.yml, tests/lab/full.py]
+       templates/rules/availability.yml, roles/kafka/files/kafka-probe, templates/rules/offsets.yml, tests/lab/full.py]
     shows: >-
       with 1,000 topics, 400 users and 600 groups, every offset of the built-in lag exporter equals that of `kafka-consumer-groups`; it reads
       classic, consumer and share groups; odd names stay text; a silent broker costs only its own partitions and groups; it names a wrong password
-      and keeps trying; it can be replaced with another exporter and chosen again
+      and keeps trying; it can be replaced with another exporter and chosen again; of three nodes whose scrapes time out, only a frozen one pages
   systems:
     cluster: K23
     minutes: 11

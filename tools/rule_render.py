@@ -79,6 +79,7 @@ def settings(**changes: Any) -> dict[str, Any]:
         "dashboard_url": "http://grafana:3000",
         "scrape_interval": defaults()["prometheus_scrape_interval"],
         "scrape_timeout": defaults()["prometheus_scrape_timeout"],
+        "sample_limit": defaults()["prometheus_sample_limit"],
     }
     return {**given, **changes}
 

@@ -9,6 +9,17 @@
 - source: KafkaNodeDown
   equal: [cluster]
   hides: [KafkaFencedBrokers, KafkaUnderReplicatedPartitions, KafkaPreferredLeaderImbalance, KafkaLeaderSkew, KafkaExporterMissesBrokers]
+- source: KafkaNodeDown
+  equal: [cluster, instance]
+  hides: [KafkaNodeMetricsMissing]
+# A lag exporter waits for a silent broker, and no setting helps with that.
+- source: KafkaNodeDown
+  equal: [cluster]
+  hides: [KafkaScrapeNearLimit]
+# It names the same settings. The node's id keeps it from hiding a lag exporter on the same host.
+- source: KafkaNodeMetricsMissing
+  equal: [cluster, instance, node_id]
+  hides: [KafkaScrapeNearLimit]
 
 # Without a quorum leader no metadata is committed, so every metadata age grows.
 - source: KafkaNoActiveController

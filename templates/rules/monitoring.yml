@@ -4,14 +4,12 @@ thresholds:
   internal_topics: {default: 3, unit: topics, says: internal Kafka topics that the lag exporter omits}
   lag_age_seconds: {default: 180, unit: seconds, says: age of the offsets that the lag exporter returns}
   lost_groups: {default: 3, unit: groups, says: groups that may disappear within an hour}
+  scrape_limit_used: {default: 0.8, unit: ratio, says: share of its timeout or of prometheus_sample_limit that a scrape uses}
   scrape_seconds: {default: 5, unit: seconds, says: duration of one scrape}
   scrape_series: {default: 100000, unit: series, says: series of one target}
 groups:
   - name: kafka_monitoring
     rules:
-      - record: kafka:cluster:groups
-        expr: count by (cluster) (count by (cluster, consumergroup) (kafka:group_partition:committed))
-
       # Always fires: if it stops arriving, no alert gets through. Send it to a dead man's switch.
       - alert: Watchdog
         profile: core
@@ -129,12 +127,48 @@ groups:
         summary: "{{ $labels.instance }} rejects its new JMX exporter rules"
         description: >-
           The JMX exporter on {{ $labels.instance }} failed {{ $value | humanize }} times to load its rules and continues with the old ones.
+      # Only the collection's jobs, whose limits are known. The median ignores single slow scrapes, and single quick ones. The scrapes of a
+      # dead host time out too, so a target on another host must have shown that it runs.
+      - record: kafka:scrape:limit_used:ratio
+        labels: {limit: timeout}
+        expr: >-
+          quantile_over_time(0.5, scrape_duration_seconds{job="kafka_exporter"}[5m]) / [[ lag_scrape_timeout ]]
+          or quantile_over_time(0.5, scrape_duration_seconds{job=~"kafka|node|mtail", cluster!=""}[5m]) / [[ scrape_timeout ]]
+          and (max_over_time(up{job=~"kafka|node|mtail", cluster!=""}[5m]) == 1
+          or up{job="kafka"} and on (cluster, instance) max_over_time(kafka:node:over_limit[5m]))
+      - record: kafka:scrape:limit_used:ratio
+        labels: {limit: samples}
+        expr: max_over_time(scrape_samples_post_metric_relabeling{job=~"kafka|kafka_exporter|node|mtail", cluster!=""}[5m]) / [[ sample_limit ]]
+      # klag-exporter reports the duration of successful polls only. It calls itself down after three failures in a row, which count as 100 %.
+      - record: kafka:scrape:limit_used:ratio
+        labels: {limit: poll}
+        expr: >-
+          1 - min_over_time(kafka_lag_exporter_up[5m]) > 0
+          or quantile_over_time(0.5, kafka_lag_exporter_scrape_duration_seconds[5m]) / [[ poll_timeout ]]
+      - record: kafka:scrape:near_limit
+        expr: kafka:scrape:limit_used:ratio > [[ scrape_limit_used ]] and on (cluster) kafka:cluster:expected
+      - alert: KafkaScrapeNearLimit
+        profile: core
+        severity: warning
+        since: "3.9"
+        dashboard: kafka-monitoring
+        expr: kafka:scrape:near_limit
+        for: 10m
+        summary: "Scrapes of {{ $labels.job }} on {{ $labels.instance }} are near or over their limit"
+        description: >-
+          {{ if eq $labels.limit "poll" }}The polls of klag-exporter for {{ $labels.cluster }} fail, or use
+          {{- else }}Scrapes of {{ $labels.job }} on {{ $labels.instance }} use{{ end }} {{ $value | humanizePercentage }} of their
+          {{ if eq $labels.limit "samples" }}sample{{ else }}time{{ end }} limit. Beyond the limit, their metrics are missing.
+          {{ if eq $labels.limit "samples" }}Raise prometheus_sample_limit
+          {{- else if eq $labels.job "kafka_exporter" }}Set kafka_exporter_implementation: builtin. If it is set, raise prometheus_scrape_timeout
+          {{- else }}Raise prometheus_scrape_timeout and prometheus_scrape_interval{{ end }}
+          {{- if eq $labels.job "kafka" }}, or set jmx_exporter_profile: large{{ end }}.
       - alert: KafkaScrapeSlow
         profile: full
         severity: warning
         since: "3.9"
         dashboard: kafka-monitoring
-        expr: scrape_duration_seconds > [[ scrape_seconds ]]
+        expr: scrape_duration_seconds > [[ scrape_seconds ]] unless ignoring (limit) kafka:scrape:near_limit{limit!="samples"}
         for: 15m
         summary: "{{ $labels.job }} on {{ $labels.instance }} answers slowly"
         description: >-
@@ -144,7 +178,7 @@ groups:
         severity: warning
         since: "3.9"
         dashboard: kafka-monitoring
-        expr: scrape_samples_scraped > [[ scrape_series ]]
+        expr: scrape_samples_scraped > [[ scrape_series ]] unless ignoring (limit) kafka:scrape:near_limit{limit="samples"}
         for: 15m
         summary: "{{ $labels.job }} on {{ $labels.instance }} exposes too many series"
         description: >-

@@ -11,7 +11,11 @@ groups:
         severity: critical
         since: "3.9"
         dashboard: kafka-overview
-        expr: sum by (cluster) (kafka_server_replicamanager_underminisrpartitioncount) > 0
+        # The probe stands in for a leader whose metrics are missing, because nothing else would page.
+        expr: >-
+          sum by (cluster) (kafka_server_replicamanager_underminisrpartitioncount) > 0
+          or max by (cluster) (kafka_partitions_unhealthy{state="under_min_isr"} unless on (cluster, instance) kafka:node:probe_outdated) > 0
+          and on (cluster) kafka:node:over_limit
         for: 1m
         summary: "{{ $value }} partitions of {{ $labels.cluster }} reject writes"
         description: >-

@@ -139,5 +139,13 @@ def test_no_alert_fires_falsely(on):
     time.sleep(max(0, started + 90 - time.time()))
     firing = {sample["metric"]["alertname"] for sample in ask(on, 'last_over_time(ALERTS{alertstate="firing"}[1m])')}
     # The machine of the tests is busy, and one copy of each partition is the minimum. The group has stopped for good.
-    true = ("KafkaHost", "KafkaAtMinIsr", "KafkaConsumer", "KafkaScrapeSlow", "KafkaLogDirSpace", "KafkaLogDirFills")
+    true = (
+        "KafkaHost",
+        "KafkaAtMinIsr",
+        "KafkaConsumer",
+        "KafkaScrapeSlow",
+        "KafkaScrapeNearLimit",
+        "KafkaLogDirSpace",
+        "KafkaLogDirFills",
+    )
     assert {name for name in firing if not name.startswith(true)} == {"Watchdog"}

@@ -16,8 +16,12 @@ __prometheus_settings:
   dashboard_url: "{{ prometheus_dashboard_url or __prometheus_grafana_url }}"
   scrape_interval: "{{ prometheus_scrape_interval }}"
   scrape_timeout: "{{ prometheus_scrape_timeout }}"
+  sample_limit: "{{ prometheus_sample_limit }}"
+  lag_exporter: "{{ kafka_exporter_implementation | default('danielqsj') }}"
+  poll_interval: "{{ kafka_exporter_poll_interval | default('15s') }}"
 # Rule files by name, and the scrape interval and timeout; validate.yml has already refused invalid settings.
-__prometheus_rules: "{{ __prometheus_source_files | kraftops.kafka.prometheus_rules(__kafka_model, __prometheus_settings) }}"
+__prometheus_rules: >-
+  {{ __prometheus_source_files | kraftops.kafka.prometheus_rules(__kafka_model, __prometheus_settings, added=__prometheus_added.rules) }}
 __prometheus_checked: "{{ __prometheus_source_files | kraftops.kafka.prometheus_rules(__kafka_model, __prometheus_settings, render=false) }}"
 __prometheus_grafana: "{{ __kafka_model.monitoring_nodes[inventory_hostname] | default({}) }}"
 __prometheus_grafana_url: >-

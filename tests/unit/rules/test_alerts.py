@@ -9,6 +9,8 @@ from typing import Any
 import pytest
 import yaml
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._host.cluster_probe import View, cluster_metrics
+from ansible_collections.kraftops.kafka.plugins.module_utils._lag.page import HELP
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.runbook_links import find_panel_id
 from ansible_collections.kraftops.kafka.plugins.module_utils._run import tools as _tools
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import host_metrics
@@ -23,7 +25,7 @@ RENDERED = rule_render.rules(rule_render.render())
 RECORDS = {rule["record"]: rule for rule in RENDERED if "record" in rule}
 HEADINGS = ["## Meaning", "## Impact", "## Look at", "## Do"]
 SEVERITIES = {"critical", "warning", "info", "none"}
-MOST_CORE, MOST_CRITICAL = 40, 13
+MOST_CORE, MOST_CRITICAL = 42, 13
 # TLS adds these: each announces an outage that no other alert sees coming.
 CORE_WITH_TLS = {"KafkaCertificateExpiresSoon", "KafkaCertificateExpiresVerySoon", "KafkaControllerLoginFailing"}
 # Only those who switch the canary on get these.
@@ -47,7 +49,8 @@ def recorded(*names: str) -> set[str]:
 def known() -> set[str]:
     """Return every metric that something really gives."""
     written = host_metrics.render_metrics({}, {"eth0": 10000.0})
-    return metrics.known() | set(re.findall(r"^(\w+)\{", written, re.MULTILINE))
+    ours = {*HELP, *(gauge.name for gauge in cluster_metrics(View()))}
+    return metrics.known() | ours | set(re.findall(r"^(\w+)\{", written, re.MULTILINE))
 
 
 def find_names(expr: str) -> set[str]:

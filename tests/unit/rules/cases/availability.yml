@@ -13,6 +13,15 @@ KafkaNodeDown:
   # Down, and not scraped at all.
   fires: [{b1: 0}, {b1: null}]
   quiet: [{b1: 1}]
+# test_slow_scrapes.py has the scrapes that time out.
+KafkaNodeMetricsMissing:
+  interval: 15s
+  labels: {cluster: a, instance: b1, role: broker, node_id: "11"}
+  series:
+    up{job="kafka", cluster="a", instance="b1"}: $up
+    scrape_samples_post_metric_relabeling{job="kafka", cluster="a", instance="b1"}: $samples
+  fires: [{up: 0, samples: 200001}]
+  quiet: [{up: 1, samples: 200000}, {up: 0, samples: 0}]
 KafkaNoActiveController:
   interval: 15s
   labels: {cluster: a}

@@ -84,16 +84,31 @@ KafkaJmxRulesRejected:
   series: {'jmx_config_reload_failure_total{cluster="a", instance="b1"}': $count}
   fires: [{count: 0x4 1x20}]
   quiet: [{count: 1}]
+KafkaScrapeNearLimit:
+  labels: {cluster: a, instance: b1, job: kafka, limit: timeout}
+  series:
+    scrape_duration_seconds{cluster="a", instance="b1", job="kafka"}: $time
+    up{cluster="a", instance="b1", job="kafka"}: $up
+    # Other targets of an existing Prometheus.
+    scrape_duration_seconds{cluster="other", instance="m1", job="kafka_exporter"}: 60
+    scrape_samples_post_metric_relabeling{cluster="a", instance="m1", job="other"}: 300000
+  fires: [{time: 8.1, up: 1}, {time: 10, up: 1 0x2 1 0x2 1 0x2 1 0x2}]
+  # The last two: single slow scrapes, and a host that dies.
+  quiet: [{time: 7.9, up: 1}, {time: 9 1x2 9 1x2 9 1x2 9 1x2, up: 1}, {time: 10, up: 1 0x20}]
 KafkaScrapeSlow:
   labels: {cluster: a, instance: b1, job: kafka}
-  series: {'scrape_duration_seconds{cluster="a", instance="b1", job="kafka"}': $time}
+  series:
+    scrape_duration_seconds{cluster="a", instance="b1", job="kafka"}: $time
+    up{cluster="a", instance="b1", job="kafka"}: 1
   fires: [{time: 5.1}]
-  quiet: [{time: 4.9}]
+  quiet: [{time: 4.9}, {time: 8.1}]
 KafkaScrapeSeriesExplosion:
   labels: {cluster: a, instance: b1, job: kafka}
-  series: {'scrape_samples_scraped{cluster="a", instance="b1", job="kafka"}': $count}
+  series:
+    scrape_samples_scraped{cluster="a", instance="b1", job="kafka"}: $count
+    scrape_samples_post_metric_relabeling{cluster="a", instance="b1", job="kafka"}: $count
   fires: [{count: 100001}]
-  quiet: [{count: 100000}]
+  quiet: [{count: 100000}, {count: 160001}]
 PrometheusRuleFailures:
   labels: {instance: m1, rule_group: kafka_kraft}
   from: 1m
