@@ -29,6 +29,10 @@ options:
     description: Factor for these and all other durations of the alerts.
     type: float
     default: 1
+  timeout:
+    description: Seconds that one answer may take while its broker answers other requests. A silent broker is given up after 8 s.
+    type: int
+    default: 60
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -48,6 +52,7 @@ from typing import Any
 
 from ..module_utils._admin.module import NODES, KafkaModule
 from ..module_utils._admin.node import AdminError, LibraryError
+from ..module_utils._doctor.broker import LONGEST_SECONDS
 from ..module_utils._doctor.positions import Pace
 from ..module_utils._doctor.read_cluster import read_cluster
 from ..module_utils._doctor.state import write_state
@@ -64,7 +69,11 @@ def read_state(module: KafkaModule) -> dict[str, Any]:
     asked = {node_id: brokers[node_id] for node_id in (available or list(brokers))[:MOST_ASKED]}
     pace = Pace(module.params["time_scale"], tuple(module.params["pauses"])) if module.params["positions"] else None
     try:
-        return {"changed": False, "state": write_state(read_cluster(asked, pace)), "reason": ""}
+        return {
+            "changed": False,
+            "state": write_state(read_cluster(asked, pace, module.params["timeout"])),
+            "reason": "",
+        }
     except (AdminError, LibraryError, NoViewError) as problem:
         return {"changed": False, "state": "", "reason": str(problem)}
 
@@ -75,6 +84,7 @@ def main() -> None:
         "positions": {"type": "bool", "default": True},
         "pauses": {"type": "list", "elements": "int", "default": []},
         "time_scale": {"type": "float", "default": 1},
+        "timeout": {"type": "int", "default": LONGEST_SECONDS},
     }
     KafkaModule({**NODES, **options}).run_action(read_state)
 

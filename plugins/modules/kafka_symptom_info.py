@@ -20,6 +20,8 @@ options:
     required: true
   minutes: {description: How far back logs are read., type: int, default: 15}
   timeout: {description: Seconds after which parts that are still being read are left out., type: int, required: true}
+  prometheus_url: {description: Where this host reaches its own Prometheus if it runs one., type: str, default: ""}
+  sample_limit: {description: The most samples that Prometheus accepts in one scrape; 0 for no limit., type: int, default: 0}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -36,6 +38,7 @@ symptoms:
     C(units), C(disks), C(kernel), C(connections) and C(certificates); of a node also C(process), C(answer), C(logs) and C(last_words).
     While Kafka runs, C(metrics) has its quotas and its log cleaner, and C(pauses) its garbage collection of the last minute.
     A controller that knows no quorum adds C(metadata_log), with the voters in its copy.
+    A host with Prometheus adds C(scrapes), with the last scrape of each node and lag exporter.
     C(unread) has the error for each part that is missing.
   returned: always
   type: dict
@@ -52,12 +55,16 @@ def main() -> None:
         "questions": {"type": "dict", "required": True},
         "minutes": {"type": "int", "default": 15},
         "timeout": {"type": "int", "required": True},
+        "prometheus_url": {"type": "str", "default": ""},
+        "sample_limit": {"type": "int", "default": 0},
     }
     module = AnsibleModule(argument_spec=options, supports_check_mode=True)
     asked = {
         **module.params["questions"],
         "seconds": 60 * module.params["minutes"],
         "timeout": module.params["timeout"],
+        "prometheus_url": module.params["prometheus_url"],
+        "sample_limit": module.params["sample_limit"],
     }
     module.exit_json(changed=False, symptoms=read_host(asked))
 

@@ -18,6 +18,7 @@ from types import TracebackType
 from typing import Any, Optional, TypeVar
 
 from .._base.endpoint import PLAINTEXT, Endpoint
+from .._base.heartbeat import PINGS, watch_server
 from .._base.majority import count_majority
 from .._base.waiting import Wait
 from .found_login import Login, read_logins
@@ -43,6 +44,8 @@ FETCH_TIMEOUT_MS = 2000
 POLL_SECONDS, STALL_SECONDS = 0.2, 60.0
 # Number of nodes to query in parallel.
 AT_ONCE = 32
+# ListPartitionReassignments, DescribeQuorum: a broker passes these on, and without a quorum it holds them however well it is.
+FORWARDED = (46, 55)
 
 Node = TypeVar("Node", bound="AdminNode")
 Place = TypeVar("Place")
@@ -136,9 +139,12 @@ class QuorumView:
 class AdminNode:
     """One node, one connection. Use as a context manager."""
 
-    def __init__(self, endpoint: Endpoint, library: str = LIBRARY, timeout_ms: int = 10000) -> None:
+    def __init__(
+        self, endpoint: Endpoint, library: str = LIBRARY, timeout_ms: int = 10000, longest_ms: int = 0
+    ) -> None:
         """Prepare the connection; the first request opens it.
 
+        With `longest_ms`, an answer may take that long, and `timeout_ms` limits only the silence of the node.
         Raise LibraryError if kafka-python is missing, and AdminError if the node is secured and this host has no certificate for it.
         """
         if library not in sys.path:
@@ -156,6 +162,7 @@ class AdminNode:
 
         self.endpoint = endpoint
         self.timeout_ms = timeout_ms
+        self._library, self._longest_ms, self._is_silent = library, longest_ms, False
         self._login = _find_login(endpoint)
         security = _prepare_security(endpoint, self._login)
         self._selector = NetworkSelector()
@@ -195,6 +202,8 @@ class AdminNode:
         try:
             if self.endpoint.security != PLAINTEXT:
                 self._limit_handshake()
+            if self._longest_ms > self.timeout_ms and request.API_KEY not in FORWARDED:
+                return self._send_patiently(request)
             return self._manager.run(self._manager.send, request, BOOTSTRAP_NODE)
         except (IllegalArgumentError, IllegalStateError, KafkaConfigurationError):
             raise
@@ -203,6 +212,41 @@ class AdminNode:
             reason = explain_failure(str(problem), identity) if self.endpoint.security.has_tls else ""
             reason = reason or f"{type(problem).__name__} {problem}".rstrip()
             raise AdminError(f"{self.endpoint} did not answer: {reason}") from problem
+
+    def _send_patiently(self, request: Any) -> Any:
+        """Wait for a response while its bytes arrive, or the node answers on other connections. Wait in vain only once."""
+        from kafka.errors import KafkaTimeoutError, RequestTimedOutError
+
+        silence = self.timeout_ms / 1000
+        if self._is_silent:
+            raise KafkaTimeoutError("an earlier request has timed out")
+        connection = self._manager.get_connection(BOOTSTRAP_NODE)
+
+        async def give_up(wait: Wait) -> None:
+            while wait.idle < silence or (
+                connection.transport and time.monotonic() - connection.transport.last_read < silence
+            ):
+                await self._selector.sleep(silence / PINGS)
+            connection.close(KafkaTimeoutError(f"no sign of life for {silence:g} s"))
+
+        with watch_server(self._ping, silence) as wait:
+            watch = self._selector.call_soon(give_up(wait))
+            try:
+                return self._manager.run(connection.send_request, request, self._longest_ms)
+            except (KafkaTimeoutError, RequestTimedOutError):
+                self._is_silent = True
+                raise
+            finally:
+                self._selector.cancel(watch)
+
+    def _ping(self) -> bool:
+        """Return whether the node answers on a new connection: Kafka serves the requests of one connection in turn."""
+        try:
+            with AdminNode(self.endpoint, self._library, self.timeout_ms) as other:
+                other.applied()
+        except AdminError:
+            return False
+        return True
 
     def _limit_handshake(self) -> None:
         """Give up a TLS handshake after the time for a request: kafka-python waits forever if a frozen host has accepted the connection."""

@@ -13,8 +13,11 @@ import re
 import ssl
 import urllib.error
 import urllib.request
+from threading import Thread
 from typing import Any, NamedTuple, Optional
+from urllib.parse import urljoin
 
+from .heartbeat import PINGS, watch_server
 from .monitoring_tls import add_identity
 
 
@@ -87,6 +90,19 @@ def get_answer(
         return send_request(method, url, timeout, context or _unverified(), login)
     except urllib.error.URLError:
         return None
+
+
+def get_slow_answer(url: str, silence: float, longest: float) -> Optional[Answer]:
+    """Return the answer of a server on this host, or None after `silence` seconds without a sign of life.
+
+    While the server answers health checks, with any status, it may take `longest` seconds for each part of the page.
+    """
+    answers: list[Optional[Answer]] = []
+    request = Thread(target=lambda: answers.append(get_answer(url, longest)), daemon=True)
+    request.start()
+    with watch_server(lambda: get_answer(urljoin(url, "/-/healthy"), silence) is not None, silence) as wait:
+        wait.poll(lambda: request.join(silence / PINGS), lambda _nothing: answers)
+    return answers[0] if answers else None
 
 
 def _unverified() -> ssl.SSLContext:

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from typing import Any
 
-from .._base.local_http import get_answer
+from .._base.local_http import get_slow_answer
 from .._base.problems import HIDDEN
 from .._base.programs import run_program
 from .._config.secret_values import is_secret
@@ -21,6 +21,7 @@ from .._host.journal import read_journal
 from .._host.systemd import DOCTOR_TIMEOUT
 from .._logs import recent
 from .._logs.range import Range, read_range
+from .broker import LONGEST_SECONDS, SILENT_SECONDS
 from .read_host import read_secrets
 from .redaction import redact_text
 
@@ -136,7 +137,7 @@ def _show_unit(unit: str) -> str:
 def _scrape(port: int) -> str:
     status = ""
     for scheme in ("http", "https"):
-        answer = get_answer(f"{scheme}://127.0.0.1:{port}/metrics", timeout=5)
+        answer = get_slow_answer(f"{scheme}://127.0.0.1:{port}/metrics", SILENT_SECONDS, LONGEST_SECONDS)
         if answer and answer.status == 200:
             return "".join(line for line in answer.text.splitlines(keepends=True) if not line.startswith("#"))
         status = f" (status {answer.status})" if answer else status

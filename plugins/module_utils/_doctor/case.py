@@ -37,6 +37,7 @@ class Limits:
     open_files: float = 0.8
     rebalances: float = 60
     retention_headroom: float = 0.1
+    scrape_limit_used: float = 0.8
     skew: float = 0.3
     skew_least: float = 20
     throttle_ms: float = 100

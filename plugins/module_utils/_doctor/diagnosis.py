@@ -17,12 +17,14 @@ from . import (
     rules_copies,
     rules_denials,
     rules_hosts,
+    rules_monitoring,
     rules_network,
     rules_processes,
     rules_quotas,
     rules_rebalances,
     rules_throttles,
     rules_transactions,
+    rules_unread,
     rules_upkeep,
 )
 from .case import Case, Host
@@ -38,6 +40,8 @@ FILES = (
     rules_network,
     rules_throttles,
     rules_cluster,
+    rules_unread,
+    rules_monitoring,
     rules_denials,
     rules_quotas,
     rules_rebalances,
@@ -62,6 +66,7 @@ PARTS = {
     "last_words": "Kafka's last error",
     "metrics": "quotas and the log cleaner",
     "pauses": "garbage collection",
+    "scrapes": "the scrapes of Prometheus",
 }
 
 
@@ -78,7 +83,7 @@ class Entry:
     def is_of_hosts(self) -> bool:
         """Whether any problem on its hosts may be the cause. A client's host, or a node that only reports the finding, does not count."""
         has_own_cause = self.finding.explains or any(subject.kind != "replica" for subject in self.finding.about)
-        return self.stage <= Stage.CLIENT and not has_own_cause
+        return self.stage <= Stage.CLIENT and self.stage != Stage.MONITORING and not has_own_cause
 
     @cached_property
     def subjects(self) -> frozenset[Subject]:
@@ -88,14 +93,32 @@ class Entry:
 
 
 def apply_rules(cases: Iterable[Case]) -> list[Entry]:
-    """Return the findings of all cases in their order. Whatever is wrong with a monitoring host, Kafka works without it."""
-    entries = [
-        Entry(case.name, rule, rule.stage if case.nodes and not finding.is_minor else Stage.RISK, finding)
-        for case in cases
-        for rule in RULES
-        for finding in merge_findings(rule.check(case))
-    ]
-    return _put_causes_first(sorted(entries, key=lambda entry: (entry.stage, not entry.finding.is_minor)))
+    """Return the findings of all cases in their order."""
+    entries: list[Entry] = []
+    for case in cases:
+        for rule in RULES:
+            findings = list(rule.check(case))
+            if rule in (rules_unread.find_node_unread, rules_unread.find_cluster_unread):
+                findings = [finding for finding in findings if not _has_known_cause(case, finding, entries)]
+            for finding in sorted(merge_findings(findings), key=lambda merged: -merged.weight):
+                # Whatever else is wrong with a monitoring host, Kafka works and is watched.
+                counts = not finding.is_minor and (case.nodes or rule.stage == Stage.MONITORING)
+                entries.append(Entry(case.name, rule, rule.stage if counts else Stage.RISK, finding))
+    return _put_causes_first(sorted(entries, key=_rank))
+
+
+def _has_known_cause(case: Case, finding: Finding, entries: Iterable[Entry]) -> bool:
+    """Return whether the hosts of a finding already have a problem that can keep a node from answering."""
+    return any(
+        entry.cluster == case.name and entry.stage <= Stage.NODE and set(finding.hosts) <= set(entry.finding.hosts)
+        for entry in entries
+    )
+
+
+def _rank(entry: Entry) -> tuple[Stage, bool, bool]:
+    """Return the place of an entry. Kafka's slight problems lead the risks, and those of the monitoring come next."""
+    leads = entry.finding.is_minor and entry.rule.stage != Stage.MONITORING
+    return entry.stage, not leads, entry.rule.stage == Stage.RISK
 
 
 def _explains(cause: Entry, effect: Entry) -> bool:
@@ -137,11 +160,17 @@ def merge_findings(findings: Iterable[Finding]) -> Iterator[Finding]:
         about = frozenset(subject for finding in group for subject in finding.about)
         explains = frozenset(subject for finding in group for subject in finding.explains)
         is_minor = all(finding.is_minor for finding in group)
-        yield group[0]._replace(hosts=hosts, evidence=evidence, about=about, explains=explains, is_minor=is_minor)
+        weight = sum(finding.weight for finding in group)
+        yield group[0]._replace(
+            hosts=hosts, evidence=evidence, about=about, explains=explains, is_minor=is_minor, weight=weight
+        )
 
 
 def find_effects(cause: Entry, entries: Iterable[Entry]) -> list[Entry]:
     """Return the findings that one explains, and the later ones about the same hosts, which may follow from it."""
+    # There may be thousands of groups, and comparing all pairs would take minutes.
+    if cause.stage >= Stage.CLIENT and not cause.finding.explains:
+        return []
     return [entry for entry in entries if _explains(cause, entry) or _may_follow(cause, entry)]
 
 
@@ -149,6 +178,7 @@ def _may_follow(cause: Entry, effect: Entry) -> bool:
     return (
         effect.cluster == cause.cluster
         and cause.stage < effect.stage
+        and cause.stage != Stage.MONITORING
         and effect.is_of_hosts
         and bool(set(effect.finding.hosts) & set(cause.finding.hosts))
     )

@@ -23,12 +23,12 @@ from .._rolling.collect import NoViewError, Peers, Probe
 from .._rolling.gates import Question
 from .._rolling.summary import summarize_quorum
 from . import read_groups
+from .broker import SILENT_SECONDS, Broker
 from .positions import Marks, Pace
 from .read_groups import Activity, Offsets, Pair
 from .read_transactions import name_transactions
 from .state import Group, Position, State
 
-TIMEOUT_MS = 8000
 # Rates need some time between two offsets.
 SHORTEST_WATCH = 2.0
 RETENTION, POLICY, UNCLEAN = "retention.ms", "cleanup.policy", "unclean.leader.election.enable"
@@ -60,13 +60,13 @@ class Later(NamedTuple):
     writers: dict[Name, Writer]
 
 
-def read_cluster(brokers: Mapping[int, Endpoint], pace: Optional[Pace]) -> State:
+def read_cluster(brokers: Mapping[int, Endpoint], pace: Optional[Pace], longest: int) -> State:
     """Ask the first of some brokers that answers, and then all; raise NoViewError or AdminError if none does.
 
-    With a `pace`, also measure how far the groups are behind, and find open transactions.
+    With a `pace`, also measure how far the groups are behind, and find open transactions. One answer may take `longest` seconds.
     """
-    snapshot, asked, stale = _look(brokers)
-    with GroupsNode(brokers[asked], timeout_ms=TIMEOUT_MS) as node:
+    snapshot, asked, stale = _look(brokers, longest)
+    with Broker(brokers[asked], longest).connect(GroupsNode) as node:
         topics = node.topic_configs(snapshot.min_isr, [RETENTION, POLICY, UNCLEAN, *THROTTLED])
     serving = snapshot.unfenced - snapshot.silent
     throttled = {
@@ -88,27 +88,28 @@ def read_cluster(brokers: Mapping[int, Endpoint], pace: Optional[Pace]) -> State
         throttled,
         compacted=frozenset(topic for topic, configs in topics.items() if "compact" in (configs[POLICY].value or "")),
     )
-    endpoints = {node_id: snapshot.brokers[node_id].endpoint for node_id in serving}
-    return _ask_brokers(state, endpoints, {topic: _find_retention(topics[topic]) for topic in topics}, pace)
+    active = {node_id: Broker(snapshot.brokers[node_id].endpoint, longest) for node_id in serving}
+    return _ask_brokers(state, active, {topic: _find_retention(topics[topic]) for topic in topics}, pace)
 
 
-def _look(brokers: Mapping[int, Endpoint]) -> tuple[Snapshot, int, str]:
+def _look(brokers: Mapping[int, Endpoint], longest: int) -> tuple[Snapshot, int, str]:
     """Return a current snapshot and its broker; or else what a broker last knew, and why it is not current."""
+    peers = Peers(brokers, {}, 1000 * SILENT_SECONDS)
     try:
-        with Probe(Peers(brokers, {}, TIMEOUT_MS), Question()) as probe:
+        with Probe(peers, Question(), lambda endpoint: Broker(endpoint, longest).connect(GroupsNode)) as probe:
             return probe.look(), probe.asked, ""
     except (AdminError, NoViewError) as problem:
-        known, _silent = ask_all(brokers, _read_known)
+        known, _silent = ask_all(brokers, lambda _node_id, endpoint: _read_known(Broker(endpoint, longest)))
         if not known:
             raise
         return known[min(known)], min(known), str(problem)
 
 
-def _read_known(_node_id: int, endpoint: Endpoint) -> Snapshot:
-    with GroupsNode(endpoint, timeout_ms=TIMEOUT_MS) as node:
+def _read_known(broker: Broker) -> Snapshot:
+    with broker.connect(GroupsNode) as node:
         cluster_id, brokers, partitions, _degraded = node.known_metadata()
         minimums = node.min_isr(partition.topic for partition in partitions)
-    return Snapshot(partitions, minimums, {}, str(endpoint), cluster_id, brokers, frozenset(brokers))
+    return Snapshot(partitions, minimums, {}, str(broker.endpoint), cluster_id, brokers, frozenset(brokers))
 
 
 def _find_retention(configs: Mapping[str, TopicEntry]) -> int:
@@ -117,28 +118,28 @@ def _find_retention(configs: Mapping[str, TopicEntry]) -> int:
 
 
 def _ask_brokers(
-    state: State, endpoints: Mapping[int, Endpoint], retention: Mapping[str, int], pace: Optional[Pace]
+    state: State, brokers: Mapping[int, Broker], retention: Mapping[str, int], pace: Optional[Pace]
 ) -> State:
     """Add what each broker knows. Without a `pace`, the groups get only their topics."""
     led: dict[int, list[Name]] = {}
     for partition in state.partitions:
         led.setdefault(partition.leader, []).append((partition.topic, partition.number))
     # All starts are read before any commit, or a group that purges what it has read would seem to have missed messages.
-    owns, silent = ask_all(endpoints, lambda node_id, endpoint: _read_own(node_id, endpoint, led.get(node_id, [])))
-    firsts, gone = ask_all(owns, lambda node_id, own: _read_first(endpoints[node_id], own))
+    owns, silent = ask_all(brokers, lambda node_id, broker: _read_own(node_id, broker, led.get(node_id, [])))
+    firsts, gone = ask_all(owns, lambda node_id, own: _read_first(brokers[node_id], own))
     watch = Wait(read_groups.LONGEST_WATCH, pause=1)
     offsets = {group: found for first in firsts.values() for group, found in first.offsets.items()}
     read = {name for found in offsets.values() for name in found}
     time.sleep(SHORTEST_WATCH)
     later, lost = ask_all(
-        firsts, lambda node_id, first: _read_later(endpoints[node_id], owns[node_id], first, read, retention, pace)
+        firsts, lambda node_id, first: _read_later(brokers[node_id], owns[node_id], first, read, retention, pace)
     )
     places = read_groups.place_groups(offsets, _join(answer.marks for answer in later.values()))
     partitions = sum(partition.topic == OFFSETS_TOPIC for partition in state.partitions)
     watched, unwatched = ask_all(
         firsts if pace else {},
         lambda node_id, first: _read_activity(
-            endpoints[node_id], owns[node_id], first, places, partitions, pace or Pace(), watch
+            brokers[node_id], owns[node_id], first, places, partitions, pace or Pace(), watch
         ),
     )
     activity = Activity(*(_join(answer[part] for answer in watched.values()) for part in range(len(Activity._fields))))
@@ -162,7 +163,7 @@ def _ask_brokers(
         unread_groups=tuple(
             sorted(group for node_id in firsts for group in owns[node_id].groups if group not in offsets)
         ),
-        transactions=name_transactions(_join(answer.writers for answer in later.values()), endpoints, TIMEOUT_MS),
+        transactions=name_transactions(_join(answer.writers for answer in later.values()), brokers),
         silent={**silent, **gone, **lost, **unwatched},
     )
 
@@ -180,24 +181,24 @@ def _describe_groups(groups: Mapping[str, Listed], activity: Activity) -> dict[s
     return found
 
 
-def _read_own(node_id: int, endpoint: Endpoint, led: list[Name]) -> Own:
-    with GroupsNode(endpoint, timeout_ms=TIMEOUT_MS) as node:
+def _read_own(node_id: int, broker: Broker, led: list[Name]) -> Own:
+    with broker.connect(GroupsNode) as node:
         sizes = {name: size for directory in node.stored() for name, size in directory.replicas.items()}
         failed = [directory.path for directory in node.log_dirs() if directory.error]
         throttles = {key: int(rate) for key, rate in node.rates(node_id).items()}
         return Own(sizes, failed, throttles, node.list_groups(), node.find_offsets(dict.fromkeys(led, EARLIEST)))
 
 
-def _read_first(endpoint: Endpoint, own: Own) -> First:
-    with GroupsNode(endpoint, timeout_ms=TIMEOUT_MS) as node:
+def _read_first(broker: Broker, own: Own) -> First:
+    with broker.connect(GroupsNode) as node:
         offsets = read_groups.read_offsets(node, own.groups)
         return First(offsets, node.find_offsets(dict.fromkeys(own.starts, LATEST)), time.monotonic())
 
 
 def _read_later(
-    endpoint: Endpoint, own: Own, first: First, read: set[Name], retention: Mapping[str, int], pace: Optional[Pace]
+    broker: Broker, own: Own, first: First, read: set[Name], retention: Mapping[str, int], pace: Optional[Pace]
 ) -> Later:
-    with TransactionsNode(endpoint, timeout_ms=TIMEOUT_MS) as node:
+    with broker.connect(TransactionsNode) as node:
         ends = node.find_offsets(dict.fromkeys(first.ends, LATEST))
         seconds = time.monotonic() - first.moment
         rates = {
@@ -214,7 +215,7 @@ def _read_later(
 
 
 def _read_activity(
-    endpoint: Endpoint,
+    broker: Broker,
     own: Own,
     first: First,
     places: Mapping[Pair, list[Position]],
@@ -231,9 +232,9 @@ def _read_activity(
     groups = {group: own.groups[group] for group, _topic in late}
     if not groups:
         return Activity({}, {}, {})
-    with CommitLogNode(endpoint, timeout_ms=TIMEOUT_MS) as node:
+    with broker.connect(CommitLogNode) as node:
         committing = [pair for pair in late if groups[pair[0]].protocol != SHARE]
-        progress = read_groups.read_progress(node, committing, partitions, pace)
+        progress = read_groups.read_progress(node, committing, partitions, pace, broker.longest)
         waiting = read_groups.list_waiting(late, progress, pace.scale_seconds(USUAL_PAUSE))
         offsets = read_groups.watch_groups(node, groups, first.offsets, waiting, watch)
         return Activity(progress, offsets, node.find_members(groups))

@@ -17,8 +17,10 @@ from .._base.waiting import Wait
 from .positions import NEARLY, STEP, Marks, Pace, Progress, is_idle, place_offset, sum_progress
 from .state import Position, Reading
 
-# Consumers commit every 5 s by default, so the watch spans two commits. Past commits may take a while longer.
-LONGEST_WATCH, LONGEST_HISTORY = 12.0, 8.0
+# Consumers commit every 5 s by default, so the watch spans two commits.
+LONGEST_WATCH = 12.0
+# Seconds of CPU time for parsing past commits. Waiting for a slow broker does not count.
+HISTORY_CPU = 8.0
 
 Pair = tuple[str, str]
 Offsets = dict[str, dict[Name, Share]]
@@ -78,15 +80,20 @@ def place_groups(offsets: Offsets, marks: Mapping[Name, Marks]) -> dict[Pair, li
     return places
 
 
-def read_progress(node: CommitLogNode, pairs: Collection[Pair], partitions: int, pace: Pace) -> dict[Pair, Progress]:
-    """Return what the past commits show, as far as they can be read in time."""
+def read_progress(
+    node: CommitLogNode, pairs: Collection[Pair], partitions: int, pace: Pace, longest: int
+) -> dict[Pair, Progress]:
+    """Return what the past commits show, as far as they can be parsed in time. One partition may take `longest` seconds."""
     by_partition: dict[int, list[Pair]] = {}
     for pair in pairs:
         by_partition.setdefault(find_group_partition(pair[0], partitions), []).append(pair)
     found: dict[Pair, Progress] = {}
-    deadline, now = time.monotonic() + LONGEST_HISTORY, int(time.time() * 1000)
+    cpu_limit, now = time.process_time() + HISTORY_CPU, int(time.time() * 1000)
     for number, asked in by_partition.items():
         # Without its history, a group is judged by the watch alone.
+        if time.process_time() > cpu_limit:
+            break
+        deadline = time.monotonic() + longest
         with contextlib.suppress(AdminError):
             log = node.read_commit_log(number, {group for group, _topic in asked}, now - pace.memory * 1000, deadline)
             found.update(sum_progress(log, asked, now, pace.scale_seconds(STEP)))

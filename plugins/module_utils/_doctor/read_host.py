@@ -44,13 +44,15 @@ from .._logs.rebalances import count_rebalances
 from .._rolling.collect import NoViewError, Peers, check_fresh, read_quorum
 from .._rolling.summary import summarize_quorum
 from .._run.lock import read_lock
+from .broker import SILENT_SECONDS
 from .read_metrics import read_metrics
+from .read_scrapes import read_scrapes
 from .redaction import list_secret_values, redact_data
 
-CONNECT_SECONDS, TRIES, TIMEOUT_MS = 2.0, 2, 8000
+CONNECT_SECONDS, TRIES, TIMEOUT_MS = 2.0, 2, 1000 * SILENT_SECONDS
 Questions = Mapping[str, Any]
 # Parts with text that another program has written.
-QUOTING = ("units", "kernel", "logs", "last_words", "metrics")
+QUOTING = ("units", "kernel", "logs", "last_words", "metrics", "scrapes")
 
 
 def read_host(asked: Questions) -> dict[str, Any]:
@@ -64,6 +66,8 @@ def read_host(asked: Questions) -> dict[str, Any]:
     }
     if asked["canaries"]:
         parts["canaries"] = read_canaries
+    if asked.get("prometheus_url") and "prometheus" in asked["units"]:
+        parts["scrapes"] = ask_prometheus
     if asked["node"]:
         parts.update(process=read_process, answer=ask_node, logs=read_logs, last_words=read_last_words)
         parts.update(metrics=ask_exporter, pauses=read_gc_log)
@@ -218,7 +222,8 @@ def ask_node(asked: Questions) -> dict[str, Any]:
     own = Endpoint.parse(node["controller"] if is_controller_only else node["broker"] or node["controller"])
     found: dict[str, Any] = {"error": "", "verbose": {}, "quorum": None, "astray": ""}
     try:
-        with AdminNode(own, LIBRARY, TIMEOUT_MS) as wire:
+        # Half of the time is left for the quorum.
+        with AdminNode(own, LIBRARY, TIMEOUT_MS, 1000 * asked["timeout"] // 2) as wire:
             found["verbose"] = _find_verbose(wire.log_levels(node["node_id"]))
     except AdminError as problem:
         found["error"] = str(problem)
@@ -276,7 +281,12 @@ def _find_pid() -> int:
 
 def ask_exporter(asked: Questions) -> dict[str, Any]:
     """Return what the JMX exporter says about quotas and the log cleaner; empty if Kafka does not run."""
-    return read_metrics(asked["node"]) if _find_pid() else {}
+    return read_metrics(asked["node"], asked["timeout"]) if _find_pid() else {}
+
+
+def ask_prometheus(asked: Questions) -> dict[str, Any]:
+    """Return how the scrapes go. A query that hangs is given up early enough to report it."""
+    return read_scrapes(asked["prometheus_url"], asked["sample_limit"], asked["timeout"] / 2)
 
 
 def read_gc_log(asked: Questions) -> dict[str, Any]:

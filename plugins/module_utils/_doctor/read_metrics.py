@@ -13,24 +13,25 @@ from urllib.parse import unquote
 from .._admin.access import AccessNode, AclEntry
 from .._admin.node import LIBRARY, AdminError
 from .._base.endpoint import Endpoint
-from .._base.local_http import get_answer
+from .._base.local_http import get_slow_answer
+from .broker import LONGEST_SECONDS, SILENT_SECONDS
 
-CONNECT_SECONDS, SCRAPE_SECONDS, ACL_MS, MOST_CLIENTS = 1, 8, 2000, 50
+CONNECT_SECONDS, ACL_MS, MOST_CLIENTS = 1, 2000, 50
 DELAY, CONNECTIONS = "kafka_server_quota_throttle_time_ms", "kafka_server_quota_throttled_connections"
 DEAD, UNCLEANABLE = "kafka_log_logcleaner_deadthreadcount", "kafka_log_logcleanermanager_uncleanable_partitions_count"
 LABEL = re.compile(r'(\w+)="((?:[^"\\]|\\.)*)"')
 
 
-def scrape_agent(port: int, addresses: Iterable[str]) -> str:
+def scrape_agent(port: int, addresses: Iterable[str], longest: int) -> str:
     """Return the metrics from the first of this host's addresses that the agent is bound to. It has no TLS, also behind its proxy."""
     for address in addresses:
         try:
             socket.create_connection((address, port), CONNECT_SECONDS).close()
         except OSError:
             continue
-        answer = get_answer(f"http://{Endpoint(address, port)}/metrics", timeout=SCRAPE_SECONDS)
+        answer = get_slow_answer(f"http://{Endpoint(address, port)}/metrics", SILENT_SECONDS, longest)
         if answer is None:
-            raise OSError(f"the JMX exporter on port {port} did not answer within {SCRAPE_SECONDS} s")
+            raise OSError(f"the JMX exporter on port {port} did not answer")
         if answer.status != 200:
             raise OSError(f"the JMX exporter on port {port} answered with status {answer.status}")
         return answer.text
@@ -82,9 +83,10 @@ def _read_acls(broker: str) -> set[AclEntry]:
         return set()
 
 
-def read_metrics(node: Mapping[str, Any]) -> dict[str, Any]:
+def read_metrics(node: Mapping[str, Any], longest: int = LONGEST_SECONDS) -> dict[str, Any]:
     """Return the figures of this host's node. Each delayed client has the `rights` of its user, which lead to its groups."""
-    found = describe_metrics(scrape_agent(node["jmx_port"], dict.fromkeys(("127.0.0.1", "::1", node["address"]))))
+    addresses = dict.fromkeys(("127.0.0.1", "::1", node["address"]))
+    found = describe_metrics(scrape_agent(node["jmx_port"], addresses, longest))
     may_consume = any(item["user"] and item["quota"] in ("Fetch", "Request") for item in found["delayed"])
     acls = _read_acls(node["broker"]) if may_consume and node["broker"] else set()
     delayed = [{**item, "rights": select_group_rights(acls, item["user"])} for item in found["delayed"]]

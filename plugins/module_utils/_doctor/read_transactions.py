@@ -10,18 +10,16 @@ from collections.abc import Mapping
 from .._admin.moves import Name
 from .._admin.node import ask_all
 from .._admin.transactions import Coordinated, TransactionsNode, Writer
-from .._base.endpoint import Endpoint
+from .broker import Broker
 from .state import Transaction
 
 
-def name_transactions(
-    writers: Mapping[Name, Writer], brokers: Mapping[int, Endpoint], timeout_ms: int
-) -> tuple[Transaction, ...]:
+def name_transactions(writers: Mapping[Name, Writer], brokers: Mapping[int, Broker]) -> tuple[Transaction, ...]:
     """Return the open transaction of each partition, with what its coordinator knows."""
     producers = {writer.producer_id for writer in writers.values()}
 
-    def describe(_node_id: int, endpoint: Endpoint) -> dict[int, Coordinated]:
-        with TransactionsNode(endpoint, timeout_ms=timeout_ms) as node:
+    def describe(_node_id: int, broker: Broker) -> dict[int, Coordinated]:
+        with broker.connect(TransactionsNode) as node:
             return node.describe_transactions(producers)
 
     answers, silent = ask_all(brokers if producers else {}, describe)

@@ -6,16 +6,19 @@ from __future__ import annotations
 
 import re
 import textwrap
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._base.problems import list_hosts
-from .._base.text import count_things
+from .._base.text import count_things, shorten_changes
 from .case import Case
 from .diagnosis import Entry, apply_rules, find_effects, list_unchecked
 from .rule import PLAYBOOK, Stage
 
-FORMAT, MOST_EVIDENCE, MOST_OF_A_RULE, WIDTH = 1, 4, 10, 120
+FORMAT, MOST_EVIDENCE, MOST_EFFECTS, WIDTH = 1, 4, 6, 120
+# More findings of a rule than this are printed as one, with so many examples after the worst.
+MOST_OF_A_RULE, MOST_EXAMPLES = 3, 4
 INDENT = " " * len("   evidence: ")
 # Clients choose the names of groups and users, so they could send control characters to the terminal.
 CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]")
@@ -44,12 +47,15 @@ def build_report(cases: Sequence[Case], run: str, runbook_url: str) -> dict[str,
             "run_on": "" if is_playbook else next(iter(places), ""),
         }
 
+    problems = [describe(entry) for entry in entries if entry.stage != Stage.RISK]
+    unchecked = [text for case in cases for text in list_unchecked(case)]
     return {
         "format": FORMAT,
+        "status": "problems" if problems else "incomplete" if unchecked else "healthy",
         "clusters": [case.name for case in cases if case.nodes],
-        "problems": [describe(entry) for entry in entries if entry.stage != Stage.RISK],
+        "problems": problems,
         "risks": [describe(entry) for entry in entries if entry.stage == Stage.RISK],
-        "unchecked": [text for case in cases for text in list_unchecked(case)],
+        "unchecked": unchecked,
     }
 
 
@@ -59,8 +65,11 @@ def summarize_report(report: Mapping[str, Any]) -> str:
         count_things(len(report[f"{kind}s"]), kind) if report[f"{kind}s"] else f"no {kind}"
         for kind in ("problem", "risk")
     ]
+    names = ", ".join(report["clusters"]) or "monitoring"
+    if report["unchecked"] and not report["problems"]:
+        return f"{names}: not everything could be checked; {counts[1] if report['risks'] else 'nothing'} found in the rest."
     gaps = "; not everything could be checked" if report["unchecked"] else ""
-    return f"{', '.join(report['clusters']) or 'monitoring'}: {' and '.join(counts)} found{gaps}."
+    return f"{names}: {' and '.join(counts)} found{gaps}."
 
 
 def render_report(report: Mapping[str, Any]) -> list[str]:
@@ -68,27 +77,44 @@ def render_report(report: Mapping[str, Any]) -> list[str]:
     lines, number = [], 0
     for title, findings in (("PROBLEMS, causes before their effects", report["problems"]), ("RISKS", report["risks"])):
         lines += [title, ""] if findings else []
-        seen: dict[str, int] = {}
-        for finding in findings:
-            seen[finding["rule"]] = seen.get(finding["rule"], 0) + 1
-            if seen[finding["rule"]] <= MOST_OF_A_RULE:
-                number += 1
-                lines += [*_render_finding(number, finding, len(report["clusters"]) > 1), ""]
-        if more := sum(max(count - MOST_OF_A_RULE, 0) for count in seen.values()):
-            lines += [f"The JSON report has {more} more findings of these kinds.", ""]
+        for similar in _fold_findings(findings):
+            number += 1
+            lines += [*_render_finding(number, similar, len(report["clusters"]) > 1), ""]
     if report["unchecked"]:
         lines += ["NOT CHECKED", "", *(wrap_line(f"  {text}") for text in report["unchecked"]), ""]
     return [*lines, summarize_report(report)]
 
 
-def _render_finding(number: int, finding: Mapping[str, Any], name_cluster: bool) -> list[str]:
+def _fold_findings(findings: Sequence[Mapping[str, Any]]) -> list[list[Mapping[str, Any]]]:
+    """Return the findings that share each number. Many of one rule and cluster take the place of the first."""
+    counts = Counter((finding["cluster"], finding["rule"]) for finding in findings)
+    folded: dict[object, list[Mapping[str, Any]]] = {}
+    for index, finding in enumerate(findings):
+        kind = finding["cluster"], finding["rule"]
+        folded.setdefault(kind if counts[kind] > MOST_OF_A_RULE else index, []).append(finding)
+    return list(folded.values())
+
+
+def _list_examples(others: Sequence[Mapping[str, Any]]) -> list[str]:
+    examples = [
+        ": ".join(filter(None, [list_hosts(other["hosts"]), other["what"], *other["evidence"][:1]]))
+        for other in others[:MOST_EXAMPLES]
+    ]
+    more = len(others) - MOST_EXAMPLES
+    return [*examples, f"{more} more, which the JSON report lists"] if more > 0 else examples
+
+
+def _render_finding(number: int, similar: Sequence[Mapping[str, Any]], name_cluster: bool) -> list[str]:
+    finding, *others = similar
+    effects = list(dict.fromkeys(effect for item in similar for effect in item["effects"]))
     hosts = list_hosts(finding["hosts"], 6)
     where = f"{hosts} ({finding['cluster']})" if hosts and name_cluster else hosts or finding["cluster"]
     evidence, more = finding["evidence"][:MOST_EVIDENCE], len(finding["evidence"]) - MOST_EVIDENCE
     prose = [
-        f"{number}. {where}: {finding['what']}",
+        f"{number}. {where}: {finding['what']}" + (f" ({len(similar)} findings of this kind)" if others else ""),
         *(f"   evidence: {text}" for text in [*evidence, *([f"and {more} more"] if more > 0 else [])]),
-        *([f"   effects:  {'; '.join(finding['effects'])}"] if finding["effects"] else []),
+        *(f"   also:     {text}" for text in _list_examples(others)),
+        *([f"   effects:  {shorten_changes(effects, MOST_EFFECTS)}"] if effects else []),
         f"   runbook:  {finding['runbook']}",
         f"   next:     {finding['advice']}." + (f" On {finding['run_on']}:" if finding["run_on"] else ""),
     ]

@@ -23,10 +23,12 @@ class Stage(IntEnum):
     QUORUM = 4
     NODE = 5
     PARTITION = 6
-    CLIENT = 7
-    UPKEEP = 8
-    HARMLESS_NOW = 9
-    RISK = 10
+    MONITORING = 7
+    """Kafka works, but is not watched. Such a finding is neither a cause nor an effect of others."""
+    CLIENT = 8
+    UPKEEP = 9
+    HARMLESS_NOW = 10
+    RISK = 11
 
 
 class Subject(NamedTuple):
@@ -51,6 +53,8 @@ class Finding(NamedTuple):
     """Whose trouble follows from this. If one of them has a problem, this finding is a problem too, and stands before it."""
     is_minor: bool = False
     """Whether it is slight, or the inventory says that it matters less. Unless it explains a problem, it then leads the risks."""
+    weight: float = 0
+    """How bad it is, such as a number of messages. The worst finding of a rule comes first."""
 
 
 PLAYBOOK = "kraftops.kafka."

@@ -79,6 +79,7 @@ def describe_groups(case: Case, kind: str, trouble: Trouble) -> Iterator[Finding
                 f"sudo {TOOLS.get(group.protocol, 'kafka-consumer-groups --describe')} --group={shlex.quote(reading.group)}",
                 list_subjects(reading, verdict),
                 is_minor=case.policy_of(reading.group, reading.topic).severity in ("warning", "info"),
+                weight=sum(item.lost if kind == consumers.LOST else item.lag for item in verdict.positions),
             )
 
 

@@ -235,7 +235,7 @@ def find_clock_off(case: Case) -> Iterator[Finding]:
     yield from (describe_clock(host, off) for host, off in clocks if MAX_CLOCK_DIFFERENCE < abs(off) < FAR_SECONDS)
 
 
-@make_rule(Stage.RISK, "KafkaNodeExporterDown")
+@make_rule(Stage.MONITORING, "KafkaNodeExporterDown")
 def find_host_unreadable(case: Case) -> Iterator[Finding]:
     """Find hosts that Ansible cannot read, although the cluster is not affected."""
     for host in case.hosts.values():

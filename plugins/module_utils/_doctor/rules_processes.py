@@ -217,20 +217,6 @@ def find_kafka_restarted(case: Case) -> Iterator[Finding]:
             yield found._replace(what=f"{found.what}, and is running again", command=JOURNAL)
 
 
-@make_rule(Stage.RISK, "KafkaNodeExporterDown")
-def find_service_down(case: Case) -> Iterator[Finding]:
-    """Find monitoring programs that do not run."""
-    for host in case.hosts.values():
-        for name, unit in host.symptoms.get("units", {}).items():
-            if name != KAFKA and unit["exists"] and not unit["pid"]:
-                evidence = [
-                    f"{name}.service is {unit['state']}, result {unit['result']}",
-                    *(unit["end"] or {}).get("printed", [])[-1:],
-                ]
-                advice = "Start it: without it, alerts, graphs or logs are missing"
-                yield Finding([host.name], f"{name} is not running", evidence, advice, f"sudo systemctl restart {name}")
-
-
 @make_rule(Stage.RISK, "KafkaFileDescriptorsHigh")
 def find_files_running_out(case: Case) -> Iterator[Finding]:
     """Find processes near their limit of open files."""

@@ -66,4 +66,5 @@ def find_group_rebalancing(case: Case) -> Iterator[Finding]:
                     about=group,
                     explains=group,
                     is_minor=True,
+                    weight=figures["count"],
                 )

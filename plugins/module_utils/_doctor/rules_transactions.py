@@ -48,7 +48,8 @@ def describe_transaction(transaction: Transaction, what: str) -> Finding:
         command = (
             f"sudo kafka-transactions describe-producers --topic={transaction.topic} --partition={transaction.number}"
         )
-    return Finding([], f"{who} {what}", [evidence], advice, command, explains=frozenset([Subject("held", partition)]))
+    held = frozenset([Subject("held", partition)])
+    return Finding([], f"{who} {what}", [evidence], advice, command, explains=held, weight=transaction.seconds)
 
 
 def list_open(case: Case, least: int) -> list[Transaction]:

@@ -8,7 +8,7 @@ check began. One broker is enough; where several can be asked, one that is behin
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from types import TracebackType
 from typing import Optional
@@ -59,9 +59,12 @@ class Sample:
 class Probe:
     """Samples one cluster for one question. Use as a context manager."""
 
-    def __init__(self, peers: Peers, question: Question) -> None:
+    def __init__(
+        self, peers: Peers, question: Question, connect: Optional[Callable[[Endpoint], BrokerNode]] = None
+    ) -> None:
         """Store the nodes to ask; no connection is made yet."""
         self.peers, self.question = peers, question
+        self._connect = connect or (lambda endpoint: BrokerNode(endpoint, peers.library, peers.timeout_ms))
         self.broker: Optional[BrokerNode] = None
         self.asked = -1
 
@@ -142,7 +145,7 @@ class Probe:
     def _read(self, node_id: int, committed: Optional[int]) -> Snapshot:
         """Ask one broker, over the persistent connection if it has one."""
         if self.broker is None:
-            self.broker = BrokerNode(self.peers.brokers[node_id], self.peers.library, self.peers.timeout_ms)
+            self.broker = self._connect(self.peers.brokers[node_id])
             self.asked = node_id
         return read_snapshot(self.broker, node_id, committed)
 
@@ -162,7 +165,7 @@ class Probe:
         endpoint = self.peers.brokers.get(target.node_id)
         records = None
         if missing and endpoint and self.broker and target.node_id in snapshot.unfenced:
-            with BrokerNode(endpoint, self.peers.library, self.peers.timeout_ms) as own:
+            with self._connect(endpoint) as own:
                 records = measure_lag(own, self.broker, missing)
         return measure_delay(snapshot, target, self.question, records)
 

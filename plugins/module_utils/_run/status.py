@@ -146,7 +146,9 @@ def describe_state(seen: Seen, node: Node) -> str:
         words += voter_state(seen, node.node_id)
     if status and status["restarts"]:
         words.append(f"restarted-by-systemd:{status['restarts']}")
-    return ",".join(words) or "ok"
+    # A process that runs proves nothing if no node has described the cluster.
+    is_known = seen.summary.get("brokers") if node.is_broker else seen.quorum
+    return ",".join(words) or ("ok" if is_known else "UNKNOWN")
 
 
 def voter_state(seen: Seen, node_id: int) -> list[str]:

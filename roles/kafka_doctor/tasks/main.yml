@@ -39,6 +39,13 @@
         questions: "{{ __kafka_model | kraftops.kafka.doctor_questions(inventory_hostname) }}"
         minutes: "{{ kafka_doctor_minutes }}"
         timeout: "{{ kafka_doctor_timeout }}"
+        prometheus_url: "{{ __kafka_doctor_prometheus if inventory_hostname in __kafka_model.monitoring_nodes else '' }}"
+        sample_limit: "{{ prometheus_sample_limit | default(__kafka_defaults.prometheus_sample_limit) }}"
+      vars:
+        __kafka_doctor_prometheus: >-
+          {{ 'https' if __kafka_model.monitoring_tls else 'http' }}://{{
+             prometheus_bind_address | default(__kafka_defaults.prometheus_bind_address)
+             | kraftops.kafka.endpoint(prometheus_port | default(__kafka_defaults.prometheus_port), local=true) }}
       register: __kafka_symptoms
       # After its own limit, it returns what it has.
       timeout: "{{ 2 * kafka_doctor_timeout | int }}"
@@ -56,9 +63,10 @@
                __kafka_model.nodes[inventory_hostname].cluster, unavailable=__kafka_readers[inventory_hostname]) }}
         pauses: "{{ (__kafka_model | kraftops.kafka.doctor_questions(inventory_hostname)).pauses }}"
         time_scale: "{{ __kafka_time_scale }}"
+        timeout: "{{ kafka_doctor_timeout }}"
       register: __kafka_state
-      # It may wait for several brokers in turn.
-      timeout: "{{ 3 * kafka_doctor_timeout | int }}"
+      # The module gives up silent brokers by itself. This limit is for a host that has frozen since the last task.
+      timeout: "{{ 10 * kafka_doctor_timeout | int }}"
       when: inventory_hostname in __kafka_readers
 
     - name: Doctor | Choose whom to ask about partitions without a leader
@@ -90,7 +98,8 @@
   register: __kafka_bundle
   ignore_errors: true
   ignore_unreachable: true
-  timeout: "{{ 2 * kafka_doctor_timeout | int }}"
+  # It may wait for several slow exporters in turn.
+  timeout: "{{ 4 * kafka_doctor_timeout | int }}"
   when: kafka_doctor_bundle | length > 0 and ('symptoms' in __kafka_symptoms or 'report' in __kafka_report)
 
 - name: Doctor | Pack the bundle

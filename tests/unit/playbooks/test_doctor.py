@@ -35,7 +35,8 @@ def test_an_unknown_rack_or_host_is_refused(validate):
 def test_with_all_hosts_down_there_is_a_report_and_a_bundle(validate, tmp_path):
     file, bundle = tmp_path / "doctor.json", tmp_path / "bundle.tar.gz"
     done = validate(EXAMPLE, "-e", f"kafka_doctor_file={file} kafka_doctor_bundle={bundle}", playbook=DOCTOR)
-    [problem] = json.loads(file.read_text(encoding="utf-8"))["problems"]
+    problem, monitor = json.loads(file.read_text(encoding="utf-8"))["problems"]
+    assert (monitor["rule"], monitor["hosts"]) == ("host_unreadable", ["monitor-1"])
     assert (done.code, problem["what"], len(problem["hosts"])) == (2, "the host cannot be read", 6)
     assert "the quorum of orders: no node could be queried" in done.output
     with tarfile.open(bundle) as archive:
@@ -79,6 +80,20 @@ def test_a_missing_copy_comes_first(replay, tmp_path, stopped, askers, command):
     problems, asked = visit(replay, tmp_path, patient)
     assert ([item["rule"] for item in problems[:2]], asked) == (["copy_short", "kafka_stopped"], [askers, BROKERS])
     assert problems[0]["command"].endswith(f" kraftops.kafka.{command}")
+
+
+def test_a_silent_broker_fails_the_run_and_the_settings_reach_the_hosts(replay, tmp_path):
+    patient = Patient()
+    patient.change(silent={12: "timed out"})
+    added = [Record("kafka_symptom_info", [name], {"symptoms": found}) for name, found in patient.hosts.items()]
+    added.append(Record("kafka_state_info", ["*"], {"state": write_state(patient.state), "reason": ""}))
+    options = f"kafka_doctor_file={tmp_path}/doctor.json kafka_doctor_timeout=700 prometheus_port=9191"
+    run = replay("playbooks/doctor.yml", "-e", options, added=added)
+    assert (run.code, "broker-2: the node has not answered" in run.output) == (2, True)
+    asked = {(call.host, call.module): call.arguments for call in run.calls}
+    monitor = asked["monitor-1", "kafka_symptom_info"]
+    assert (monitor["prometheus_url"].partition("//")[2], int(monitor["sample_limit"])) == ("127.0.0.1:9191", 200000)
+    assert int(asked["broker-1", "kafka_state_info"]["timeout"]) == 700
 
 
 def test_what_if_guesses_nothing_without_a_broker(validate):

@@ -243,7 +243,7 @@ def test_without_a_view_the_nodes_are_still_shown(
     lines = screen(inventory, hostvars)["lines"]
     assert lines[0] == line
     assert lines[8:] == ["quorum: unknown", "disks: all at most 85% full"]
-    assert set(states(inventory, hostvars).values()) == {"ok"}
+    assert set(states(inventory, hostvars).values()) == {"UNKNOWN"}
 
 
 def test_no_cell_can_be_broken(inventory: Any, hostvars: Any, health: Any) -> None:

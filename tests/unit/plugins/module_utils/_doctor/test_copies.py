@@ -87,4 +87,4 @@ def test_such_a_node_is_asked_at_its_controller(monkeypatch, held, asked):
         for name, closed in (("broker", broker), ("controller", controller)):
             closed.bind(("127.0.0.1", 0))
             node[name] = f"127.0.0.1:{closed.getsockname()[1]}"
-        assert node[asked] in read_host.ask_node({"node": node})["error"]
+        assert node[asked] in read_host.ask_node({"node": node, "timeout": HANG})["error"]

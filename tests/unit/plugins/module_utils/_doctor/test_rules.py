@@ -45,6 +45,13 @@ def record(*places):
     return put(C1, metadata_log={"epoch": 3, "offset": 9, "voters": voters})
 
 
+def scrape(gaps=(), polls=(), **values):
+    target = {"job": "kafka_exporter", "cluster": "orders", "instance": "monitor-1", "error": "", "seconds": 1}
+    target |= {"timeout": 45, "samples": 900, "sample_limit": 2000, **values}
+    return put("monitor-1", scrapes={"error": "", "targets": [target], "gaps": gaps, "polls": polls})
+
+
+BUILTIN, LATE = "kafka_exporter_implementation: builtin", "context deadline exceeded"
 MOVED = [call("fence", C1, C2), record("old-1", "old-2", "controller-3")]
 MISMATCH = certificate(flaw="Hostname mismatch, certificate is not valid for 'controller-1'.")
 # The first rule, its hosts, words of the finding, and the faults.
@@ -262,6 +269,26 @@ CASES = [
     ("logins_failed", [B1], "2 x from", [put(B1, "logs", logins=[["from 10.0.0.9: wrong", 2]])]),
     ("errors_logged", [B1], "Oops", [put(B1, "logs", errors=[{"count": 1, "text": "Oops", "last": NOW}])]),
     ("service_down", ["monitor-1"], "prometheus", [put("monitor-1", "units", "prometheus", pid=0)]),
+    ("node_unread", [B2], "timed out", [call("change", silent={12: "timed out"})]),
+    ("cluster_unread", [], "timed out", [call("change", stale="timed out")]),
+    ("prometheus_not_answering", ["monitor-1"], "503", [put("monitor-1", scrapes={"error": "status 503"})]),
+    ("scrape_over_limit", ["monitor-1"], BUILTIN, [scrape(error=LATE, seconds=45), read(waits=900)]),
+    ("scrape_over_limit", [B1], "prometheus_scrape_timeout", [scrape(job="kafka", instance=B1, error=LATE)]),
+    ("scrape_failing", ["monitor-1"], "-u kafka_exporter-orders", [scrape(error="status 503")]),
+    ("scrape_near_limit", ["monitor-1"], BUILTIN, [scrape(seconds=37), read(lag=5000, waits=60)]),
+    ("scrape_near_limit", ["monitor-1"], "1601 samples", [scrape(samples=1601)]),
+    ("scrape_near_limit", ["monitor-1"], "klag-exporter", [scrape(polls=[{"cluster": "orders"}])]),
+    ("lag_incomplete", ["monitor-1"], "broker-2 did not", [scrape([{"cluster": "orders", "id": "12"}])]),
+    ("lag_incomplete", ["monitor-1"], "Blind", [scrape([{"cluster": "orders", "alertname": "KafkaExporterBlind"}])]),
+    (
+        "scrape_blocked",
+        [B3, "monitor-1"],
+        "9404",
+        [
+            call("block", "broker-3:9404", "monitor-1"),
+            scrape(job="kafka", instance=B3, error=f'Get "http://broker-3:9404/metrics": {LATE}'),
+        ],
+    ),
     ("files_running_out", [B1], "900 of 1000", [put(B1, "process", files=900)]),
     ("restart_pending", [B1], "jvm.options", [put(B1, "process", pending=["jvm.options"])]),
     ("run_in_progress", [B1], "ben", [put(B1, "process", lock=LOCK)]),
@@ -275,6 +302,8 @@ HARMLESS = {
     "a busy moment": [
         put(C1, "logs", errors=[{"count": 3, "text": "Exceptionally slow controller event", "last": NOW}])
     ],
+    "a scrape at 80 % of its limits": [scrape(seconds=36, samples=1600)],
+    "no sample limit": [scrape(sample_limit=0)],
     "fresh lag": [read(lag=5000)],
     "a file system without inodes": [put(B2, "disks", METADATA, inodes=0, free_inodes=0)],
     "a program that this system lacks": [put(B1, "units", "kafka_mtail", exists=False, pid=0)],
@@ -300,6 +329,10 @@ def test_every_rule_has_a_case_and_a_runbook():
 @pytest.mark.parametrize("faults", [[], *HARMLESS.values()], ids=["healthy", *HARMLESS])
 def test_no_finding(faults):
     assert render_report(examine(faults)) == ["orders: no problem and no risk found."]
+
+
+def test_the_scrape_of_a_stopped_node_is_no_finding():
+    assert examine([call("stop", B1), scrape(job="kafka", instance=B1, error=LATE)]) == examine([call("stop", B1)])
 
 
 def test_two_causes_come_before_all_effects():
