@@ -5,13 +5,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
-from typing import Any
+from typing import Any, Optional
 
 from ..module_utils._base.problems import Findings, format_finding
 from ..module_utils._base.untag import untag_value
 from ..module_utils._inventory.dashboard_files import read_runbooks
 from ..module_utils._model.model import from_plain
 from ..module_utils._monitoring import rule_settings as _rule_settings
+from ..module_utils._monitoring.rule_text import RECORD
 from ..plugin_utils import _rule_files
 
 DOCUMENTATION = r"""
@@ -35,13 +36,17 @@ options:
     required: true
   settings:
     description: A dict with C(profile), C(thresholds), C(time_scale), C(watched_topics), C(runbook_url), C(dashboard_url),
-      C(scrape_interval) and C(scrape_timeout).
+      C(scrape_interval) and C(scrape_timeout), and optionally C(sample_limit), C(lag_exporter) and C(poll_interval).
     type: dict
     required: true
   render:
     description: Whether to return the files. Without them, checking the settings takes much less time.
     type: bool
     default: true
+  added:
+    description: The text of each of the user's own rule files. Some intermediate series are recorded only if these use them.
+    type: dict
+    version_added: 0.3.0
 """
 
 EXAMPLES = r"""
@@ -59,7 +64,11 @@ _value:
 
 
 def prometheus_rules(
-    sources: Mapping[str, Any], model: Mapping[str, Any], settings: Mapping[str, Any], render: bool = True
+    sources: Mapping[str, Any],
+    model: Mapping[str, Any],
+    settings: Mapping[str, Any],
+    render: bool = True,
+    added: Optional[Mapping[str, str]] = None,
 ) -> dict[str, Any]:
     """Return the rule files and the scrape interval and timeout."""
     findings = Findings()
@@ -68,6 +77,8 @@ def prometheus_rules(
     parsed = _rule_files.parse({str(name): str.__str__(text) for name, text in sources.items()})
     chosen = _rule_settings.check_settings(given, _rule_files.thresholds(parsed), findings)
     pace = _rule_settings.scale_pace(given, chosen.scale, findings)
+    chosen = replace(chosen, used_records=frozenset(RECORD.findall("\n".join((added or {}).values()))))
+    chosen = replace(chosen, values={**_rule_settings.find_limits(given, pace), **chosen.values})
     groups = _rule_files.build_groups(
         parsed, from_plain(model), replace(chosen, runbooks=read_runbooks() if render else {}), findings
     )

@@ -6,6 +6,9 @@ A source is a rule file with a few extra keys: `thresholds` at its top; in an al
 repeat it for each one in the inventory, so that Prometheus knows what to expect even if nothing reports. `each: pause` repeats a rule for
 each declared pause of consumers, and `each: severity` for each severity that policies give an alert. A file without these keys is taken
 as it is.
+
+A record with `inline: true` makes no series: its expression replaces its name in the later rules of its file, where that name must have
+no matcher, range or offset. It is still recorded if one of the user's own rules names it.
 """
 
 from __future__ import annotations
@@ -27,7 +30,7 @@ from ..module_utils._monitoring.runbook_links import link_runbook
 from ._yaml import load_yaml
 
 CORE, FULL = "core", "full"
-OURS = ("profile", "severity", "since", "dashboard", "summary", "description", "each", "needs")
+OURS = ("profile", "severity", "since", "dashboard", "summary", "description", "each", "needs", "inline")
 
 
 @dataclass(frozen=True)
@@ -60,12 +63,12 @@ def build_groups(sources: list[Source], model: Model, settings: Settings, findin
     files = {}
     for source in sources:
         groups = []
-        for group in source.groups:
+        for group in _expand_inline(source.groups, settings.used_records):
             rules = [
                 written for rule in group.get("rules", []) for written in _made(source, rule, model, settings, findings)
             ]
             if rules:
-                groups.append({**_scaled_group(group, settings.scale), "rules": rules})
+                groups.append({**_scaled_group(group, settings), "rules": rules})
         if groups:
             files[source.name] = groups
     return files
@@ -79,10 +82,28 @@ def format_files(files: Mapping[str, list[Any]]) -> dict[str, str]:
     }
 
 
-def _scaled_group(group: Mapping[str, Any], scale: float) -> dict[str, Any]:
+def _expand_inline(groups: list[dict[str, Any]], used_records: frozenset[str]) -> Iterator[dict[str, Any]]:
+    """Yield the groups of one file, with the expressions of its inline records in place of their names."""
+    expressions: dict[str, str] = {}
+    for group in groups:
+        rules = []
+        for rule in group.get("rules", []):
+            expression = text.RECORD.sub(lambda name: expressions.get(name[0], name[0]), rule["expr"])
+            if rule.get("inline"):
+                expressions[rule["record"]] = f"({expression})"
+            if not rule.get("inline") or rule["record"] in used_records:
+                rules.append({**rule, "expr": expression})
+        yield {**group, "rules": rules}
+
+
+def _scaled_group(group: Mapping[str, Any], settings: Settings) -> dict[str, Any]:
     """Return a group's keys other than `rules`, with its interval scaled like any other duration."""
     own = {key: value for key, value in group.items() if key != "rules"}
-    return {**own, "interval": text.scale_duration(own["interval"], scale)} if "interval" in own else own
+    if "interval" in own:
+        own["interval"] = text.scale_duration(
+            text.fill_placeholders(own["interval"], settings.values, 1), settings.scale
+        )
+    return own
 
 
 def _made(

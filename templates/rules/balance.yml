@@ -10,6 +10,7 @@ thresholds:
   partitions_per_broker: {default: 4000, unit: partitions, says: replicas on one broker}
 groups:
   - name: kafka_balance
+    interval: "[[ slow_interval ]]"
     rules:
       - record: kafka:broker:leader_skew:ratio
         expr: >-

@@ -24,16 +24,21 @@ thresholds:
   watched_rate: {default: 10, unit: messages per second, says: traffic of a watched topic an hour ago and a day ago}
 groups:
   - name: kafka_consumers
+    interval: "[[ slow_interval ]]"
     rules:
-      # The lag that alerts count. A group that has read up to an open transaction cannot read on, and gets five minutes after its end.
-      - record: kafka:group_partition:backlog
+      # A group that has read up to an open transaction cannot read on, and gets five minutes after its end.
+      - record: kafka:group_partition:blocked
         expr: >-
-          last_over_time(kafka:group_partition:lag[5m]) > [[ lag_ignored ]]
-          unless (min_over_time(kafka:topic_partition:last_stable[5m])
+          (min_over_time(kafka:topic_partition:last_stable[5m])
           - on (cluster, topic, partition) group_right () last_over_time(kafka:group_partition:committed[5m])) >= 0 <= [[ lag_ignored ]]
+      # The lag that alerts count.
+      - record: kafka:group_partition:backlog
+        inline: true
+        expr: last_over_time(kafka:group_partition:lag[5m]) > [[ lag_ignored ]] unless kafka:group_partition:blocked
       - record: kafka:consumer:backlog
         expr: sum by (cluster, consumergroup, topic) (kafka:group_partition:backlog)
       - record: kafka:group_partition:backlog_start
+        inline: true
         expr: last_over_time(kafka:group_partition:committed[5m]) and kafka:group_partition:backlog
       # The messages that have waited for 15 minutes. The lag alone does not show this: it may be an old marker and a new burst. A head that was higher
       # belongs to a topic of the same name that was deleted.
@@ -114,7 +119,7 @@ groups:
       - record: kafka:consumer:backlog_headroom:ratio
         expr: >-
           min by (cluster, consumergroup, topic) (
-          ((kafka:group_partition:backlog_start{topic!~".*-repartition"} and kafka:group_partition:waiting2m)
+          ((last_over_time(kafka:group_partition:committed[5m]) and kafka:group_partition:waiting2m{topic!~".*-repartition"})
           - on (cluster, topic, partition) group_left () (last_over_time(kafka:topic_partition:oldest[5m]) > 0))
           / on (cluster, topic, partition) group_left ()
           (last_over_time(kafka:topic_partition:head[5m]) - last_over_time(kafka:topic_partition:oldest[5m]) > 0))
@@ -204,7 +209,7 @@ groups:
         # The lag that no other alert counts: the group has read everything before a transaction that has been open for 15 minutes.
         expr: >-
           sum by (cluster, consumergroup, topic) (last_over_time(kafka:group_partition:lag[5m]) > [[ lag_ignored ]]
-          unless kafka:group_partition:backlog
+          and kafka:group_partition:blocked
           and on (cluster, topic, partition)
           kafka:topic_partition:last_stable == last_over_time(kafka:topic_partition:last_stable[5m] offset 15m))
           unless kafka:consumer:pausing [[ with_this_severity ]]

@@ -65,7 +65,7 @@ class Load(threading.Thread):
         queries = {
             f'sum(kafka:topic_partition:head{{topic="{self.topic}"}})': head,
             f'sum(kafka:group_partition:committed{{topic="{self.topic}"}})': committed,
-            # Made of the two above, so the rates of the same evaluation have seen them too.
+            # The last rule of its group, so the traffic of the same evaluation is recorded too.
             f'sum(kafka:group_topic:lag{{topic="{self.topic}"}})': head - committed,
         }
         for query, wanted in queries.items():

@@ -81,7 +81,8 @@ NODES = replace(
         "check the journal of kafka.service on its host.",
         (("instance", "Node"), ("role", "Role")),
         Query(
-            f'max by (instance, role) (-1 * (kafka:node:expected{{{CLUSTER}}} unless on (instance) (up{{job="kafka", {CLUSTER}}} == 1)) '
+            f'max by (instance, role) (-1 * (kafka:node:expected{{{CLUSTER}}} unless on (instance) (up{{job="kafka", {CLUSTER}}} == 1 '
+            f"or kafka:node:over_limit{{{CLUSTER}}})) "
             f"or -2 * (kafka:node:expected{{{CLUSTER}}} and on (node_id) "
             f'label_replace({HEARTBEAT}{{{CLUSTER}}} > 9000, "node_id", "$1", "broker", "(.+)")) '
             f"or kafka_server_kafkaserver_brokerstate{{{CLUSTER}}} != 3)",

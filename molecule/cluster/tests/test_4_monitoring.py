@@ -84,7 +84,7 @@ def test_the_dashboard_shows_the_partitions_of_a_topic(load: Load, then: Prometh
 def test_the_dashboard_shows_how_many_messages_went_in_and_out(
     load: Load, then: Prometheus, title: str, metric: str, total: int, per: int
 ) -> None:
-    """Over the last five minutes. delta() stretches what it has seen: half a scrape before, up to a whole one after.
+    """Over the last five minutes. delta() stretches the heads that it has seen: half a scrape before, up to a whole one after.
 
     The rule was evaluated at most one scrape ago.
     """
@@ -97,7 +97,8 @@ def test_the_dashboard_shows_how_many_messages_went_in_and_out(
     figure(
         f"{title}: {shown:.2f} for {total - unseen:.0f} messages ({RATE} a second while they came), at least {least:.2f}"
     )
-    assert least * 0.99 <= shown <= least * (1 + 1.5 * INTERVAL / span) * 1.01
+    stretch = 1.5 * INTERVAL / span if metric.endswith(":head") else 0
+    assert least * 0.99 <= shown <= least * (1 + stretch) * 1.01
 
 
 def test_every_query_of_the_dashboard_is_understood(load: Load, then: Prometheus) -> None:

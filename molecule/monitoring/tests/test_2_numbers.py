@@ -19,8 +19,7 @@ REWOUND, LEFT = 1_000_000, 100_000
 # Records that have no data on a healthy cluster under this load, and why.
 EMPTY = {
     "kafka:cluster:heads_held": "only just after a broker has gone; the claim `outage` does that",
-    "kafka:cluster:leaderless_partitions": "klag-exporter does not tell who leads",
-    "kafka:group_topic:uncommitted_partitions": "no group without a commit; klag-exporter leaves such partitions out",
+    "kafka:group_topic:uncommitted_partitions": "no group without a commit",
     "kafka:group_topic:retention_headroom:ratio": "retention has not deleted anything yet",
     "kafka:group_topic:retention_headroom:ratio:seen": "retention has not deleted anything yet",
     "kafka:group_topic:lag_drain_seconds": "only while a group catches up",
@@ -31,6 +30,7 @@ EMPTY = {
     "kafka:cluster:offsets_unsettled": "only after a slow scrape or the loss of a broker",
     "kafka:node:probe_outdated": "only while the probe is late",
     "kafka:topic_partition:last_stable": "no transaction is open",
+    "kafka:group_partition:blocked": "no transaction is open",
     **dict.fromkeys(
         (f"kafka:group_partition:{name}" for name in ("waiting2m", "waiting15m", "overdue", "moved")),
         "only while messages wait; the scenario `applications` does that",

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from .._base.problems import Findings
+from .._base.units import write_milliseconds
 from . import rule_text as text
 from .patterns import find_fault
 
@@ -17,7 +18,11 @@ SCALES = (0.02, 10.0)
 # kafka_exporter asks for each partition of each group while it is scraped, and waits 30 s for a silent broker. The rules need a sample
 # every minute.
 LAG_FACTOR, LONGEST_LAG_MS = 3, 60_000
+# The rules that read every committed offset run at every fourth scrape.
+SLOW_FACTOR = 4
 SHORTEST_MS = 1000
+# klag-exporter gives a poll up so many seconds before the next one, unless the interval is short.
+KLAG_RESERVE, KLAG_SHORT_POLL = 5, 10
 LISTED = "docs/alerts.md lists all thresholds with unit and default"
 
 
@@ -32,12 +37,15 @@ class Settings:
     dashboard_url: str
     runbooks: Mapping[str, str] = field(default_factory=dict)
     """The text of the collection's runbooks, by alert."""
+    used_records: frozenset[str] = frozenset()
+    """The records that the user's own rules name."""
 
 
 def check_settings(given: Mapping[str, Any], declared: Mapping[str, Mapping[str, Any]], findings: Findings) -> Settings:
     """Return the checked settings; report invalid ones and use their defaults."""
     values: dict[str, Any] = {key: entry["default"] for key, entry in declared.items()}
     values.update(_thresholds(given.get("thresholds") or {}, declared, findings))
+    values["slow_interval"] = _choose_slow_interval(str(given["scrape_interval"]))
     return Settings(
         profile=_profile(given.get("profile", "core"), findings),
         values={**values, "watched_topics": _pattern(given.get("watched_topics", ""), findings)},
@@ -45,6 +53,12 @@ def check_settings(given: Mapping[str, Any], declared: Mapping[str, Mapping[str,
         runbook_url=str(given.get("runbook_url", "")),
         dashboard_url=str(given.get("dashboard_url", "")),
     )
+
+
+def _choose_slow_interval(scrape_interval: str) -> str:
+    """Return how often the costly rules run. scale_pace reports an invalid scrape interval."""
+    scrape_ms = text.parse_duration(scrape_interval) if text.DURATION.fullmatch(scrape_interval) else LONGEST_LAG_MS
+    return write_milliseconds(min(SLOW_FACTOR * scrape_ms, LONGEST_LAG_MS))
 
 
 def _thresholds(given: Any, declared: Mapping[str, Mapping[str, Any]], findings: Findings) -> dict[str, float]:
@@ -122,3 +136,19 @@ def scale_pace(given: Mapping[str, Any], scale: float, findings: Findings) -> di
         factor = max(1, min(LAG_FACTOR, LONGEST_LAG_MS / max(1, text.parse_duration(found["scrape_interval"]))))
         found["lag_scrape_interval"] = text.scale_duration(found["scrape_interval"], factor)
     return found
+
+
+def find_limits(given: Mapping[str, Any], pace: Mapping[str, str]) -> dict[str, float | str]:
+    """Return the limits of scrapes for the rules' placeholders. Prometheus exports them only if a feature is switched on."""
+    seconds = {key: text.parse_duration(duration) / 1000 for key, duration in pace.items()}
+    reads_when_scraped = given.get("lag_exporter", "danielqsj") == "danielqsj"
+    samples, interval = str(given.get("sample_limit", 0)), str(given.get("poll_interval", "15s"))
+    poll = text.parse_duration(interval) / 1000 if text.DURATION.fullmatch(interval) else 0
+    limits = {
+        "scrape_interval": seconds.get("scrape_interval"),
+        "scrape_timeout": seconds.get("scrape_timeout"),
+        "lag_scrape_timeout": seconds.get("lag_scrape_interval" if reads_when_scraped else "scrape_timeout"),
+        "sample_limit": int(samples) if samples.isdecimal() else 0,
+        "poll_timeout": poll - KLAG_RESERVE if poll > KLAG_SHORT_POLL else poll,
+    }
+    return {name: limit or "Inf" for name, limit in limits.items()}

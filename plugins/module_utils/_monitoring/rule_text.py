@@ -15,6 +15,7 @@ from .._base.units import read_milliseconds, write_milliseconds
 
 _ONE = r"\d+(?:ms|[smhdwy])"
 DURATION = re.compile(rf"(?:{_ONE})+")
+RECORD = re.compile(r"\bkafka:[\w:]+")
 _PLACEHOLDER = re.compile(r"\[\[ *(?:(percent|seconds) +)?(\w+) *\]\]")
 # A range, a subquery's range and step, an offset.
 _RANGE = re.compile(rf"\[((?:{_ONE})+)(:)?((?:{_ONE})+)?\]")

@@ -19,6 +19,7 @@ from .._base.units import (
     write_prometheus_size,
 )
 from .._model.model import Model, MonitoringNode
+from .._monitoring.rule_settings import LONGEST_LAG_MS, SLOW_FACTOR
 from .._preflight.nodes import BESIDE_HEAP, GIB, has_memory
 from .._steps.prometheus_usage import Usage
 
@@ -63,7 +64,10 @@ def estimate_needs(model: Model, monitor: MonitoringNode, usage: Usage) -> Estim
     declared = SERIES_PER_HOST * len(model.services) + SERIES_PER_PARTITION * model.declared_partitions
     series = usage.active_series or declared
     # For a duration of 0, Prometheus uses its own defaults.
-    samples = series / (read_milliseconds(monitor.prometheus_scrape_interval) / 1000 or 60)
+    interval = read_milliseconds(monitor.prometheus_scrape_interval) / 1000 or 60
+    samples = (series - usage.slow_series) / interval + usage.slow_series / min(
+        SLOW_FACTOR * interval, LONGEST_LAG_MS / 1000
+    )
     has_limit = read_prometheus_size(monitor.prometheus_retention_size) > 0
     retention = read_milliseconds(monitor.prometheus_retention_time) / 1000 or (0 if has_limit else 15 * DAY)
     is_measured = usage.block_bytes and usage.block_samples >= ENOUGH_SAMPLES

@@ -25,6 +25,10 @@ ACTIVE_SERIES = (
     "sum(max by (job, instance, cluster) (max_over_time(scrape_samples_post_metric_relabeling[1h]))"
     ' or max by (rule_group) (max_over_time(prometheus_rule_group_last_evaluation_samples{job="prometheus"}[1h])))'
 )
+SLOW_SERIES = (
+    "sum(max by (rule_group) (max_over_time(prometheus_rule_group_last_evaluation_samples"
+    '{job="prometheus", rule_group=~".*;kafka_(balance|commits|consumers)"}[1h])))'
+)
 # An ended series stays in memory for up to three hours. The minimum of a longer time counts constant churn, but no single event.
 HELD_SERIES = 'max(min_over_time(prometheus_tsdb_head_series{job="prometheus"}[6h]))'
 
@@ -39,6 +43,8 @@ class Usage(NamedTuple):
     block_samples: int = 0
     active_series: int = 0
     held_series: int = 0
+    slow_series: int = 0
+    """Those of the active series whose rules do not run at every scrape."""
 
 
 def query_number(url: str, expression: str) -> int:
@@ -83,5 +89,6 @@ def read_usage(module: AnsibleModule) -> Result:
         block_samples=block_samples,
         active_series=active,
         held_series=query_number(url, HELD_SERIES) if active else 0,
+        slow_series=query_number(url, SLOW_SERIES) if active else 0,
     )
     return {"changed": False, "usage": usage._asdict()}

@@ -2,11 +2,13 @@
 # Both exporters, two of one kind, a group that is set back, partitions without a commit: one vocabulary, the right numbers.
 rule_files: [offsets.yml]
 evaluation_interval: 15s
+group_eval_order: [kafka_offsets, kafka_commits]
 
 tests:
   - name: danielqsj, 120 messages a minute in, 60 a minute consumed
     interval: 15s
     input_series:
+      - {series: 'kafka_brokers{cluster="a"}', values: 3x80}
       - series: 'kafka_topic_partition_current_offset{job="kafka_exporter", cluster="a", topic="orders", partition="0"}'
         values: 1000+30x60
       - series: 'kafka_topic_partition_oldest_offset{job="kafka_exporter", cluster="a", topic="orders", partition="0"}'
@@ -48,6 +50,7 @@ tests:
   - name: a topic that is deleted and created again receives messages at once; the brokers' counters know
     interval: 15s
     input_series:
+      - {series: 'kafka_brokers{cluster="a"}', values: 3x80}
       - series: 'kafka_topic_partition_current_offset{job="kafka_exporter", cluster="a", topic="orders", partition="0"}'
         values: 1000000+30x39 0+30x40
       - series: 'kafka_topic_partitions{job="kafka_exporter", cluster="a", topic="orders"}'
@@ -95,6 +98,8 @@ tests:
   - name: two exporters of one cluster count once; a group that is set back consumes nothing; clusters stay apart
     interval: 15s
     input_series:
+      - {series: 'kafka_brokers{cluster="a"}', values: 3x80}
+      - {series: 'kafka_brokers{cluster="b"}', values: 3x80}
       - series: 'kafka_topic_partition_current_offset{instance="m1", cluster="a", topic="t", partition="0"}'
         values: 0+15x60
       - series: 'kafka_topic_partition_current_offset{instance="m2", cluster="a", topic="t", partition="0"}'
@@ -116,3 +121,21 @@ tests:
         exp_samples:
           - labels: 'kafka:group_topic:messages_consumed:rate5m{cluster="a", consumergroup="g", topic="t"}'
             value: 0
+
+  - name: a share group without lag is not behind, wherever its start offset is
+    interval: 15s
+    input_series:
+      - {series: 'kafka_topic_partition_current_offset{cluster="a", topic="t", partition="0"}', values: 30x40}
+      - {series: 'kafka_sharegroup_start_offset{cluster="a", consumergroup="queue", topic="t", partition="0"}', values: 0x40}
+      - {series: 'kafka_sharegroup_lag{cluster="a", consumergroup="queue", topic="t", partition="0"}', values: 30x30 0x9}
+    promql_expr_test:
+      - {expr: "sum(kafka:group_topic:lag_seconds_at_least)", eval_time: 7m, exp_samples: [{labels: "{}", value: 300}]}
+      - {expr: "sum(kafka:group_topic:lag_seconds_at_least)", eval_time: 9m, exp_samples: [{labels: "{}", value: 0}]}
+
+  - name: the head of a partition that klag-exporter sees for the first time is not traffic
+    interval: 15s
+    input_series:
+      - {series: 'kafka_partition_latest_offset{cluster="a", topic="t", partition="0"}', values: 1000+15x80}
+      - {series: 'kafka_partition_latest_offset{cluster="a", topic="t", partition="1"}', values: _x30 9000000+15x50}
+    promql_expr_test:
+      - {expr: "sum(max_over_time(kafka:topic:messages_in:rate5m[20m]))", eval_time: 19m, exp_samples: [{labels: "{}", value: 2}]}

@@ -7,7 +7,7 @@
 rule_files: [availability.yml, consumers.yml, inventory.yml, monitoring.yml, offsets.yml]
 evaluation_interval: 15s
 # Else promtool takes the groups in any order, and an alert may see the records of 15 seconds ago.
-group_eval_order: [kafka_inventory, kafka_offsets, kafka_availability, kafka_consumers, kafka_monitoring]
+group_eval_order: [kafka_inventory, kafka_offsets, kafka_commits, kafka_availability, kafka_consumers, kafka_monitoring]
 
 tests:
   - name: klag-exporter loses partitions while one broker of three is away

@@ -42,6 +42,7 @@ tests:
   - name: all is well, three controllers and two exporters report; nothing fires but the watchdog
     interval: 15s
     input_series:
+      - {series: 'kafka_brokers{cluster="a"}', values: 3x80}
       - {series: 'up{job="kafka", cluster="a", instance="c1", role="controller"}', values: 1x80}
       - {series: 'up{job="kafka", cluster="a", instance="c2", role="controller"}', values: 1x80}
       - {series: 'up{job="kafka", cluster="a", instance="c3", role="controller"}', values: 1x80}

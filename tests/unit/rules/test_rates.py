@@ -83,6 +83,13 @@ def lose_broker(lost: int, delays: Mapping[int, Optional[int]]) -> Series:
     }
 
 
+def lose_scrapes() -> Series:
+    """Return the series when a broker works, but half of its scrapes time out."""
+    series = {f'kafka_lag_exporter_broker_up{{cluster="a",id="{node}"}}': write_values(lambda _at: 1) for node in "123"}
+    series['up{job="kafka",cluster="a",instance="b1",role="broker"}'] = write_values(lambda at: int(at % 30 == 0))
+    return {**scrape_builtin(), **series}
+
+
 def probe_share_group() -> Series:
     """Return the series of a share group, which the probe reads every 75 seconds."""
     exporter = {name: values for name, values in scrape_danielqsj({}).items() if "consumergroup" not in name}
@@ -109,6 +116,7 @@ CASES = {
     "a held head stays because the next scrape waits": (lose_broker(650, {720: 30}), 0),
     "both exporters": ({**scrape_danielqsj({}), **scrape_klag()}, 0),
     "the built-in exporter": (scrape_builtin(), 0),
+    "every other scrape of a broker fails": (lose_scrapes(), 0),
     "a share group": (probe_share_group(), 0),
 }
 

@@ -43,6 +43,11 @@ def test_the_inventory_counts_until_prometheus_reports():
     assert describe(topics=TOPICS, active_series=20_000) == []
 
 
+def test_series_with_one_sample_a_minute_need_less_disk_space():
+    estimate = describe(active_series=188_000, slow_series=80_000)[0]
+    assert "1 GiB of memory, and 16.5 GiB of disk space" in estimate
+
+
 def test_what_is_stored_is_measured_and_counts_as_space():
     stored = {"stored_bytes": 9 * GIB, "free_bytes": GIB, "block_bytes": 8 * GIB, "block_samples": 16 * GIB}
     [estimate] = describe(active_series=128_000, **stored)

@@ -131,6 +131,7 @@ KafkaTopicTrafficStopped:
   from: 1500m
   settles: 1516m
   series:
+    kafka_brokers{cluster="a"}: 3
     # Messages a minute for 25 hours, then nothing.
     kafka_topic_partition_current_offset{cluster="a", topic="orders", partition="0"}: $orders
     kafka_topic_partition_current_offset{cluster="a", topic="other", partition="0"}: 0+630x1505 948150x60
