@@ -20,6 +20,8 @@ TOPICS, PARTITIONS, GROUPS, TOPICS_PER_GROUP = 1000, 4, 600, 5
 HEADS = {
     (f"topic-{topic}", part): 20 + (topic + 3 * part) % 17 for topic in range(TOPICS) for part in range(PARTITIONS)
 }
+# One more group, which has read nothing since the cluster was filled.
+STALLED = "invoices"
 LABEL = re.compile(r'\w+=("(?:[^"\\]|\\.)*")')
 
 
@@ -30,6 +32,12 @@ def plan_commits(group):
 
 
 COMMITS = {f"group-{group}": plan_commits(group) for group in range(GROUPS)}
+OFFSETS = {(group, *name): offset for group, offsets in COMMITS.items() for name, offset in offsets.items()}
+LAGS = {key: HEADS[key[1:]] - offset for key, offset in OFFSETS.items()}
+
+
+def is_complete(page):
+    return page["kafka_consumergroup_lag"].items() >= LAGS.items()
 
 
 class Broker(GroupsNode):

@@ -9,13 +9,16 @@ import uuid
 from contextlib import contextmanager
 
 from tests.lab.doctor import ask_doctor
-from tests.lab.full import HEADS, Broker, commit_offsets
+from tests.lab.full import HEADS, STALLED, Broker, commit_offsets
 from tests.lab.live import figure
 
 # Without a policy, a group that has no members and has committed only once counts as abandoned.
 SCALE, PAUSE = 0.02, 900
 POLICY = json.dumps(
-    {"kafka_consumer_policies": [{"group": "idle-.*", "max_pause": f"{PAUSE}s"}], "prometheus_time_scale": SCALE}
+    {
+        "kafka_consumer_policies": [{"group": "idle-.*", "max_pause": f"{PAUSE}s"}, {"group": STALLED, "ignore": True}],
+        "prometheus_time_scale": SCALE,
+    }
 )
 
 

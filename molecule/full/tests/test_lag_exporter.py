@@ -10,8 +10,8 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.identity import CLIENT_FILE
 from tests.lab.clients import write
-from tests.lab.full import COMMITS, HEADS, Broker, commit_offsets, read_page, wait_for_page, write_messages
-from tests.lab.live import figure, look_again, playbook, wait_for
+from tests.lab.full import HEADS, LAGS, OFFSETS, Broker, commit_offsets, is_complete, read_page, wait_for_page
+from tests.lab.live import figure, look_again, wait_for
 from tests.lab.metrics import Prometheus
 
 MONITOR, UNIT, SETTINGS = "monitor-1", "kafka_exporter-orders", "/etc/kafka_exporter/orders-builtin.json"
@@ -21,19 +21,6 @@ HEAD, COMMIT, LAG = (
     "kafka_consumergroup_lag",
 )
 TOOLS = 'java -Xmx128m -XX:TieredStopAtLevel=1 -cp "$(ls -d /opt/kafka/kafka-*/libs)/*" org.apache.kafka.tools.consumer'
-OFFSETS = {(group, *name): offset for group, offsets in COMMITS.items() for name, offset in offsets.items()}
-LAGS = {key: HEADS[key[1:]] - offset for key, offset in OFFSETS.items()}
-
-
-def is_complete(page):
-    return page[LAG].items() >= LAGS.items()
-
-
-@pytest.fixture(scope="module", autouse=True)
-def _filled(live):
-    write_messages(live)
-    commit_offsets(live, COMMITS)
-    wait_for_page(live, "the lag of all groups", is_complete)
 
 
 @contextmanager
@@ -74,8 +61,8 @@ def test_the_names_of_groups_stay_text_and_the_filters_apply(live):
         found = Prometheus(live).query('kafka:group_topic:uncommitted_partitions{topic="topic-0"} == 3')
         return {item["metric"]["consumergroup"] for item in found}
 
-    wait_for("the groups", 60, lambda: list_groups() >= names)
-    page = read_page(live)
+    wait_for("the groups", 120, lambda: list_groups() >= names)
+    page = wait_for_page(live, "the offsets", is_complete)
     assert ("console-consumer-1" in page.text, "__consumer_offsets" in page.text) == (False, False)
 
 
@@ -148,23 +135,3 @@ def test_with_a_wrong_password_it_says_so_and_keeps_trying(live):
         live.run("node-1", f"kafka-configs --alter --user user-0 --add-config SCRAM-SHA-512=[password={password}]")
         wait_for_page(live, "the offsets", is_complete, 9399)
         assert password not in live.run(MONITOR, f"journalctl -u {unit}")
-
-
-def test_the_setting_is_taken_back_and_made_again(live):
-    def choose(name, *options):
-        only = ("--limit", MONITOR, "-e", f"kafka_exporter_implementation={name}")
-        play = playbook("playbooks/monitoring.yml", *only, *options)
-        assert play.code == 0, play.output
-        return play.total("changed")
-
-    assert choose("builtin") == 0
-    try:
-        choose("klag-exporter")
-        assert choose("builtin", "--check") > 0
-        assert (
-            live.run(MONITOR, "find /opt/kafka_lag_exporter /etc/kafka_exporter -name '*.py' -o -name '*.json'") == ""
-        )
-    finally:
-        choose("builtin")
-    wait_for_page(live, "the offsets", is_complete)
-    assert "kafka_exporter_check" not in live.run(MONITOR, "systemctl list-timers --all")

@@ -36,11 +36,11 @@ def render_metrics(metrics: Iterable[Gauge]) -> str:
     for metric in metrics:
         if metric.samples:
             lines += [f"# HELP {metric.name} {metric.help}", f"# TYPE {metric.name} {metric.kind}"]
-            lines += [f"{metric.name}{_labels(labels)} {value:.16g}" for labels, value in metric.samples]
+            lines += [f"{metric.name}{format_labels(labels)} {value:.16g}" for labels, value in metric.samples]
     return "".join(f"{line}\n" for line in lines)
 
 
-def _labels(labels: Mapping[str, str]) -> str:
+def format_labels(labels: Mapping[str, str]) -> str:
     """Return the label part of a series."""
     return "{" + ",".join(f'{name}="{_escaped(value)}"' for name, value in labels.items()) + "}" if labels else ""
 

@@ -158,8 +158,8 @@ def check_artifacts(
             reader.check(programs, refusals)
             if grafana and grafana.version:
                 reader.warn_about_grafana(grafana, refusals)
-            elif (
-                "kafka_python" in wanted
+            if (
+                any(program.component == "kafka_python" for program in wanted.values())
                 and reader.get(SOURCE) == "official"
                 and not is_obtainable(f"kafka_python-{KAFKA_PYTHON}-py3-none-any.whl")
             ):

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple, Optional
 
 from .._admin.moves import Name
-from .._files.textfile import Gauge, render_metrics
+from .._files.textfile import format_labels
 from .reading import Group, Reading
 
 # The lag by which kafka_exporter marks a partition without a commit. KafkaConsumerUncommittedPartitions counts these.
@@ -34,7 +34,8 @@ HELP = {
     "kafka_consumergroup_lag": "Messages that a group has not finished, or -1 if it has no commit in the partition.",
     "kafka_consumergroup_lag_sum": "The sum of a group's lag in a topic.",
 }
-Sample = tuple[str, dict[str, str], Optional[float]]
+# A metric, its labels as text, and its value. The text is made once for all metrics of a partition.
+Sample = tuple[str, str, Optional[float]]
 
 
 class Position(NamedTuple):
@@ -46,38 +47,38 @@ class Position(NamedTuple):
 
 def render_page(reading: Reading, seconds: float) -> str:
     """Return the page for a reading that took so long."""
-    gauges = {name: Gauge(name, text) for name, text in HELP.items()}
+    lines = {name: [f"# HELP {name} {text}\n# TYPE {name} gauge\n"] for name, text in HELP.items()}
     for name, labels, value in _list_samples(reading, seconds):
         if value is not None:
-            gauges[name].samples.append((labels, value))
-    return "".join(render_metrics([gauge]) for gauge in gauges.values())
+            lines[name].append(f"{name}{labels} {value:.16g}\n")
+    return "".join("".join(metric) for metric in lines.values())
 
 
 def _list_samples(reading: Reading, seconds: float) -> Iterator[Sample]:
-    yield "kafka_lag_exporter_last_update_timestamp_seconds", {}, reading.timestamp
-    yield "kafka_lag_exporter_reading_seconds", {}, seconds
-    yield "kafka_brokers", {}, len(reading.brokers)
+    yield "kafka_lag_exporter_last_update_timestamp_seconds", "", reading.timestamp
+    yield "kafka_lag_exporter_reading_seconds", "", seconds
+    yield "kafka_brokers", "", len(reading.brokers)
     for node_id, endpoint in reading.brokers.items():
-        yield "kafka_broker_info", {"address": str(endpoint), "id": str(node_id)}, 1
-        yield "kafka_lag_exporter_broker_up", {"id": str(node_id)}, node_id not in reading.failures
+        yield "kafka_broker_info", format_labels({"address": str(endpoint), "id": str(node_id)}), 1
+        yield "kafka_lag_exporter_broker_up", format_labels({"id": str(node_id)}), node_id not in reading.failures
     sizes = Counter(item.topic for item in reading.partitions)
     for topic, size in sizes.items():
-        yield "kafka_topic_partitions", {"topic": topic}, size
+        yield "kafka_topic_partitions", format_labels({"topic": topic}), size
     yield from _list_partitions(reading)
     for name, group in reading.groups.items():
-        yield "kafka_consumergroup_members", {"consumergroup": name}, group.members
+        yield "kafka_consumergroup_members", format_labels({"consumergroup": name}), group.members
         for topic, positions in _find_positions(group, reading.heads).items():
             if topic in sizes:
                 yield from _list_positions({"consumergroup": name, "topic": topic}, positions)
                 uncommitted = set(range(sizes[topic])) - positions.keys() if group.commits else set()
                 for number in uncommitted:
-                    labels = {"consumergroup": name, "topic": topic, "partition": str(number)}
+                    labels = format_labels({"consumergroup": name, "topic": topic, "partition": str(number)})
                     yield "kafka_consumergroup_lag", labels, UNCOMMITTED
 
 
 def _list_partitions(reading: Reading) -> Iterator[Sample]:
     for item in reading.partitions:
-        name, labels = (item.topic, item.number), {"topic": item.topic, "partition": str(item.number)}
+        name, labels = (item.topic, item.number), format_labels({"topic": item.topic, "partition": str(item.number)})
         yield "kafka_topic_partition_current_offset", labels, reading.heads.get(name)
         yield "kafka_topic_partition_oldest_offset", labels, reading.oldest.get(name)
         yield "kafka_topic_partition_leader", labels, item.leader if item.leader >= 0 else None
@@ -101,10 +102,14 @@ def _find_positions(group: Group, heads: Mapping[Name, int]) -> dict[str, dict[i
 
 def _list_positions(labels: dict[str, str], positions: Mapping[int, Position]) -> Iterator[Sample]:
     for number, position in positions.items():
-        with_partition = {**labels, "partition": str(number)}
+        with_partition = format_labels({**labels, "partition": str(number)})
         yield "kafka_consumergroup_current_offset", with_partition, position.offset
         yield "kafka_consumergroup_lag", with_partition, position.lag
-    yield "kafka_consumergroup_current_offset_sum", labels, sum(position.offset for position in positions.values())
+    yield (
+        "kafka_consumergroup_current_offset_sum",
+        format_labels(labels),
+        sum(position.offset for position in positions.values()),
+    )
     lags = [position.lag for position in positions.values() if position.lag is not None]
     # A partial sum would look like a group that is catching up.
-    yield "kafka_consumergroup_lag_sum", labels, sum(lags) if len(lags) == len(positions) else None
+    yield "kafka_consumergroup_lag_sum", format_labels(labels), sum(lags) if len(lags) == len(positions) else None

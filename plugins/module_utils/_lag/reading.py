@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import closing
 from dataclasses import dataclass, field
 from typing import NamedTuple, Optional
 
@@ -43,6 +44,32 @@ class Reading:
     failures: dict[int, str] = field(default_factory=dict)
 
 
+class _Connections:
+    """The connections of one reading. Each address is tried only once."""
+
+    def __init__(self, connect: Callable[[Endpoint], ClientNode]) -> None:
+        self._connect = connect
+        self._nodes: dict[Endpoint, ClientNode] = {}
+        self.failures: dict[Endpoint, str] = {}
+
+    def open_all(self, endpoints: Mapping[int, Endpoint]) -> tuple[dict[int, ClientNode], dict[int, str]]:
+        """Return the brokers that answer, and the errors of the others."""
+        nodes, failures = ask_all(endpoints, self._open)
+        self._nodes.update({endpoints[key]: node for key, node in nodes.items()})
+        self.failures.update({endpoints[key]: failure for key, failure in failures.items()})
+        return nodes, failures
+
+    def _open(self, _key: int, endpoint: Endpoint) -> ClientNode:
+        if endpoint in self.failures:
+            raise AdminError(self.failures[endpoint])
+        return self._nodes.get(endpoint) or self._connect(endpoint)
+
+    def close(self) -> None:
+        """Close all connections."""
+        for node in self._nodes.values():
+            node.close()
+
+
 class Reader:
     """Reads one cluster again and again. Each reading connects anew, so that it notices a login that has ended."""
 
@@ -51,44 +78,35 @@ class Reader:
     ) -> None:
         """Keep the settings; nothing is connected yet."""
         self._bootstrap, self._filters, self._connect = bootstrap, filters, connect
-        self._last_reached: list[Endpoint] = []
+        self._active: Sequence[Endpoint] = ()
 
     def read(self) -> Reading:
         """Return a new reading; raise AdminError if no broker answers."""
-        metadata, silent = self._read_metadata()
-
-        def connect(_node_id: int, endpoint: Endpoint) -> ClientNode:
-            if endpoint in silent:
-                raise AdminError(silent[endpoint])
-            return self._connect(endpoint)
-
-        # Silent brokers are waited for here. Between commits and heads, that wait would count as lag of every group.
-        nodes, failures = ask_all(metadata.endpoints, connect)
-        if not nodes:
-            raise AdminError("; ".join(failures.values()) or "the cluster has no active broker")
-        # A broker that is cut off from the controllers would name former leaders for ever.
-        self._last_reached = [node.endpoint for node in sorted(nodes.values(), key=lambda node: -node.metadata_offset)]
-        topics = {item.topic for item in metadata.partitions} - {canary.TOPIC}
-        topics = set(filter(self._filters.covers_topic, topics))
-        partitions = [item for item in metadata.partitions if item.topic in topics]
-        reading = Reading(time.time(), metadata.endpoints, partitions, failures=failures)
-        try:
+        with closing(_Connections(self._connect)) as connections:
+            metadata = self._read_metadata(connections)
+            self._active = list(metadata.endpoints.values())
+            # Silent brokers are waited for here. Between commits and heads, that wait would count as lag of every group.
+            nodes, failures = connections.open_all(metadata.endpoints)
+            topics = {item.topic for item in metadata.partitions} - {canary.TOPIC}
+            topics = set(filter(self._filters.covers_topic, topics))
+            partitions = [item for item in metadata.partitions if item.topic in topics]
+            reading = Reading(time.time(), metadata.endpoints, partitions, failures=failures)
             self._add_answers(reading, nodes)
-        finally:
-            for node in nodes.values():
-                node.close()
+        if len(reading.failures) == len(reading.brokers) and not reading.heads:
+            raise AdminError("; ".join(reading.failures.values()) or "the cluster has no active broker")
         return reading
 
-    def _read_metadata(self) -> tuple[Metadata, dict[Endpoint, str]]:
-        """Return the first answer, and the errors of the brokers that were asked before."""
-        silent: dict[Endpoint, str] = {}
-        for endpoint in dict.fromkeys([*self._last_reached, *self._bootstrap]):
-            try:
-                with self._connect(endpoint) as node:
-                    return node.known_metadata(), silent
-            except AdminError as problem:
-                silent[endpoint] = str(problem)
-        raise AdminError("; ".join(silent.values()))
+    def _read_metadata(self, connections: _Connections) -> Metadata:
+        """Ask the brokers that were active last time, or else the bootstrap servers."""
+        for endpoints in (self._active, self._bootstrap):
+            nodes, _failures = connections.open_all(dict(enumerate(endpoints)))
+            # A broker that is cut off from the controllers would name former leaders for ever.
+            for node in sorted(nodes.values(), key=lambda node: -node.metadata_offset):
+                try:
+                    return node.known_metadata()
+                except AdminError as problem:
+                    connections.failures[node.endpoint] = str(problem)
+        raise AdminError("; ".join(sorted(connections.failures.values())))
 
     def _add_answers(self, reading: Reading, nodes: Mapping[int, ClientNode]) -> None:
         """Read the oldest offsets, then the commits, then the heads: in any other order, a healthy group could seem outside the log."""

@@ -220,6 +220,8 @@ def test_a_control_node_without_pip(inventory: Any, monkeypatch: pytest.MonkeyPa
     [line] = inventory.warnings()
     assert "the control node needs pip" in line
     assert "needs pip" in inventory.tree()["missing_programs"]["broker-1"]["blank"][0]["why"]
+    inventory.set("monitor-1", kafka_exporter_implementation="builtin")
+    assert "needs pip" in inventory.tree()["missing_programs"]["monitor-1"]["blank"][0]["why"]
 
 
 def test_the_defaults_install_on_both_architectures_from_pinned_digests(inventory: Any) -> None:

@@ -98,6 +98,20 @@ def test_a_silent_bootstrap_server_is_waited_for_once(reader, brokers):
     assert [broker.open for broker in brokers] == [0, 0]
 
 
+def test_a_reading_connects_to_each_broker_once(reader, brokers):
+    reader.read()
+    assert [broker.attempts for broker in brokers] == [1, 1]
+
+
+def test_brokers_that_connect_but_give_no_offsets_are_a_failure(reader, brokers):
+    def fail(_times):
+        raise AdminError("timed out")
+
+    brokers[0].find_offsets = brokers[1].find_offsets = fail
+    with pytest.raises(AdminError, match="timed out"):
+        reader.read()
+
+
 def test_a_coordinator_that_is_loading_still_has_its_partitions(reader, brokers):
     brokers[1].is_loading = True
     reading = reader.read()
