@@ -374,12 +374,13 @@ claims:
       second run changes nothing; the inventory relies on the old defaults, so the cluster stays without TLS and gets the newer patch of Kafka
   second_release:
     cluster: K31
-    minutes: 6
+    minutes: 12
     limit: 35
     fresh: true
     affected_by: *stored
     shows: >-
-      the same upgrade from the second release (99717142), whose certificate authority and logins stay valid
+      the same upgrade from the second release (99717142), whose certificate authority and logins stay valid; a switch to the built-in lag
+      exporter and back interrupts no graph for more than a minute, and fires no alert
   doctor:
     cluster: K21
     minutes: 18
@@ -417,15 +418,19 @@ claims:
       a partition; switched off it is gone, and no node restarts
   full:
     cluster: K32
-    minutes: 8
+    minutes: 17
+    long_minutes: 10
     limit: 45
     affected_by:
       [roles/kafka_exporter/*, plugins/module_utils/_lag/*, plugins/module_utils/_admin/client*, plugins/module_utils/_admin/groups.py,
-       templates/rules/availability.yml, roles/kafka/files/kafka-probe, templates/rules/offsets.yml, tests/lab/full.py]
+       templates/rules/availability.yml, roles/kafka/files/kafka-probe, templates/rules/offsets.yml, tests/lab/full.py,
+       plugins/module_utils/_doctor/*]
     shows: >-
       with 1,000 topics, 400 users and 600 groups, every offset of the built-in lag exporter equals that of `kafka-consumer-groups`; it reads
       classic, consumer and share groups; odd names stay text; a silent broker costs only its own partitions and groups; it names a wrong password
-      and keeps trying; it can be replaced with another exporter and chosen again; of three nodes whose scrapes time out, only a frozen one pages
+      and keeps trying; of three nodes whose scrapes time out, only a frozen one pages;
+      the doctor names one stalled group first, prints a hundred as one finding, and fails if a broker does not answer; graphs and the
+      first run stay short; the plan's advice about Prometheus' size works; *long:* one stalled group fires one alert
   systems:
     cluster: K23
     minutes: 11

@@ -301,7 +301,8 @@ components:
     versions:
       "4.3.2": {digests: {}}
 
-# What `make artifacts` stages from each source, and the variables that go with it; `for: tests` is left out for the demo.
+# What `make artifacts` stages from each source, and the variables that go with it; `for: tests` is left out for the demo, and
+# `for: request` is staged only with --also.
 stage:
   official:
     artifacts:
@@ -326,7 +327,7 @@ stage:
       - {component: kafka_python, version: "3.0.12"}
       - {component: node_exporter, version: "1.12.1"}
       - {component: prometheus, version: "3.13.4"}
-      - {component: klag_exporter, version: "0.1.29"}
+      - {component: klag_exporter, version: "0.1.29", for: request}
       - {component: kafka, version: "3.9.2", for: tests}
       - {component: kafka, version: "4.3.1", for: tests}  # the default of the first release
       - {component: kafka, version: "4.4.0", for: tests}
@@ -337,4 +338,4 @@ stage:
       - {component: kafka_streams, version: "4.3.2", for: tests}
     vars:
       jmx_exporter_version: "1.0.1"
-      kafka_exporter_implementation: klag-exporter
+      kafka_exporter_implementation: builtin

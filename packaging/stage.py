@@ -56,8 +56,18 @@ def wanted_list(data: dict[str, Any], source: str, arch: str) -> list[store.Want
     for item in data["stage"][source]["artifacts"]:
         component, version = item["component"], item["version"]
         entry = catalogue.fill_placeholders(catalogue.find_entry(data["components"], component, version), version, arch)
-        wanted.append(store.Wanted(component, version, entry["arch"], source, entry, item.get("for") == "tests"))
+        for_tests, on_request = item.get("for") == "tests", item.get("for") == "request"
+        wanted.append(store.Wanted(component, version, entry["arch"], source, entry, for_tests, on_request))
     return wanted
+
+
+def request(data: dict[str, Any], component: str) -> bool:
+    """Have an optional program built like any other; return whether there is one of that name."""
+    for item in data["stage"]["registry"]["artifacts"]:
+        if (item["component"], item.get("for")) == (component, "request"):
+            del item["for"]
+            return True
+    return False
 
 
 def decide(base: Path, data: dict[str, Any], arch: str) -> str:
@@ -120,7 +130,7 @@ def find_missing_packages(folder: Path, wanted: list[store.Wanted], *, with_test
     """Return Debian's packages that this machine lacks for the artifacts that are still to be built."""
     packages: set[str] = set()
     for item in wanted:
-        is_built = not item.official and item.entry["recipe"]
+        is_built = not item.official and not item.on_request and item.entry["recipe"]
         if is_built and (with_tests or not item.for_tests) and not store.staged(folder, item):
             packages.update(tools.missing_tools(item))
     return sorted(packages)
@@ -138,7 +148,7 @@ def stage(
         say(f"{label}: not to be had from {source}: {reason}")
     records = {item.label: record for item in wanted if (record := store.staged(folder, item))}
     absent = [item for item in wanted if item.label not in {**missing, **records}]
-    todo = [item for item in absent if with_tests or not item.for_tests]
+    todo = [item for item in absent if not item.on_request and (with_tests or not item.for_tests)]
     records.update(make_all(folder, todo))
     store.sweep(folder)
     artifacts = [
@@ -225,12 +235,15 @@ def main(arguments: list[str]) -> int:
     parser.add_argument(
         "--without-tests", action="store_true", help="leave out what only the tests of the collection need"
     )
+    parser.add_argument("--also", metavar="COMPONENT", help="also build an optional program: klag_exporter")
     parser.add_argument("--catalogue", type=Path, default=_ROOT / "packaging" / "catalogue.yml", help=argparse.SUPPRESS)
     options = parser.parse_args(arguments)
     if options.source not in ("auto", *SOURCES):
         parser.error(f"KRAFTOPS_SOURCE = {options.source}: must be auto, official or registry")
     base: Path = options.dest.expanduser().resolve()
     data = yaml.safe_load(options.catalogue.read_text(encoding="utf-8"))
+    if options.also and not request(data, options.also):
+        parser.error(f"--also {options.also}: the catalogue has no optional program of that name")
     try:
         with alone(base):
             arch = architecture()

@@ -34,6 +34,7 @@ class Wanted:
     source: str
     entry: dict[str, Any]
     for_tests: bool = False
+    on_request: bool = False
 
     @property
     def label(self) -> str:

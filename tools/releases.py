@@ -11,10 +11,13 @@ import sys
 import tarfile
 import tempfile
 from collections.abc import Iterator, Mapping
+from functools import cache
 from pathlib import Path
 from typing import Any
 
 import yaml
+
+from tools.docker_cli import CACHE
 
 ROOT = Path(__file__).resolve().parents[1]
 FIXTURES = ROOT / "tests/fixtures/releases"
@@ -136,13 +139,23 @@ def add_names(path: Path, names: Names) -> None:
     path.write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")
 
 
+@cache
+def choose_old_exporter() -> tuple[str, ...]:
+    """Return the options that choose klag-exporter instead of the built-in exporter, which the releases lack, and build it if necessary."""
+    staged = yaml.safe_load((CACHE / "run/artifacts.yml").read_text(encoding="utf-8"))["all"]["vars"]
+    if staged.get("kafka_exporter_implementation") != "builtin":
+        return ()
+    subprocess.run([sys.executable, ROOT / "packaging/stage.py", "--also", "klag_exporter"], check=True)
+    return ("-e", "kafka_exporter_implementation=klag-exporter")
+
+
 def start_playbook(collections: Path, *arguments: str) -> subprocess.Popen[bytes]:
     """Start ansible-playbook with the collection in a folder, and with the settings that came with it."""
     settings = {
         "ANSIBLE_COLLECTIONS_PATH": str(collections),
         "ANSIBLE_CONFIG": str(collections / IN_COLLECTIONS / "ansible.cfg"),
     }
-    command = [str(Path(sys.executable).parent / "ansible-playbook"), *arguments]
+    command = [str(Path(sys.executable).parent / "ansible-playbook"), *arguments, *choose_old_exporter()]
     return subprocess.Popen(command, cwd=collections, env={**os.environ, **settings}, stdin=subprocess.DEVNULL)
 
 

@@ -9,6 +9,7 @@ ansible:
         - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/release/connection.yml
         - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
+    KRAFTOPS_OLD_EXPORTER: "yes"
     ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/release/inventory,\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/release/connection.yml"
 scenario:

@@ -26,6 +26,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint impo
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.identity import CLIENT_FILE
 from ansible_collections.kraftops.kafka.plugins.module_utils._model import model
 from tools.access import borrow_certificate, find_endpoint, read_model
+from tools.releases import choose_old_exporter
 
 ROOT = Path(__file__).resolve().parents[2]
 FIGURES: list[str] = []
@@ -115,6 +116,8 @@ class Play:
 def playbook(*arguments: str, artifacts: bool = True, env: dict[str, str] | None = None) -> Play:
     """Run ansible-playbook as a user would, on the inventory in ANSIBLE_INVENTORY unless the arguments name another."""
     extra = ["-e", f"@{os.environ['KRAFTOPS_ARTIFACTS']}/vars.yml"] if artifacts else []
+    if os.environ.get("KRAFTOPS_OLD_EXPORTER"):
+        extra += choose_old_exporter()
     process = subprocess.Popen(
         ["ansible-playbook", *extra, *arguments],
         cwd=ROOT,

@@ -126,16 +126,19 @@ def test_monitoring_tls_is_switched_off_and_on_again(live):
 
 def test_a_service_that_ends_at_every_start_fails_every_run(live: Live) -> None:
     """What comes after the lag exporter is still set up."""
-    wrong = ("playbooks/monitoring.yml", "-e", '{"kafka_exporter_arguments": ["--nonsense"]}')
-    live.run(live.monitors[0], "systemctl stop prometheus")
+    unit = "kafka_exporter-orders.service"
+    folder, override = f"/run/systemd/system/{unit}.d", r"[Service]\nExecStart=\nExecStart=/bin/false\n"
+    live.run(live.monitors[0], f"mkdir -p {folder} && printf '{override}' >{folder}/fail.conf")
+    live.run(live.monitors[0], f"systemctl daemon-reload && systemctl stop prometheus {unit}")
     try:
         for _run in range(2):
-            play = playbook(*wrong)
+            play = playbook("playbooks/monitoring.yml")
             assert play.code != 0, play.output
             assert "kafka_exporter-orders.service did not become ready: it exits every time it starts" in words(
                 play.output
             )
         assert live.run(live.monitors[0], "systemctl is-active prometheus").strip() == "active"
     finally:
+        live.run(live.monitors[0], f"rm -r {folder} && systemctl daemon-reload")
         play = playbook("playbooks/monitoring.yml")
     assert play.code == 0, play.output

@@ -186,6 +186,15 @@ def test_what_only_tests_need_can_be_left_out(tmp_path: Path, data: dict[str, An
     assert (built, len(manifest(folder)["artifacts"])) == (["tool 1", "tool 2"], 2)
 
 
+def test_an_optional_program_is_built_on_request(tmp_path, data, built):
+    data["stage"]["registry"]["artifacts"].append({"component": "tool", "version": "2", "for": "request"})
+    stage.stage(tmp_path, data, "registry", "amd64")
+    assert built == ["tool 1"]
+    assert (stage.request(data, "tol"), stage.request(data, "tool")) == (False, True)
+    stage.stage(tmp_path, data, "registry", "amd64")
+    assert built == ["tool 1", "tool 2"]
+
+
 def test_several_are_made_at_once_and_what_is_left_is_said(
     tmp_path: Path,
     data: dict[str, Any],
