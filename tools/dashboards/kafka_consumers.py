@@ -43,6 +43,8 @@ BEHIND_BY = f"kafka:group_topic:lag_seconds_estimate{{{GROUP}}} or kafka:group_t
 KEPT = f"{COMMITTED} - {OF_TOPIC} {OLDEST}"
 # A partition that has not been visible for 20 minutes cannot have been stuck for that long.
 KNOWN = f"present_over_time({COMMITTED}[5m] offset 15m)"
+IS_STUCK = f"({LAG} > bool 0) * (changes({COMMITTED}[20m]) == bool 0) * ({KNOWN} or {COMMITTED} * 0)"
+BEHIND_15M = f'kafka:group_topic:lag_older_than_seconds{{{GROUP}, le="900"}}'
 
 
 def pair(function: str, expr: str) -> str:
@@ -53,6 +55,11 @@ def pair(function: str, expr: str) -> str:
 def each(metric: str) -> str:
     """Select a recorded metric for the selected groups and topics."""
     return f"{metric}{{{GROUP}}}"
+
+
+def if_counted(expr: str) -> str:
+    """Set a value to 0 where the alerts ignore the group's lag: the markers at the ends of idle partitions are never read."""
+    return f"({expr}) and on (consumergroup, topic) {each('kafka:consumer:backlog')} or 0 * ({expr})"
 
 
 def if_complete(expr: str) -> str:
@@ -81,7 +88,7 @@ GROUP_NUMBERS = (
         "Worst lag in time",
         "The age of the oldest message that any group has not committed, estimated for the worst partition. Normal: "
         "seconds. Above 15 minutes, find the group in the table below.",
-        f"max({BEHIND_BY})",
+        f"max({if_counted(BEHIND_BY)})",
         "s",
         high(300, 900),
         width=6,
@@ -90,7 +97,7 @@ GROUP_NUMBERS = (
         "Partitions 15 min behind",
         "Partitions in which a group has not yet committed what already existed 15 minutes ago. This is measured, not "
         "estimated, and correct even while producers pause. Normal: 0.",
-        f'sum(kafka:group_topic:lag_older_than_seconds{{{GROUP}, le="900"}})',
+        f"sum({if_counted(BEHIND_15M)})",
         "none",
         BAD,
         width=6,
@@ -99,7 +106,7 @@ GROUP_NUMBERS = (
         "Stuck partitions",
         "Partitions with lag but without a commit for 20 minutes. Normal: 0. If one partition is stuck, it usually has "
         "a message that the consumer cannot process. If all are, the group is not running.",
-        if_complete(f"sum(({LAG} > bool 0) * (changes({COMMITTED}[20m]) == bool 0) * ({KNOWN} or {COMMITTED} * 0))"),
+        if_complete(f"sum({if_counted(IS_STUCK)})"),
         "none",
         BAD,
     ),

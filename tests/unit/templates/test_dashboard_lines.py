@@ -119,3 +119,9 @@ def test_ties_add_no_lines_and_yesterday_has_the_same(tmp_path: Path) -> None:
 def test_groups_that_take_turns_at_the_top_add_no_lines(tmp_path: Path) -> None:
     series = write(LAG, {group: f"0x{294 + group % 5} {group + 1} 0x10" for group in range(100)})
     check(tmp_path, series, f"count(count_over_time(({fill(GRAPH)[0]})[30m:5m]))", {"{}": 10})
+
+
+@pytest.mark.parametrize(("backlog", "count"), [({}, 0), ({1: 50}, 1)])
+def test_a_lag_that_the_alerts_ignore_turns_no_number_red(tmp_path, backlog, count):
+    series = write("kafka:group_partition:lag", {0: 1, 1: 50}) | write("kafka:group_partition:committed", {0: 7, 1: 7})
+    check(tmp_path, series | write("kafka:consumer:backlog", backlog), fill("Stuck partitions")[0], {"{}": count})
