@@ -418,7 +418,7 @@ claims:
       a partition; switched off it is gone, and no node restarts
   full:
     cluster: K32
-    minutes: 17
+    minutes: 16
     long_minutes: 10
     limit: 45
     affected_by:

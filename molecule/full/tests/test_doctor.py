@@ -50,7 +50,9 @@ def test_one_stalled_group_among_600_is_the_first_finding(live):
         visit = ask_doctor("-e", POLICY)
     [name] = lags
     assert [item["what"] for item in visit.find("consumer_stalled")] == [f"consumer group {name} is stalled"]
-    assert (visit.first, visit.report["unchecked"]) == (("consumer_stalled", []), [])
+    # The creation of 4,000 partitions logs more events than the doctor reads.
+    unchecked = [text for text in visit.report["unchecked"] if not text.startswith("older events in Kafka's logs")]
+    assert (visit.first, unchecked) == (("consumer_stalled", []), [])
     figure(f"the doctor took {visit.play.wall:.0f} s")
 
 

@@ -30,7 +30,7 @@ def test_an_inline_record_is_recorded_for_the_user_s_own_rule():
     assert list_records(rendered) - list_records(rule_render.render(SOURCES)) == {f"{BACKLOG}_start"}
 
 
-@pytest.mark.parametrize(("scrape", "scale", "slow"), [("15s", 1, "1m"), ("10s", 1, "40s"), ("60s", 0.05, "3s")])
+@pytest.mark.parametrize(("scrape", "scale", "slow"), [("15s", 1, "60s"), ("10s", 1, "40s"), ("60s", 0.05, "3s")])
 def test_the_costly_groups_run_at_every_fourth_scrape_but_at_least_once_a_minute(scrape, scale, slow):
     files = rule_render.render(SOURCES, scrape_interval=scrape, time_scale=scale)["files"].values()
     intervals = {group["name"]: group.get("interval") for text in files for group in yaml.safe_load(text)["groups"]}

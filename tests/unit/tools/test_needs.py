@@ -61,7 +61,7 @@ def test_a_machine_that_is_ready_hears_nothing(machine):
         ("make test", "official", "maven git default-jdk-headless openssh-client"),
         ("tools/molecule test", "official", "maven git default-jdk-headless openssh-client"),
         ("make demo", "official", "openssh-client"),
-        ("make demo", "registry", "cargo golang-go maven openssh-client"),
+        ("make demo", "registry", "golang-go maven openssh-client"),
     ],
 )
 def test_all_is_named_at_once_and_nothing_begins(machine, command, source, packages):

@@ -158,7 +158,7 @@ def test_registry_variables_fit() -> None:
     staged = {item["component"]: item["version"] for item in REAL["stage"]["registry"]["artifacts"]}
     variables = REAL["stage"]["registry"]["vars"]
     assert variables["jmx_exporter_version"] == staged["jmx_exporter"]
-    assert variables["kafka_exporter_implementation"].replace("-", "_") in staged
+    assert (variables["kafka_exporter_implementation"], "kafka_python" in staged) == ("builtin", True)
     assert REAL["stage"]["official"]["vars"] == {}
 
 
