@@ -70,7 +70,8 @@ groups:
           unless sum by (cluster) (min by (cluster, id) (kafka_lag_exporter_broker_up)) >= kafka:brokers:expected
       # The time of the latest reading, if a rate can begin or end with it. It cannot if:
       # - heads were held when it was taken, even if they no longer are;
-      # - the scrape took much longer than usual: it waited for a silent broker, and read some offsets up to 30 s after its timestamp.
+      # - a scrape of danielqsj's exporter took much longer than usual: it waited for a silent broker, and read some offsets up to 30 s
+      #   after its timestamp.
       - record: kafka:cluster:settled_reading
         inline: true
         expr: >-
@@ -80,7 +81,7 @@ groups:
           > on (cluster) kafka:cluster:latest_reading
           unless on (cluster) (scrape_duration_seconds{job="kafka_exporter"}
           > quantile_over_time(0.5, scrape_duration_seconds{job="kafka_exporter"}[15m]) + [[ seconds 8s ]]
-          and on (cluster, instance) kafka_brokers)
+          and on (cluster, instance) (kafka_brokers unless kafka_lag_exporter_last_update_timestamp_seconds))
       # If another scrape has arrived since the first rule of this group, offsets and time may be of different readings.
       - record: kafka:cluster:offsets_settled_timestamp_seconds
         expr: kafka:cluster:offsets_read_timestamp_seconds == kafka:cluster:settled_reading

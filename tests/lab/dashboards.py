@@ -77,7 +77,9 @@ class Boards:
     def _ask(self, board: dict[str, Any], panel: dict[str, Any], choices: Choices, seconds: int) -> Shown:
         end = time.time()
         # For one moment, a graph selects among the lines that it has now.
-        step, span = (self.source.scrape_seconds, seconds) if seconds else (1, 2)
+        step, span = (
+            (self.source.scrape_seconds, seconds) if seconds else (1, 2 if panel["type"] == "timeseries" else 3600)
+        )
         answers = [
             self.source.range(expr, end - seconds, end, step) if seconds else self.source.instant(expr)
             for expr in queries.expressions(panel, self.source, choices, step, span)

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.lab.groups import Groups
-from tests.lab.live import Live, figure, wait_for
+from tests.lab.live import Live, figure, look_again, wait_for
 from tests.lab.load import BEFORE, CONSUMED, PRODUCED, Load
 from tests.lab.metrics import Prometheus
 from tests.lab.rehearsal import STEP, SecondExporter
@@ -31,6 +31,10 @@ EMPTY = {
     "kafka:node:probe_outdated": "only while the probe is late",
     "kafka:topic_partition:last_stable": "no transaction is open",
     "kafka:group_partition:blocked": "no transaction is open",
+    **dict.fromkeys(
+        ("kafka:node:over_limit", "kafka:node:witnessed", "kafka:scrape:near_limit"),
+        "only while scrapes are slow; the scenario `full` does that",
+    ),
     **dict.fromkeys(
         (f"kafka:group_partition:{name}" for name in ("waiting2m", "waiting15m", "overdue", "moved")),
         "only while messages wait; the scenario `applications` does that",
@@ -77,6 +81,7 @@ def test_the_lag_is_what_kafkas_own_tool_says(live: Live, prometheus: Prometheus
     assert prometheus.number(f'kafka:group_topic:lag{{consumergroup="{load.group}"}}') == PRODUCED - CONSUMED
 
 
+@look_again
 def test_every_record_has_data(live: Live, prometheus: Prometheus, load: Load) -> None:
     names = {rule["record"] for rule in rule_render.rules(rule_render.render()) if "record" in rule}
     names = {

@@ -104,6 +104,11 @@ def probe_share_group() -> Series:
     }
 
 
+SLOW_SCRAPES = {
+    'scrape_duration_seconds{job="kafka_exporter",cluster="a",instance="m1"}': write_values(
+        lambda at: 9 if 900 < at < 1200 else 0.1
+    )
+}
 # The series, and the number of evaluations without a value: those at which the exporter gives nothing.
 CASES = {
     "steady": (scrape_danielqsj({}), 0),
@@ -117,6 +122,7 @@ CASES = {
     "both exporters": ({**scrape_danielqsj({}), **scrape_klag()}, 0),
     "the built-in exporter": (scrape_builtin(), 0),
     "every other scrape of a broker fails": (lose_scrapes(), 0),
+    "the built-in exporter is slow to scrape": ({**scrape_builtin(), **SLOW_SCRAPES}, 0),
     "a share group": (probe_share_group(), 0),
 }
 
