@@ -82,10 +82,13 @@ class _Handler(BaseHTTPRequestHandler):
     timeout = 60
 
     def do_GET(self) -> None:
-        """Serve the metrics. Any other path only tells whether there are any."""
+        """Serve the metrics. The root shows that the service runs, and any other path whether it has offsets."""
         body, status, _expires = self.server.page
-        if status == HTTPStatus.OK and self.path.partition("?")[0] != "/metrics":
+        path = self.path.partition("?")[0]
+        if status == HTTPStatus.OK and path != "/metrics":
             body = b"The offsets are at /metrics.\n"
+        if path == "/":
+            status = HTTPStatus.OK
         with suppress(OSError):  # the client has given up
             self.send_response(status)
             self.send_header("Content-Type", "text/plain; version=0.0.4; charset=utf-8")

@@ -17,7 +17,7 @@ __kafka_exporter_programs:
     version: 3.0.12
     binary: /opt/kafka_lag_exporter/bin/kafka-lag-exporter
     packages: []
-    ready: /healthz  # served only while it has offsets
+    ready: /  # the brokers may accept its login only after their restart, later in the same run
 __kafka_exporter_program: "{{ __kafka_exporter_programs[kafka_exporter_implementation] }}"
 # For these clusters, the inventory supplies the exporter's login.
 __kafka_exporter_logins: "{{ __kafka_model.found_exporters.values() | list + __kafka_model.external_clusters.values() | list }}"

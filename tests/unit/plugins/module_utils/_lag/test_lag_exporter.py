@@ -149,13 +149,13 @@ def test_a_scrape_fails_while_there_are_no_current_offsets(reader, brokers, monk
     request.addfinalizer(exporter.server_close)
     request.addfinalizer(exporter.shutdown)
 
-    def scrape():
+    def scrape(path="/metrics"):
         connection = HTTPConnection(*exporter.server_address, timeout=HANG)
-        connection.request("GET", "/metrics")
+        connection.request("GET", path)
         answer = connection.getresponse()
         return answer.status, b"kafka_consumergroup_lag" in answer.read()
 
-    assert scrape() == (503, False)
+    assert (scrape(), scrape("/healthz"), scrape("/")) == ((503, False), (503, False), (200, False))
     for is_silent in (False, True, True, False):
         brokers[0].is_silent = brokers[1].is_silent = is_silent
         exporter.refresh()
