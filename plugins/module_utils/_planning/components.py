@@ -14,6 +14,7 @@ KAFKA = "kafka"
 # The plan has lines of its own for these.
 PLANNED = ("/etc/kafka/server.properties", JVM_OPTIONS, UNIT)
 SHOWN = 6
+ALWAYS_SHOWN = ("remove ", "format ")
 # How _steps/compare.py begins the line of a file.
 FILE_LINES = ("write /", "change /", "remove /")
 
@@ -68,6 +69,8 @@ def _summarize_new(components: Mapping[str, list[str]]) -> dict[str, list[str]]:
 
 def _format_component(hosts: list[str], name: str, lines: tuple[str, ...]) -> list[str]:
     files = [line for line in lines if line.startswith(FILE_LINES)]
-    others = shorten_changes([line for line in lines if line not in files], SHOWN)
+    actions = [line for line in lines if line not in files]
+    shown = [line for index, line in enumerate(actions) if index < SHOWN or line.startswith(ALWAYS_SHOWN)]
+    others = shorten_changes([*shown, *(line for line in actions if line not in shown)], len(shown))
     head = f"{shorten_names(hosts)}: {name}: {others or count_things(len(files), 'file')}"
     return [head, *(f"  {part}" for line in files for part in line.splitlines())]
