@@ -53,6 +53,8 @@ def test_a_full_disk(live):
         live, "broker-2", "cat /dev/zero > /var/lib/kafka/filler || true", f"rm /var/lib/kafka/filler; {RESTART}"
     ):
         wait_for_failure(live, "broker-2")
+        # A broker that has died stays in the ISR until it is fenced.
+        wait_for("the fencing", 30, lambda: (known := read_cluster(live.brokers[:1])) and 12 not in known.unfenced)
         visit = ask_doctor()
     assert visit.first == ("disk_full", ["broker-2"])
     assert "No space left on device" in visit.find("kafka_failed")[0]["evidence"][0]
