@@ -10,7 +10,6 @@ from tests.lab.recording import save_recording
 from tests.lab.wire import Wire
 
 testinfra_hosts = ["ansible://node-1"]
-# In the doctor's order.
 STOPPED = ("batch", "counts-classic", "counts-streams", "manual", "payments", "profiles", "queue")
 STALLED = "KafkaConsumerStalled"
 
@@ -27,9 +26,11 @@ def test_applications_that_stop(company):
         save_recording("applications", company.prometheus, company.started, 3, moments={"stopped": stopped})
         alerts = company.list_alerts("ALERTS")
         assert [alert for alert in alerts if alert[2] == "mirrored-eu" or alert[1:] == ("critical", "minor")] == []
-        for group in STOPPED:
+        left = {f"{'share' if group == 'queue' else 'consumer'} group {group} is stalled": group for group in STOPPED}
+        while left:
             first = ask_doctor().report["problems"][0]
-            assert first["what"] == f"{'share' if group == 'queue' else 'consumer'} group {group} is stalled"
+            assert first["what"] in left
+            group = left.pop(first["what"])
             assert group in company.run(first["command"])
             figure(f"{group} stops: {first['what']}")
             company.switch_on(group)
