@@ -11,7 +11,6 @@ least one of them must be red.
 
 from __future__ import annotations
 
-import re
 import subprocess
 import tempfile
 from collections.abc import Iterator
@@ -26,7 +25,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring import 
 from tools import rule_render
 
 CASES = rule_render.ROOT / "tests" / "unit" / "rules" / "cases"
-RECORD = re.compile(r"\bkafka:[a-z0-9_]+(?::[a-z0-9_]+)*")
+RECORD = text.RECORD
 FACTORS = (10, 0.1)
 Rule = dict[str, Any]
 

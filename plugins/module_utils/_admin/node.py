@@ -214,7 +214,7 @@ class AdminNode:
             raise AdminError(f"{self.endpoint} did not answer: {reason}") from problem
 
     def _send_patiently(self, request: Any) -> Any:
-        """Wait for a response while its bytes arrive, or the node answers on other connections. Wait in vain only once."""
+        """Wait for the response as long as the node sends data or answers pings. After a timeout, fail later requests at once."""
         from kafka.errors import KafkaTimeoutError, RequestTimedOutError
 
         silence = self.timeout_ms / 1000

@@ -12,7 +12,7 @@ prometheus_data_dir: /var/lib/prometheus
 # Retention by time and by size; whichever limit is reached first applies.
 prometheus_retention_time: 15d
 prometheus_retention_size: 10GB
-# Interval for scraping targets and evaluating rules.
+# Interval for scraping targets and evaluating most rules.
 prometheus_scrape_interval: 15s
 # Scrape timeout; at most the interval.
 prometheus_scrape_timeout: 10s

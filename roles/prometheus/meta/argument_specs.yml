@@ -36,7 +36,7 @@ argument_specs:
         default: "10GB"
       prometheus_scrape_interval:
         type: str
-        description: Interval for scraping targets and evaluating rules.
+        description: Interval for scraping targets and evaluating most rules.
         default: "15s"
       prometheus_scrape_timeout:
         type: str
