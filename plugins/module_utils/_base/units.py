@@ -27,6 +27,7 @@ _PROMETHEUS_SIZE = re.compile(r"0|([0-9]+(?:\.[0-9]+)?)(?:B|([KMGTPE])i?B)")
 _PRINTED_SIZES = ((1 << 40, "TiB"), (1 << 30, "GiB"), (1 << 20, "MiB"), (1 << 10, "KiB"))
 # In milliseconds; y and w are Prometheus' (a year has 365 days).
 _TIME_UNITS = {"y": 31_536_000_000, "w": 604_800_000, "d": 86_400_000, "h": 3_600_000, "m": 60_000, "s": 1000, "ms": 1}
+GO_DURATION = re.compile(r"(?:\d+(?:\.\d+)?(?:h|m|s|ms|us|ns))+")
 _DURATION = re.compile("".join(rf"(?:([0-9]+){unit})?" for unit in _TIME_UNITS))
 _PRINTED_TIMES = ((86_400, "day"), (3600, "hour"), (60, "minute"), (1, "second"))
 

@@ -11,6 +11,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from .._base import values
+from .._base.units import GO_DURATION
 from .._files.formats import FormatError, ini_name, ini_value
 from .._monitoring.alertmanager import SEVERITIES, WATCHDOG
 from .._monitoring.patterns import find_fault
@@ -19,7 +20,6 @@ from .value_parsers import Parse, text_matching
 
 # Prometheus' own units (model.ParseDuration), and those of Go's time.ParseDuration.
 _PROMETHEUS_DURATION = re.compile(r"(?:\d+y)?(?:\d+w)?(?:\d+d)?(?:\d+h)?(?:\d+m)?(?:\d+s)?(?:\d+ms)?")
-_GO_DURATION = re.compile(r"(?:\d+(?:\.\d+)?(?:h|m|s|ms|us|ns))+")
 # Settings of grafana.ini that the role writes from its own variables.
 OF_GRAFANA = {
     "paths.data": "grafana_data_dir",
@@ -157,5 +157,5 @@ def _check_setting(section: str, key: str, item: Any) -> None:
 
 
 parse_prometheus_duration = text_matching(_PROMETHEUS_DURATION, "duration", "15s or 1h30m")
-parse_go_duration = text_matching(_GO_DURATION, "duration", "500ms, 15s or 120h")
+parse_go_duration = text_matching(GO_DURATION, "duration", "500ms, 15s or 120h")
 parse_retention_time = text_matching(_PROMETHEUS_DURATION, "duration", "30d or 8w")

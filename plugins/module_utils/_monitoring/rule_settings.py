@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from .._base.problems import Findings
-from .._base.units import write_milliseconds
+from .._base.units import GO_DURATION, read_go_seconds, write_milliseconds
 from . import rule_text as text
 from .patterns import find_fault
 
@@ -143,7 +143,7 @@ def find_limits(given: Mapping[str, Any], pace: Mapping[str, str]) -> dict[str, 
     seconds = {key: text.parse_duration(duration) / 1000 for key, duration in pace.items()}
     reads_when_scraped = given.get("lag_exporter", "danielqsj") == "danielqsj"
     samples, interval = str(given.get("sample_limit", 0)), str(given.get("poll_interval", "15s"))
-    poll = text.parse_duration(interval) / 1000 if text.DURATION.fullmatch(interval) else 0
+    poll = read_go_seconds(interval) if GO_DURATION.fullmatch(interval) else 0
     limits = {
         "scrape_interval": seconds.get("scrape_interval"),
         "scrape_timeout": seconds.get("scrape_timeout"),

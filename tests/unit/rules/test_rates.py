@@ -138,6 +138,10 @@ def test_rates_are_right_at_every_evaluation(case: str) -> None:
             {"expr": expr, "eval_time": "24m", "exp_samples": [{"labels": "{}", "value": value}]}
             for expr, value in ((worst, 0), (gaps, missing))
         ]
+    # At a steady rate, an old value is right too, so the rates alone would not show that they are frozen without a reason.
+    ever_held = "count(max_over_time(kafka:cluster:heads_held[18m])) or vector(0)"
+    expected = [{"labels": "{}", "value": int("held head" in case)}]
+    checks.append({"expr": ever_held, "eval_time": "24m", "exp_samples": expected})
     test = {
         "name": case,
         "interval": f"{STEP}s",

@@ -186,6 +186,7 @@ TEXTS = {
         ({"sample_limit": 0}, SAMPLES, "300000x60", {}),
         ({}, POLL, "9x60", {"poll": 90}),
         ({"poll_interval": "30s"}, POLL, "9x60", {}),
+        ({"poll_interval": "0.25m"}, POLL, "9x60", {"poll": 90}),
         ({}, "kafka_lag_exporter_up", "1x8 0 " * 7, {"poll": 100}),
         ({}, "kafka_lag_exporter_up", "1x20 0x8 1x40", {}),
     ],
