@@ -182,12 +182,12 @@ claims:
       broker knows moves or leaves only after that broker's restart, and the broker finds the next active one
   one_host:
     cluster: K40
-    minutes: 3
+    minutes: 5
     limit: 25
     affected_by: [inventories/one_host/*, plugins/module_utils/_logging/*, plugins/module_utils/_inventory/components.py]
     shows: >-
       Kafka and the monitoring run on one host, whose log files are sized for a file system of 6.8 GiB; JSON logs are switched on and off
-      without a restart
+      without a restart; the advice of the alert about a scrape near its sample limit works
   upgrade:
     cluster: K6
     minutes: 9
@@ -374,7 +374,7 @@ claims:
       second run changes nothing; the inventory relies on the old defaults, so the cluster stays without TLS and gets the newer patch of Kafka
   second_release:
     cluster: K31
-    minutes: 12
+    minutes: 7
     limit: 35
     fresh: true
     affected_by: *stored

@@ -69,3 +69,22 @@ def test_json_logs_are_switched_on_and_off(live: Live, tmp_path: Path) -> None:
     wait_for("the removal of the JSON log", 30, lambda: JSON_LOG not in live.run(HOST, check))
     assert live.processes() == processes
     assert problems == []
+
+
+def test_the_advice_about_a_scrape_near_its_limit_ends_the_alert(live):
+    prometheus = Prometheus(live)
+
+    def read_advice():
+        return [
+            alert["annotations"]["description"]
+            for alert in prometheus.api("alerts")["alerts"]
+            if alert["labels"]["alertname"] == "KafkaScrapeNearLimit"
+        ]
+
+    samples = prometheus.number('max(scrape_samples_post_metric_relabeling{job=~"kafka|node"})')
+    try:
+        assert playbook("playbooks/monitoring.yml", "-e", f"prometheus_sample_limit={samples * 1.1:.0f}").code == 0
+        wait_for("the advice", 90, lambda: any("Raise prometheus_sample_limit." in text for text in read_advice()))
+    finally:
+        assert playbook("playbooks/monitoring.yml").code == 0
+    wait_for("the end of the alert", 90, lambda: not read_advice())
