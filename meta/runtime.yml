@@ -27,9 +27,85 @@ action_groups:
     - kafka_state_info
     - kafka_voter_endpoints
 
-# Names of earlier releases. Ansible requires a removal_version: they stay at least until then.
+# Internal plugins are in the folders `internal`, and are called by their short names.
 plugin_routing:
   modules:
+    artifact_install: {redirect: kraftops.kafka.internal.artifact_install}
+    component: {redirect: kraftops.kafka.internal.component}
+    component_info: {redirect: kraftops.kafka.internal.component_info}
+    config_files: {redirect: kraftops.kafka.internal.config_files}
+    confirmation_check: {redirect: kraftops.kafka.internal.confirmation_check}
+    doctor_bundle: {redirect: kraftops.kafka.internal.doctor_bundle}
+    doctor_report: {redirect: kraftops.kafka.internal.doctor_report}
+    file_contexts: {redirect: kraftops.kafka.internal.file_contexts}
+    firewall_rules: {redirect: kraftops.kafka.internal.firewall_rules}
+    grafana_data_source_info: {redirect: kraftops.kafka.internal.grafana_data_source_info}
+    grafana_password: {redirect: kraftops.kafka.internal.grafana_password}
+    grafana_secret_key: {redirect: kraftops.kafka.internal.grafana_secret_key}
+    host_info: {redirect: kraftops.kafka.internal.host_info}
+    host_metrics: {redirect: kraftops.kafka.internal.host_metrics}
+    installed_files: {redirect: kraftops.kafka.internal.installed_files}
+    inventory_folder: {redirect: kraftops.kafka.internal.inventory_folder}
+    jmx_rules: {redirect: kraftops.kafka.internal.jmx_rules}
+    json_document: {redirect: kraftops.kafka.internal.json_document}
+    kafka_authority: {redirect: kraftops.kafka.internal.kafka_authority}
+    kafka_backup: {redirect: kraftops.kafka.internal.kafka_backup}
+    kafka_bundle_fetch: {redirect: kraftops.kafka.internal.kafka_bundle_fetch}
+    kafka_canary: {redirect: kraftops.kafka.internal.kafka_canary}
+    kafka_canary_gate: {redirect: kraftops.kafka.internal.kafka_canary_gate}
+    kafka_canary_password: {redirect: kraftops.kafka.internal.kafka_canary_password}
+    kafka_certificate_reload: {redirect: kraftops.kafka.internal.kafka_certificate_reload}
+    kafka_certificate_request: {redirect: kraftops.kafka.internal.kafka_certificate_request}
+    kafka_certificates: {redirect: kraftops.kafka.internal.kafka_certificates}
+    kafka_client_info: {redirect: kraftops.kafka.internal.kafka_client_info}
+    kafka_cluster_lock: {redirect: kraftops.kafka.internal.kafka_cluster_lock}
+    kafka_configs: {redirect: kraftops.kafka.internal.kafka_configs}
+    kafka_cut_copies: {redirect: kraftops.kafka.internal.kafka_cut_copies}
+    kafka_data_guard: {redirect: kraftops.kafka.internal.kafka_data_guard}
+    kafka_description_info: {redirect: kraftops.kafka.internal.kafka_description_info}
+    kafka_directories: {redirect: kraftops.kafka.internal.kafka_directories}
+    kafka_directory_drain: {redirect: kraftops.kafka.internal.kafka_directory_drain}
+    kafka_features: {redirect: kraftops.kafka.internal.kafka_features}
+    kafka_fencing: {redirect: kraftops.kafka.internal.kafka_fencing}
+    kafka_found_secrets: {redirect: kraftops.kafka.internal.kafka_found_secrets}
+    kafka_hold: {redirect: kraftops.kafka.internal.kafka_hold}
+    kafka_installation_info: {redirect: kraftops.kafka.internal.kafka_installation_info}
+    kafka_link_info: {redirect: kraftops.kafka.internal.kafka_link_info}
+    kafka_log_fetch: {redirect: kraftops.kafka.internal.kafka_log_fetch}
+    kafka_log_levels: {redirect: kraftops.kafka.internal.kafka_log_levels}
+    kafka_log_merge: {redirect: kraftops.kafka.internal.kafka_log_merge}
+    kafka_metadata_info: {redirect: kraftops.kafka.internal.kafka_metadata_info}
+    kafka_metadata_restore: {redirect: kraftops.kafka.internal.kafka_metadata_restore}
+    kafka_missed_election: {redirect: kraftops.kafka.internal.kafka_missed_election}
+    kafka_oauth_check: {redirect: kraftops.kafka.internal.kafka_oauth_check}
+    kafka_offline_info: {redirect: kraftops.kafka.internal.kafka_offline_info}
+    kafka_process_info: {redirect: kraftops.kafka.internal.kafka_process_info}
+    kafka_quorum_voter: {redirect: kraftops.kafka.internal.kafka_quorum_voter}
+    kafka_registration: {redirect: kraftops.kafka.internal.kafka_registration}
+    kafka_replica_info: {redirect: kraftops.kafka.internal.kafka_replica_info}
+    kafka_replication_info: {redirect: kraftops.kafka.internal.kafka_replication_info}
+    kafka_restart: {redirect: kraftops.kafka.internal.kafka_restart}
+    kafka_restart_batches: {redirect: kraftops.kafka.internal.kafka_restart_batches}
+    kafka_restart_request: {redirect: kraftops.kafka.internal.kafka_restart_request}
+    kafka_retention_info: {redirect: kraftops.kafka.internal.kafka_retention_info}
+    kafka_rights_info: {redirect: kraftops.kafka.internal.kafka_rights_info}
+    kafka_start_info: {redirect: kraftops.kafka.internal.kafka_start_info}
+    kafka_state_info: {redirect: kraftops.kafka.internal.kafka_state_info}
+    kafka_stop: {redirect: kraftops.kafka.internal.kafka_stop}
+    kafka_storage: {redirect: kraftops.kafka.internal.kafka_storage}
+    kafka_symptom_info: {redirect: kraftops.kafka.internal.kafka_symptom_info}
+    kafka_unclean_election: {redirect: kraftops.kafka.internal.kafka_unclean_election}
+    kafka_voter_endpoints: {redirect: kraftops.kafka.internal.kafka_voter_endpoints}
+    option_check: {redirect: kraftops.kafka.internal.option_check}
+    prometheus_reload: {redirect: kraftops.kafka.internal.prometheus_reload}
+    refuse: {redirect: kraftops.kafka.internal.refuse}
+    role_check: {redirect: kraftops.kafka.internal.role_check}
+    search_index_template: {redirect: kraftops.kafka.internal.search_index_template}
+    show_text: {redirect: kraftops.kafka.internal.show_text}
+    system_packages: {redirect: kraftops.kafka.internal.system_packages}
+    systemd_units: {redirect: kraftops.kafka.internal.systemd_units}
+    what_if_report: {redirect: kraftops.kafka.internal.what_if_report}
+    # Names of earlier releases. Ansible requires a removal_version: they stay at least until then.
     artifact:
       redirect: kraftops.kafka.artifact_install
       deprecation: {removal_version: 2.0.0, warning_text: Use kraftops.kafka.artifact_install.}
@@ -74,6 +150,28 @@ plugin_routing:
       deprecation: {removal_version: 2.0.0, warning_text: Use kraftops.kafka.systemd_units.}
   # A redirect of a module does not include its action plugin.
   action:
+    artifact_install: {redirect: kraftops.kafka.internal.artifact_install}
+    component: {redirect: kraftops.kafka.internal.component}
+    component_info: {redirect: kraftops.kafka.internal.component_info}
+    confirmation_check: {redirect: kraftops.kafka.internal.confirmation_check}
+    doctor_bundle: {redirect: kraftops.kafka.internal.doctor_bundle}
+    doctor_report: {redirect: kraftops.kafka.internal.doctor_report}
+    host_info: {redirect: kraftops.kafka.internal.host_info}
+    inventory_folder: {redirect: kraftops.kafka.internal.inventory_folder}
+    json_document: {redirect: kraftops.kafka.internal.json_document}
+    kafka_authority: {redirect: kraftops.kafka.internal.kafka_authority}
+    kafka_bundle_fetch: {redirect: kraftops.kafka.internal.kafka_bundle_fetch}
+    kafka_certificate_request: {redirect: kraftops.kafka.internal.kafka_certificate_request}
+    kafka_certificates: {redirect: kraftops.kafka.internal.kafka_certificates}
+    kafka_cluster_lock: {redirect: kraftops.kafka.internal.kafka_cluster_lock}
+    kafka_directory_drain: {redirect: kraftops.kafka.internal.kafka_directory_drain}
+    kafka_log_fetch: {redirect: kraftops.kafka.internal.kafka_log_fetch}
+    option_check: {redirect: kraftops.kafka.internal.option_check}
+    refuse: {redirect: kraftops.kafka.internal.refuse}
+    role_check: {redirect: kraftops.kafka.internal.role_check}
+    show_text: {redirect: kraftops.kafka.internal.show_text}
+    system_packages: {redirect: kraftops.kafka.internal.system_packages}
+    what_if_report: {redirect: kraftops.kafka.internal.what_if_report}
     artifact:
       redirect: kraftops.kafka.artifact_install
     cluster_lock:
@@ -84,3 +182,80 @@ plugin_routing:
       redirect: kraftops.kafka.host_info
     partition_balance:
       redirect: kraftops.kafka.kafka_partition_balance
+  # Without the underscore, Ansible reports a recursive redirect, because it looks up only the last part of a filter's name.
+  filter:
+    adoption_plan: {redirect: kraftops.kafka.internal._adoption_plan}
+    advertised_address: {redirect: kraftops.kafka.internal._advertised_address}
+    alertmanager_config: {redirect: kraftops.kafka.internal._alertmanager_config}
+    batch_question: {redirect: kraftops.kafka.internal._batch_question}
+    batch_verdict: {redirect: kraftops.kafka.internal._batch_verdict}
+    canary_hosts: {redirect: kraftops.kafka.internal._canary_hosts}
+    canary_settings: {redirect: kraftops.kafka.internal._canary_settings}
+    changing_hosts: {redirect: kraftops.kafka.internal._changing_hosts}
+    cluster_plans: {redirect: kraftops.kafka.internal._cluster_plans}
+    cluster_status: {redirect: kraftops.kafka.internal._cluster_status}
+    component_lines: {redirect: kraftops.kafka.internal._component_lines}
+    component_verdict: {redirect: kraftops.kafka.internal._component_verdict}
+    controller_listeners: {redirect: kraftops.kafka.internal._controller_listeners}
+    current_model: {redirect: kraftops.kafka.internal._current_model}
+    data_questions: {redirect: kraftops.kafka.internal._data_questions}
+    differing_components: {redirect: kraftops.kafka.internal._differing_components}
+    differing_hosts: {redirect: kraftops.kafka.internal._differing_hosts}
+    doctor_copies: {redirect: kraftops.kafka.internal._doctor_copies}
+    doctor_questions: {redirect: kraftops.kafka.internal._doctor_questions}
+    doctor_readers: {redirect: kraftops.kafka.internal._doctor_readers}
+    election_plan: {redirect: kraftops.kafka.internal._election_plan}
+    failure_text: {redirect: kraftops.kafka.internal._failure_text}
+    feature_plan: {redirect: kraftops.kafka.internal._feature_plan}
+    fetched_logs: {redirect: kraftops.kafka.internal._fetched_logs}
+    firewall_hosts: {redirect: kraftops.kafka.internal._firewall_hosts}
+    firewall_obstacle: {redirect: kraftops.kafka.internal._firewall_obstacle}
+    firewall_ports: {redirect: kraftops.kafka.internal._firewall_ports}
+    grafana_access: {redirect: kraftops.kafka.internal._grafana_access}
+    grafana_address: {redirect: kraftops.kafka.internal._grafana_address}
+    grafana_data_sources: {redirect: kraftops.kafka.internal._grafana_data_sources}
+    host_system: {redirect: kraftops.kafka.internal._host_system}
+    installed_items: {redirect: kraftops.kafka.internal._installed_items}
+    joining_controllers: {redirect: kraftops.kafka.internal._joining_controllers}
+    lock_hosts: {redirect: kraftops.kafka.internal._lock_hosts}
+    lock_verdict: {redirect: kraftops.kafka.internal._lock_verdict}
+    log_config: {redirect: kraftops.kafka.internal._log_config}
+    log_drift: {redirect: kraftops.kafka.internal._log_drift}
+    log_levels_report: {redirect: kraftops.kafka.internal._log_levels_report}
+    log_window: {redirect: kraftops.kafka.internal._log_window}
+    login_check: {redirect: kraftops.kafka.internal._login_check}
+    logs_link: {redirect: kraftops.kafka.internal._logs_link}
+    minimum_rises: {redirect: kraftops.kafka.internal._minimum_rises}
+    moved_controllers: {redirect: kraftops.kafka.internal._moved_controllers}
+    named_by: {redirect: kraftops.kafka.internal._named_by}
+    oauth_needs: {redirect: kraftops.kafka.internal._oauth_needs}
+    other_versions: {redirect: kraftops.kafka.internal._other_versions}
+    own_authorities: {redirect: kraftops.kafka.internal._own_authorities}
+    plan_summary: {redirect: kraftops.kafka.internal._plan_summary}
+    preflight: {redirect: kraftops.kafka.internal._preflight}
+    preflight_questions: {redirect: kraftops.kafka.internal._preflight_questions}
+    prometheus_rules: {redirect: kraftops.kafka.internal._prometheus_rules}
+    recovery_plan: {redirect: kraftops.kafka.internal._recovery_plan}
+    removal_plan: {redirect: kraftops.kafka.internal._removal_plan}
+    requesting_hosts: {redirect: kraftops.kafka.internal._requesting_hosts}
+    roll_turns: {redirect: kraftops.kafka.internal._roll_turns}
+    run_outcome: {redirect: kraftops.kafka.internal._run_outcome}
+    run_report: {redirect: kraftops.kafka.internal._run_report}
+    running_first: {redirect: kraftops.kafka.internal._running_first}
+    scrape_targets: {redirect: kraftops.kafka.internal._scrape_targets}
+    secured_brokers: {redirect: kraftops.kafka.internal._secured_brokers}
+    server_properties: {redirect: kraftops.kafka.internal._server_properties}
+    skipped_nodes: {redirect: kraftops.kafka.internal._skipped_nodes}
+    stale_logins: {redirect: kraftops.kafka.internal._stale_logins}
+    start_plan: {redirect: kraftops.kafka.internal._start_plan}
+    status_hosts: {redirect: kraftops.kafka.internal._status_hosts}
+    tagged_components: {redirect: kraftops.kafka.internal._tagged_components}
+    tools: {redirect: kraftops.kafka.internal._tools}
+    unfinished_hosts: {redirect: kraftops.kafka.internal._unfinished_hosts}
+    unsigned_requests: {redirect: kraftops.kafka.internal._unsigned_requests}
+    web_options: {redirect: kraftops.kafka.internal._web_options}
+    with_batches: {redirect: kraftops.kafka.internal._with_batches}
+    with_exporter_ports: {redirect: kraftops.kafka.internal._with_exporter_ports}
+    with_log_dirs: {redirect: kraftops.kafka.internal._with_log_dirs}
+    with_secrets: {redirect: kraftops.kafka.internal._with_secrets}
+    written_as: {redirect: kraftops.kafka.internal._written_as}

@@ -252,7 +252,7 @@ claims:
     fresh: true
     affected_by:
       [plugins/module_utils/_adoption/*, plugins/module_utils/*/*found*.py, plugins/module_utils/_config/links.py,
-       plugins/module_utils/_host/key_stores.py, plugins/modules/kafka_rights_info.py, tests/lab/old_clusters.py]
+       plugins/module_utils/_host/key_stores.py, plugins/modules/internal/kafka_rights_info.py, tests/lab/old_clusters.py]
     shows: >-
       two secured clusters, one with JKS stores and PLAIN, are taken over as they are, while
       librdkafka, Java and Python send and lose nothing; a node returns to its old unit, and a killed run is finished; what was forbidden stays
@@ -265,7 +265,7 @@ claims:
     fresh: true
     affected_by:
       [plugins/module_utils/_config/oauth*.py, plugins/module_utils/_config/security.py, plugins/module_utils/_access/*,
-       plugins/module_utils/_inventory/logins.py, plugins/modules/kafka_certificate_reload.py, roles/kafka_users/*, tests/lab/issuer.py]
+       plugins/module_utils/_inventory/logins.py, plugins/modules/internal/kafka_certificate_reload.py, roles/kafka_users/*, tests/lab/issuer.py]
     shows: >-
       a running cluster gets both SCRAMs, PLAIN and OAuth; on Kafka 3.9 and 4, only signed tokens for this cluster are accepted; a removed user
       loses all logins; no node stops while the issuer is down; a listener has its own address and certificate, which is renewed without a
@@ -411,7 +411,7 @@ claims:
     limit: 30
     affected_by:
       [playbooks/stages/set_up_canary.yml, playbooks/stages/tasks/take_turn.yml, roles/kafka_canary/*, roles/kafka_roll/*,
-       plugins/module_utils/_canary/*, plugins/module_utils/_admin/client.py, plugins/modules/kafka_canary*, templates/rules/canary.yml]
+       plugins/module_utils/_canary/*, plugins/module_utils/_admin/client.py, plugins/modules/internal/kafka_canary*, templates/rules/canary.yml]
     shows: >-
       the canary writes, reads and commits with rights to one topic, and is in no graph of messages or lag; with one broker's port for clients
       blocked, the alert names that broker and the stage, and a rolling restart stops; a broker that leads nothing is not probed until a run gives it
@@ -439,7 +439,7 @@ claims:
     affected_by:
       [plugins/module_utils/_firewall/*, plugins/module_utils/_host/operating_systems.py, plugins/module_utils/_host/packages.py,
        plugins/module_utils/_preflight/firewall.py, plugins/module_utils/_preflight/system.py, plugins/module_utils/_steps/firewall_rules.py,
-       plugins/action/system_packages.py, playbooks/stages/close_ports.yml, roles/kafka_firewall/*, tools/hosts/*, tools/host_images.py]
+       plugins/action/internal/system_packages.py, playbooks/stages/close_ports.yml, roles/kafka_firewall/*, tools/hosts/*, tools/host_images.py]
     shows: >-
       the preflight names wrong packages, `noexec` and closed ports at once; check mode, a first run and a second one work with dnf and behind
       firewalls; a stranger reaches only the clients' port; a roll moves that port; a node joins, is not cut off when it is forgotten, and takes its
@@ -452,7 +452,7 @@ claims:
     fresh: true
     affected_by:
       [playbooks/stages/change.yml, playbooks/stages/tasks/*, roles/kafka_roll/*, plugins/module_utils/_rolling/*, plugins/filter/*batch*.py,
-       plugins/modules/kafka_restart_batches.py]
+       plugins/modules/internal/kafka_restart_batches.py]
     shows: >-
       nine brokers in three racks restart in four turns while messages flow, and none is lost; a topic inside a rack splits the batch, even if
       it is created after the plan; a broker that cannot start is rolled back alone, on the oldest and the newest ansible-core; an unreachable

@@ -14,8 +14,8 @@ RULES = ROOT / "templates" / "rules"
 ROLE = ROOT / "roles" / "prometheus"
 sys.path.insert(0, str(ROOT / ".collections"))
 
+from ansible_collections.kraftops.kafka.plugins.filter.internal._prometheus_rules import prometheus_rules
 from ansible_collections.kraftops.kafka.plugins.filter.inventory_check import inventory_check
-from ansible_collections.kraftops.kafka.plugins.filter.prometheus_rules import prometheus_rules
 
 # Cluster a: three controllers and three brokers. Cluster b: one combined node of 3.9.
 CLUSTERS = {

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: confirmed
-short_description: Return a confirmation if it was given for this run
+short_description: (Internal) Return a confirmation if it was given for this run
 version_added: 0.1.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: digest_key
-short_description: The random key of this run, for the digests that stand for secrets
+short_description: (Internal) The random key of this run, for the digests that stand for secrets
 version_added: 0.1.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: grafana_dashboards
-short_description: The files for Grafana's folder of dashboards
+short_description: (Internal) The files for Grafana's folder of dashboards
 version_added: 0.2.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: listener_certificates
-short_description: Read the keys and certificates of single listeners
+short_description: (Internal) Read the keys and certificates of single listeners
 version_added: 0.2.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: play_variables
-short_description: The variables that a playbook sets, and the inventory does not
+short_description: (Internal) The variables that a playbook sets, and the inventory does not
 version_added: 0.1.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)

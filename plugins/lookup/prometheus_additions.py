@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: prometheus_additions
-short_description: The rules, jobs and remote write that the inventory adds to Prometheus on this host
+short_description: (Internal) The rules, jobs and remote write that the inventory adds to Prometheus on this host
 version_added: 0.2.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Sets up Kafka's controllers and brokers in KRaft mode
+    short_description: (Internal) Sets up Kafka's controllers and brokers in KRaft mode
     description:
       - This role installs, configures, formats and starts each Kafka node. A host in the group C(kafka_controllers) becomes a controller, a
         host in C(kafka_brokers) becomes a broker, and a host in both groups becomes a combined node.

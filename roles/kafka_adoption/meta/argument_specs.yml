@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Describes a running cluster of another installation as an inventory
+    short_description: (Internal) Describes a running cluster of another installation as an inventory
     description:
       - Reads how Kafka runs on each host, and writes an inventory of this collection on the control node. Changes nothing on the hosts.
       - Internal. Run the playbook C(kraftops.kafka.adopt).

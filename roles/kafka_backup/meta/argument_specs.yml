@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Saves what Kafka nodes consist of, except their messages
+    short_description: (Internal) Saves what Kafka nodes consist of, except their messages
     description:
       - Writes to F(/var/lib/kraftops/backup/<time>-<reason>) on each host, which only root can read, and keeps the newest 5.
       - Internal. Run the playbook C(kraftops.kafka.backup).

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Reports and restores the balance of partitions over the brokers of a cluster
+    short_description: (Internal) Reports and restores the balance of partitions over the brokers of a cluster
     description:
       - Reports and plans; moves only with O(kafka_balance_execute). See P(kraftops.kafka.kafka_partition_balance#module).
       - Internal. Run the playbook C(kraftops.kafka.balance).

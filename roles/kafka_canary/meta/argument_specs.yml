@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: A client that probes every broker, one for each cluster
+    short_description: (Internal) A client that probes every broker, one for each cluster
     description:
       - Runs on the first monitoring host. Every ten seconds it writes a message through each broker, reads it back and commits.
       - Internal. Run the playbook C(kraftops.kafka.site).

@@ -2,7 +2,7 @@
 argument_specs:
   # Not main: Ansible would check it again with every role that depends on this one.
   variables:
-    short_description: Variables shared by several Kafka roles
+    short_description: (Internal) Variables shared by several Kafka roles
     description:
       - This role has no tasks; other roles depend on it.
       - Internal. Run the playbook C(kraftops.kafka.site).

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Finds what is wrong with a cluster
+    short_description: (Internal) Finds what is wrong with a cluster
     description:
       - Reads hosts and cluster, and shows causes before their effects, then risks, then what it could not check.
       - Internal. Run the playbook C(kraftops.kafka.doctor).

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: A Kafka of your own, which is only monitored
+    short_description: (Internal) A Kafka of your own, which is only monitored
     description:
       - Compares the hosts of the group C(kafka_external) with the inventory before they get exporters. Changes nothing.
       - Internal. Run the playbook C(kraftops.kafka.monitoring).

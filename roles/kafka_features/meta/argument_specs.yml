@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Finalizes the features of a cluster after an upgrade
+    short_description: (Internal) Finalizes the features of a cluster after an upgrade
     description:
       - Shows each feature that the running version supports at a higher level, what it means, and whether it can be undone.
       - Internal. Run the playbook C(kraftops.kafka.finalize).

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Ports of Kafka and its monitoring in firewalld or ufw
+    short_description: (Internal) Ports of Kafka and its monitoring in firewalld or ufw
     description:
       - Opens each port to those who need it, and removes its own rules when they are no longer needed.
       - Never switches a firewall on, and changes no other rule.

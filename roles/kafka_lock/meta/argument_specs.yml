@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Lets only one run at a time change a cluster
+    short_description: (Internal) Lets only one run at a time change a cluster
     description:
       - The lock is a lease on a majority of the declared controllers. It is renewed during the run, and released however the run ends.
       - Internal. Run the playbook C(kraftops.kafka.site).

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Sets log levels on running nodes
+    short_description: (Internal) Sets log levels on running nodes
     description:
       - Options for one run of playbooks/log_levels.yml, usually set on the command line. Declare permanent levels in C(kafka_log_levels) and
         the related variables.

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Collects Kafka's own logs of all nodes
+    short_description: (Internal) Collects Kafka's own logs of all nodes
     description:
       - Fetches the events of a time range into one file on the control node, sorted by time, and shows the errors in groups.
       - Internal. Run the playbook C(kraftops.kafka.logs).

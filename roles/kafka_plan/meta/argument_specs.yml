@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Plans changes of running nodes, and applies live ones
+    short_description: (Internal) Plans changes of running nodes, and applies live ones
     description:
       - Compares the inventory with files, processes and live configs, plans the changes, and applies those that Kafka can change live.
       - Internal. Run the playbook C(kraftops.kafka.plan).

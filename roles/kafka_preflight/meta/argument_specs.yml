@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Reads every host and decides whether it may be changed
+    short_description: (Internal) Reads every host and decides whether it may be changed
     description:
       - Changes nothing on any host.
       - Internal. Run the playbook C(kraftops.kafka.plan).

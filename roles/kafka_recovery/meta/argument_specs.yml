@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Recovers a quorum that has lost its majority
+    short_description: (Internal) Recovers a quorum that has lost its majority
     description:
       - Gives the lost controllers their previous identity and the best copy of the metadata log that is left.
       - Internal. Run the playbook C(kraftops.kafka.recover_quorum).

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Removes nodes from their cluster
+    short_description: (Internal) Removes nodes from their cluster
     description:
       - Moves the replicas of brokers to the others, takes controllers out of the quorum, stops Kafka, and removes the registrations. The data
         on the disks stays.

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Reports what a run did and what it did not complete
+    short_description: (Internal) Reports what a run did and what it did not complete
     description:
       - The report is shown at the end, and also written as JSON at each turn of a rolling restart.
       - Internal. Run the playbook C(kraftops.kafka.site).

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Gates and silences around the restart of one node
+    short_description: (Internal) Gates and silences around the restart of one node
     description:
       - A node restarts only if the cluster can spare it, and the next one only after it is back in every in-sync replica set.
       - Internal. Run the playbook C(kraftops.kafka.rolling_restart).

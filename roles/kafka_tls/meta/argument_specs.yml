@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Certificates of a Kafka node
+    short_description: (Internal) Certificates of a Kafka node
     description:
       - Issues the certificates of a node in a cluster with TLS, and renews them in time.
       - The cluster has its own certificate authority on the control node, or uses that of a company. Private keys that are created on the

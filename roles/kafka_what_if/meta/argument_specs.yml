@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Shows what the loss of hosts or racks would do
+    short_description: (Internal) Shows what the loss of hosts or racks would do
     description:
       - Answers from the live cluster, and changes nothing. Without a question, tries every rack and every host.
       - Internal. Run the playbook C(kraftops.kafka.what_if).

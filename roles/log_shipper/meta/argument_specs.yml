@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Ships Kafka's own logs to a search server
+    short_description: (Internal) Ships Kafka's own logs to a search server
     description:
       - Sends the events of the server, controller, state change, request, cleaner and authorizer logs to Elasticsearch or OpenSearch, with
         a separate rsyslog instance. See docs/log_shipping.md.

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Certificates of monitoring programs
+    short_description: (Internal) Certificates of monitoring programs
     description:
       - Issues the certificate with which the monitoring programs of a host serve TLS and connect to each other, and renews it in time.
       - On request, serves the metrics of the JMX exporter with that certificate.

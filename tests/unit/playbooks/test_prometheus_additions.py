@@ -16,7 +16,7 @@ from ansible.parsing.vault import VaultLib, VaultSecret
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.local_http import get_answer
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.silences import Alertmanager, Wanted
-from ansible_collections.kraftops.kafka.plugins.modules import component_info, config_files
+from ansible_collections.kraftops.kafka.plugins.modules.internal import component_info, config_files
 from tests.lab.live import wait_for
 from tests.unit.playbooks.conftest import ROOT
 from tests.unit.playbooks.steps import read_files, read_steps

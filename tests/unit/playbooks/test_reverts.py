@@ -11,7 +11,7 @@ import pytest
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import systemd_units as unit_step
-from ansible_collections.kraftops.kafka.plugins.modules import component_info, config_files, systemd_units
+from ansible_collections.kraftops.kafka.plugins.modules.internal import component_info, config_files, systemd_units
 from tests.lab.answers import Record
 from tests.unit.playbooks.steps import read_steps
 from tests.unit.plugins.programs import answer_programs

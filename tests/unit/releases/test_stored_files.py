@@ -20,7 +20,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._recovery.backups i
 from ansible_collections.kraftops.kafka.plugins.module_utils._run import digest_key, lock
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.owner import has_ended, this_run
 from ansible_collections.kraftops.kafka.plugins.module_utils._topics.declared import parse_topics
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_metadata_restore
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_metadata_restore
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._authority import read_authority, sign_request
 from tests.unit.plugins.conftest import Fleet
 from tools.releases import FIXTURES, RELEASES

@@ -15,11 +15,11 @@ import pytest
 import yaml
 from ansible.plugins.filter.core import to_bool
 
-from ansible_collections.kraftops.kafka.plugins.filter.advertised_address import advertised_address
 from ansible_collections.kraftops.kafka.plugins.filter.endpoint import endpoint
-from ansible_collections.kraftops.kafka.plugins.filter.host_system import host_system
-from ansible_collections.kraftops.kafka.plugins.filter.web_options import web_options
-from ansible_collections.kraftops.kafka.plugins.filter.written_as import written_as
+from ansible_collections.kraftops.kafka.plugins.filter.internal._advertised_address import advertised_address
+from ansible_collections.kraftops.kafka.plugins.filter.internal._host_system import host_system
+from ansible_collections.kraftops.kafka.plugins.filter.internal._web_options import web_options
+from ansible_collections.kraftops.kafka.plugins.filter.internal._written_as import written_as
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.monitoring_tls import HOST_FILE, TRUST_FILE
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import Findings
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.rule_settings import scale_pace

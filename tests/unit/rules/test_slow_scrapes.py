@@ -6,8 +6,8 @@ from functools import cache
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.filter.internal._prometheus_rules import prometheus_rules
 from ansible_collections.kraftops.kafka.plugins.filter.inventory_check import inventory_check
-from ansible_collections.kraftops.kafka.plugins.filter.prometheus_rules import prometheus_rules
 from tests.unit.plugins.staged import staged
 from tools import alert_cases, rule_render
 

@@ -18,7 +18,7 @@ from tests.unit.plugins.company import Company
 @pytest.fixture
 def call(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Any:
     """Return a function that runs the action; the module's result is given."""
-    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.host_info")
+    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.internal.host_info")
 
     def run(answer: Any) -> dict[str, Any]:
         def execute(_self: Any, module_name: str, _arguments: Any, task_vars: Any) -> Any:

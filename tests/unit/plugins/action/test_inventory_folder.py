@@ -17,7 +17,7 @@ FILES = {"hosts.yml": {"kafka": {"hosts": {"b-1": {}}}}, "group_vars/kafka.yml":
 @pytest.fixture
 def write(monkeypatch: pytest.MonkeyPatch) -> Any:
     """Return a function that runs the action."""
-    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.inventory_folder")
+    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.internal.inventory_folder")
     monkeypatch.setattr(ActionBase, "run", lambda *_arguments: {})
 
     def run(path: Path, check: bool = False) -> dict[str, Any]:

@@ -15,7 +15,7 @@ from ansible.plugins.action import ActionBase
 @pytest.fixture
 def write(monkeypatch: pytest.MonkeyPatch) -> Any:
     """Return a function that runs the action."""
-    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.json_document")
+    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.internal.json_document")
     monkeypatch.setattr(ActionBase, "run", lambda *_arguments: {})
 
     def run(path: Path, content: dict[str, Any]) -> dict[str, Any]:

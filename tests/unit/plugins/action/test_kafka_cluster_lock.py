@@ -34,7 +34,7 @@ def let_go() -> list[str]:
 @pytest.fixture
 def call(monkeypatch: pytest.MonkeyPatch, kept: list[str], let_go: list[str]) -> Any:
     """Return a function that runs the action against a host with a lock; it returns the result and what was asked."""
-    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.kafka_cluster_lock")
+    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.internal.kafka_cluster_lock")
 
     monkeypatch.setattr(action._lease, "keep_lock", lambda path, *_functions: kept.append(path))
     monkeypatch.setattr(action._lease, "let_go", let_go.append)
@@ -99,7 +99,7 @@ def test_it_is_replaced_on_request(call: Any) -> None:
 
 def test_a_worker_that_has_outlived_its_run_takes_no_lock(call: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     """Of that lock nobody could tell whose it is, and no other run would replace it."""
-    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.kafka_cluster_lock")
+    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.internal.kafka_cluster_lock")
     monkeypatch.setattr(action, "is_over", lambda: True)
     with pytest.raises(AnsibleActionFail, match="The run has ended in the meantime"):
         call(None)
@@ -109,7 +109,7 @@ def test_locks_that_are_released_at_the_same_time_do_not_disturb_each_other(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     """The first that is done removes the run's temporary folder; the module of another one is being sent from its own."""
-    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.kafka_cluster_lock")
+    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.internal.kafka_cluster_lock")
     run_folder, used = tmp_path / "ansible-local-1", []
 
     def execute(*_arguments: Any, **_named: Any) -> dict[str, Any]:

@@ -21,7 +21,7 @@ DATA = base64.b64encode(
 @pytest.fixture
 def call(monkeypatch: pytest.MonkeyPatch) -> Any:
     """Return a function that runs the action; the module's result is given."""
-    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.kafka_log_fetch")
+    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.internal.kafka_log_fetch")
 
     def run(answer: dict[str, Any], dest: str) -> dict[str, Any]:
         monkeypatch.setattr(ActionBase, "run", lambda *_arguments: {})

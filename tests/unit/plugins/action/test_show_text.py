@@ -31,7 +31,7 @@ PLAY = """
 @pytest.fixture
 def show(monkeypatch: pytest.MonkeyPatch) -> Any:
     """Return a function that runs the action, and returns its result and what it printed."""
-    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.show_text")
+    action = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.internal.show_text")
     monkeypatch.setattr(ActionBase, "run", lambda *_arguments: {})
 
     def run(**arguments: Any) -> tuple[dict[str, Any], list[str]]:

@@ -7,7 +7,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.action import system_packages
+from ansible_collections.kraftops.kafka.plugins.action.internal import system_packages
 
 # What apt-get prints, and what the module says when it cannot take the lock itself.
 BUSY = [

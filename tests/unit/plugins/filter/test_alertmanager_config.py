@@ -11,7 +11,10 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.filter.alertmanager_config import FilterModule, alertmanager_config
+from ansible_collections.kraftops.kafka.plugins.filter.internal._alertmanager_config import (
+    FilterModule,
+    alertmanager_config,
+)
 from ansible_collections.kraftops.kafka.plugins.module_utils._files.marked_yaml import hide_marked
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.silences import NEVER
 from tests.unit.plugins.staged import staged
@@ -373,7 +376,7 @@ def test_matchers(tmp_path: Path, matcher: str, good: bool) -> None:
 
 
 def test_plugin() -> None:
-    assert FilterModule().filters() == {"alertmanager_config": alertmanager_config}
+    assert FilterModule().filters() == {"_alertmanager_config": alertmanager_config}
 
 
 def test_slack_can_update_its_messages(tmp_path):

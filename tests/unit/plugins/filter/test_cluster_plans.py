@@ -6,10 +6,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.cluster_plans import FilterModule, cluster_plans
-from ansible_collections.kraftops.kafka.plugins.filter.log_config import log_config
-from ansible_collections.kraftops.kafka.plugins.filter.server_properties import server_properties
-from ansible_collections.kraftops.kafka.plugins.filter.with_secrets import with_secrets
+from ansible_collections.kraftops.kafka.plugins.filter.internal._cluster_plans import FilterModule, cluster_plans
+from ansible_collections.kraftops.kafka.plugins.filter.internal._log_config import log_config
+from ansible_collections.kraftops.kafka.plugins.filter.internal._server_properties import server_properties
+from ansible_collections.kraftops.kafka.plugins.filter.internal._with_secrets import with_secrets
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.properties import complete_properties
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.process_state import (
     appenders_digest,
@@ -143,7 +143,7 @@ def test_the_reporter_of_a_plug_in_is_not_set_before_its_jar_is_loaded(site: Sit
 
 
 def test_it_is_found_by_its_name() -> None:
-    assert FilterModule().filters()["cluster_plans"].__wrapped__ is cluster_plans
+    assert FilterModule().filters()["_cluster_plans"].__wrapped__ is cluster_plans
 
 
 def test_nothing_differs(site: Site) -> None:

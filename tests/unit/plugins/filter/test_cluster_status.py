@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.cluster_status import FilterModule
+from ansible_collections.kraftops.kafka.plugins.filter.internal._cluster_status import FilterModule
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.text_block import WIDTH
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import release_features
 from ansible_collections.kraftops.kafka.plugins.module_utils._run import status as _status
@@ -72,7 +72,7 @@ def hostvars(health: dict[str, Any]) -> dict[str, dict[str, Any]]:
 
 
 def screen(inventory: Any, hostvars: Any, hosts: Any = HOSTS, **more: Any) -> dict[str, list[str]]:
-    result: dict[str, list[str]] = FilterModule().filters()["cluster_status"](
+    result: dict[str, list[str]] = FilterModule().filters()["_cluster_status"](
         inventory.model(), hostvars, hosts, **more
     )
     return result

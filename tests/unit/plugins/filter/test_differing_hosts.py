@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.component_lines import component_lines
-from ansible_collections.kraftops.kafka.plugins.filter.differing_hosts import differing_hosts
+from ansible_collections.kraftops.kafka.plugins.filter.internal._component_lines import component_lines
+from ansible_collections.kraftops.kafka.plugins.filter.internal._differing_hosts import differing_hosts
 
 HOSTS = ["broker-2", "broker-1", "broker-3"]
 

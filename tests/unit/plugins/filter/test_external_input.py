@@ -7,9 +7,9 @@ import json
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.filter.component_verdict import component_verdict
+from ansible_collections.kraftops.kafka.plugins.filter.internal._component_verdict import component_verdict
+from ansible_collections.kraftops.kafka.plugins.filter.internal._scrape_targets import scrape_targets
 from ansible_collections.kraftops.kafka.plugins.filter.inventory_check import inventory_check
-from ansible_collections.kraftops.kafka.plugins.filter.scrape_targets import scrape_targets
 
 BUS = {
     "kafka_cluster_name": "bus",

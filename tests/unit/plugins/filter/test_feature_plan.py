@@ -6,8 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter import feature_plan as _feature_plan
-from ansible_collections.kraftops.kafka.plugins.filter import other_versions as _other_versions
+from ansible_collections.kraftops.kafka.plugins.filter.internal import _feature_plan, _other_versions
 from tests.unit.plugins.module_utils.views import as_fact
 
 LEVELS = {"metadata.version": 33, "share.version": 2}
@@ -53,8 +52,8 @@ def upgraded(inventory: Any) -> Upgraded:
 
 
 def test_they_are_found_by_their_names() -> None:
-    assert _feature_plan.FilterModule().filters() == {"feature_plan": _feature_plan.feature_plan}
-    assert _other_versions.FilterModule().filters() == {"other_versions": _other_versions.other_versions}
+    assert _feature_plan.FilterModule().filters() == {"_feature_plan": _feature_plan.feature_plan}
+    assert _other_versions.FilterModule().filters() == {"_other_versions": _other_versions.other_versions}
 
 
 @pytest.mark.parametrize("release", ["", "4.4", "4.4.0", 4.4])

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.log_config import log_config
+from ansible_collections.kraftops.kafka.plugins.filter.internal._log_config import log_config
 from ansible_collections.kraftops.kafka.plugins.module_utils._logging.volume import (
     JSON_LOG,
     measure_logs,

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.lock_hosts import FilterModule, lock_hosts
+from ansible_collections.kraftops.kafka.plugins.filter.internal._lock_hosts import FilterModule, lock_hosts
 
 MODEL: dict[str, Any] = {
     "nodes": dict.fromkeys(["c1", "c2", "c3", "b1", "b2", "y1", "z1"]),
@@ -30,4 +30,4 @@ def test_the_declared_controllers_whether_they_answer_or_not(hosts: list[str], e
 
 
 def test_it_is_found_by_its_name() -> None:
-    assert FilterModule().filters()["lock_hosts"].__wrapped__ is lock_hosts
+    assert FilterModule().filters()["_lock_hosts"].__wrapped__ is lock_hosts

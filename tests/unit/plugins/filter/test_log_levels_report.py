@@ -6,7 +6,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.log_levels_report import FilterModule, log_levels_report
+from ansible_collections.kraftops.kafka.plugins.filter.internal._log_levels_report import (
+    FilterModule,
+    log_levels_report,
+)
 from ansible_collections.kraftops.kafka.plugins.module_utils._logging.report import format_remaining
 
 DECLARED: dict[str, Any] = {"apply": "live", "override": {}, "serial": [1], "temporary": False, "ttl": 3600}
@@ -258,4 +261,4 @@ def test_remaining_time(seconds: int, text: str) -> None:
 
 
 def test_plugin() -> None:
-    assert FilterModule().filters()["log_levels_report"].__wrapped__ is log_levels_report
+    assert FilterModule().filters()["_log_levels_report"].__wrapped__ is log_levels_report

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.preflight import FilterModule, confirmed, preflight
+from ansible_collections.kraftops.kafka.plugins.filter.internal._preflight import FilterModule, confirmed, preflight
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import Findings
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.operating_systems import supported_systems
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.artifacts import check_artifacts
@@ -20,7 +20,7 @@ from ansible_collections.kraftops.kafka.plugins.plugin_utils._artifact_component
 
 
 def test_it_is_found_by_its_name() -> None:
-    assert FilterModule().filters()["preflight"].__wrapped__ is preflight
+    assert FilterModule().filters()["_preflight"].__wrapped__ is preflight
 
 
 def test_shape_of_the_result(fleet: Any) -> None:

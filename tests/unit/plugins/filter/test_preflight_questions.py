@@ -6,7 +6,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.preflight_questions import FilterModule, preflight_questions
+from ansible_collections.kraftops.kafka.plugins.filter.internal._preflight_questions import (
+    FilterModule,
+    preflight_questions,
+)
 
 PORTS = [
     ("broker-1", [9100, 9404, 3903, 9092]),
@@ -18,7 +21,7 @@ PORTS = [
 @pytest.mark.parametrize(("name", "ports"), PORTS)
 def test_questions(fleet: Any, name: str, ports: list[int]) -> None:
     fleet.add("node-1", 1, "combined", "billing")
-    questions = FilterModule().filters()["preflight_questions"](fleet.whole_model(), name)
+    questions = FilterModule().filters()["_preflight_questions"](fleet.whole_model(), name)
     directories = ["/var/lib/kafka/metadata"] + ["/var/lib/kafka/data"] * (name != "controller-1")
     orders = ["broker-1", "broker-2", "broker-3", "controller-1", "controller-2", "controller-3"]
     names = ["node-1"] if name == "node-1" else orders

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter import recovery_plan as _recovery_plan
+from ansible_collections.kraftops.kafka.plugins.filter.internal import _recovery_plan
 from tests.unit.plugins.module_utils.views import as_fact
 
 METADATA = "/var/lib/kafka/metadata"
@@ -87,7 +87,7 @@ def lost(disaster: Disaster) -> Disaster:
 
 
 def test_it_is_found_by_its_name() -> None:
-    assert _recovery_plan.FilterModule().filters() == {"recovery_plan": _recovery_plan.recovery_plan}
+    assert _recovery_plan.FilterModule().filters() == {"_recovery_plan": _recovery_plan.recovery_plan}
 
 
 def test_the_lost_controllers_get_back_what_they_were(lost: Disaster) -> None:

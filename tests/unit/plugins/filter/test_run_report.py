@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.kraftops.kafka.plugins.filter.run_report import FilterModule
+from ansible_collections.kraftops.kafka.plugins.filter.internal._run_report import FilterModule
 
 
 def test_run_report(fleet: Any) -> None:
@@ -12,7 +12,7 @@ def test_run_report(fleet: Any) -> None:
     hostvars["broker-1"]["__kafka_ready"] = {"brokers": [11, 19], "voters": []}
     hostvars["broker-3"] = {"__kafka_report": {"unreachable": True}}
     hostvars["controller-3"] = {}
-    report = FilterModule().filters()["run_report"](fleet.model, hostvars, ["broker-1", "controller-1"])
+    report = FilterModule().filters()["_run_report"](fleet.model, hostvars, ["broker-1", "controller-1"])
     assert {key: report[key] for key in ("undone", "notes")} == {
         "undone": ["broker-3: did not answer; skipped"],
         "notes": [
@@ -26,7 +26,7 @@ def test_unknown_nodes_are_known_from_the_plan_too(fleet: Any) -> None:
     hostvars: dict[str, dict[str, Any]] = {name: {"__kafka_report": {"report": {}}} for name in fleet.model["nodes"]}
     brokers = [{"node_id": 11, "fenced": False}, {"node_id": 19, "fenced": False}, {"node_id": 20, "fenced": True}]
     hostvars["broker-1"]["__kafka_health"] = {"summary": {"brokers": brokers, "quorum": {"voters": [{"node_id": 9}]}}}
-    report = FilterModule().filters()["run_report"](fleet.model, hostvars, ["broker-1", "controller-1"])
+    report = FilterModule().filters()["_run_report"](fleet.model, hostvars, ["broker-1", "controller-1"])
     assert report["notes"] == [
         "cluster orders: broker 19 is not in the inventory; to remove it, run remove.yml with kafka_remove=19",
         "cluster orders: voter 9 is not in the inventory; to remove it, run remove.yml with kafka_remove=9",
@@ -35,7 +35,7 @@ def test_unknown_nodes_are_known_from_the_plan_too(fleet: Any) -> None:
 
 def test_nothing_to_report(running: Any) -> None:
     hostvars: dict[str, dict[str, Any]] = {name: {"__kafka_report": {"report": {}}} for name in running.model["nodes"]}
-    report = FilterModule().filters()["run_report"](running.model, hostvars, list(hostvars))
+    report = FilterModule().filters()["_run_report"](running.model, hostvars, list(hostvars))
     assert (report["undone"], report["notes"], report["lines"]) == ([], [], {})
     assert report["document"]["clusters"]["orders"]["restarted"] == []
     results = {node["result"] for node in report["document"]["clusters"]["orders"]["nodes"].values()}
@@ -70,7 +70,7 @@ def turn(**results: Any) -> dict[str, Any]:
 
 def collected(model: Any, hostvars: dict[str, dict[str, Any]], **options: Any) -> dict[str, Any]:
     """Return the report of the cluster."""
-    report = FilterModule().filters()["run_report"](model, hostvars, list(hostvars), **options)
+    report = FilterModule().filters()["_run_report"](model, hostvars, list(hostvars), **options)
     document: dict[str, Any] = report["document"]
     assert {key: document[key] for key in ("undone", "notes")} == {key: report[key] for key in ("undone", "notes")}
     return {**report, **document["clusters"]["orders"]}
@@ -219,7 +219,7 @@ def test_what_failed_beside_kafka_is_told_for_each_host(running: Any) -> None:
     hostvars["controller-1"]["__kafka_levels_undone"] = "broker-1 refused: why."
     hostvars["monitor-1"] = {"__kafka_monitoring_undone": "Install | Put Grafana in place: 404"}
     model = {**running.model, "monitoring": ["monitor-1", "monitor-2"]}
-    report = FilterModule().filters()["run_report"](model, hostvars, HOSTS, finished=True, lost=["broker-3"])
+    report = FilterModule().filters()["_run_report"](model, hostvars, HOSTS, finished=True, lost=["broker-3"])
     assert report["undone"] == [
         "broker-1 refused: why.",
         "broker-1: exporters are not set up: Install | Install mtail: no such package",

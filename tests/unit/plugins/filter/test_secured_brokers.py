@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.kraftops.kafka.plugins.filter.secured_brokers import FilterModule
+from ansible_collections.kraftops.kafka.plugins.filter.internal._secured_brokers import FilterModule
 
 
 def test_one_broker_that_takes_part(inventory: Any) -> None:
-    choose = FilterModule().filters()["secured_brokers"]
+    choose = FilterModule().filters()["_secured_brokers"]
     hosts = ["controller-1", "broker-3", "broker-2"]
     plain = {host: {"__kafka_model": inventory.model()} for host in hosts}
     secured = {host: {"__kafka_model": inventory.set("all", kafka_security="tls+scram").model()} for host in hosts}

@@ -7,8 +7,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.server_properties import FilterModule, server_properties
-from ansible_collections.kraftops.kafka.plugins.filter.with_secrets import with_secrets
+from ansible_collections.kraftops.kafka.plugins.filter.internal._server_properties import (
+    FilterModule,
+    server_properties,
+)
+from ansible_collections.kraftops.kafka.plugins.filter.internal._with_secrets import with_secrets
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.reserved_properties import (
     JMX_REPORTER,
     RESERVED,
@@ -459,7 +462,7 @@ def test_unknown_host(inventory: Any) -> None:
 
 
 def test_plugin() -> None:
-    assert FilterModule().filters()["server_properties"].__wrapped__ is server_properties
+    assert FilterModule().filters()["_server_properties"].__wrapped__ is server_properties
 
 
 def test_secrets_are_named(inventory: Any) -> None:

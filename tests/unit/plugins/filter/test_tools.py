@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.kraftops.kafka.plugins.filter.tools import FilterModule
+from ansible_collections.kraftops.kafka.plugins.filter.internal._tools import FilterModule
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.tool_connection import find_routes
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.tools import MARK, tool_files
@@ -12,7 +12,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._run.tools import M
 
 def test_tools(fleet: Any) -> None:
     fleet.model["clusters"]["orders"]["bootstrap"] = ["broker-1:9092"]
-    result = FilterModule().filters()["tools"](fleet.whole_model(), "broker-1", "/opt/jdk/bin/java")
+    result = FilterModule().filters()["_tools"](fleet.whole_model(), "broker-1", "/opt/jdk/bin/java")
     node, cluster = fleet.model["nodes"]["broker-1"], fleet.model["clusters"]["orders"]
     model = from_plain(fleet.whole_model())
     files = tool_files(node, cluster, "/opt/jdk/bin/java", find_routes(model, model.nodes["broker-1"]))
@@ -25,7 +25,7 @@ def test_tools(fleet: Any) -> None:
 
 
 def test_another_folder_gets_a_script_that_calls_each_tool(fleet: Any) -> None:
-    result = FilterModule().filters()["tools"](fleet.whole_model(), "broker-1", "java", "/usr/sbin")
+    result = FilterModule().filters()["_tools"](fleet.whole_model(), "broker-1", "java", "/usr/sbin")
     files = {file["path"]: file["content"] for file in result["files"]}
     assert files["/usr/sbin/kafka-topics"].endswith(f'{MARK}\nexec /usr/local/bin/kafka-topics "$@"\n')
     assert list(result["stale"]) == ["/usr/local/bin/kafka-*", "/usr/sbin/kafka-*"]

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.kraftops.kafka.plugins.filter.requesting_hosts import requesting_hosts
-from ansible_collections.kraftops.kafka.plugins.filter.unsigned_requests import unsigned_requests
+from ansible_collections.kraftops.kafka.plugins.filter.internal._requesting_hosts import requesting_hosts
+from ansible_collections.kraftops.kafka.plugins.filter.internal._unsigned_requests import unsigned_requests
 
 HOSTS = ["node-1", "node-2", "monitor-1"]
 

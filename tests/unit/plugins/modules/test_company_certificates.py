@@ -14,7 +14,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.identity import list_certificates
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.certificate import find_expiry
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_certificates
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_certificates
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._pem import LARGEST_FILE, read_pem
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._supplied import inspect_certificate, read_key, read_public
 

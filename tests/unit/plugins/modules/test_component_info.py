@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.programs import Finished
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import packages
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import system
-from ansible_collections.kraftops.kafka.plugins.modules import component_info
+from ansible_collections.kraftops.kafka.plugins.modules.internal import component_info
 from tests.unit.plugins.programs import answer_programs
 
 OWNER = {"owner": getpass.getuser(), "group": grp.getgrgid(os.getgid()).gr_name}

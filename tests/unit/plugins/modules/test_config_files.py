@@ -17,7 +17,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets import digest_secret
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import config_files as _steps
-from ansible_collections.kraftops.kafka.plugins.modules import config_files
+from ansible_collections.kraftops.kafka.plugins.modules.internal import config_files
 
 OWNER, GROUP = pwd.getpwuid(os.getuid()).pw_name, grp.getgrgid(os.getgid()).gr_name
 Run = Callable[..., dict[str, Any]]

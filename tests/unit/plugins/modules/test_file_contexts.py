@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps.file_contexts import make_pattern
-from ansible_collections.kraftops.kafka.plugins.modules import file_contexts
+from ansible_collections.kraftops.kafka.plugins.modules.internal import file_contexts
 
 SEMANAGE = """#!/bin/sh
 case $2 in

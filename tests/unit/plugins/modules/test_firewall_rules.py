@@ -17,7 +17,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._firewall.rules imp
     with_own,
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import firewall_rules as step
-from ansible_collections.kraftops.kafka.plugins.modules import firewall_rules
+from ansible_collections.kraftops.kafka.plugins.modules.internal import firewall_rules
 
 LIVE, PERMANENT = (), ("--permanent",)
 NAMES = {"node-2": ["10.0.0.2"], "node-3": ["10.0.0.3"]}

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.modules import grafana_data_source_info
+from ansible_collections.kraftops.kafka.plugins.modules.internal import grafana_data_source_info
 from tests.unit.plugins.clock import Clock
 
 UID = "kraftops-prometheus"

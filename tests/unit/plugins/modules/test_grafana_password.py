@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps.compare import KINDS
-from ansible_collections.kraftops.kafka.plugins.modules import grafana_password
+from ansible_collections.kraftops.kafka.plugins.modules.internal import grafana_password
 from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.programs import answer_programs
 

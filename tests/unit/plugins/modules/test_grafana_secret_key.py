@@ -13,7 +13,7 @@ import pytest
 from ansible.module_utils import basic
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import grafana_secret_key as step
-from ansible_collections.kraftops.kafka.plugins.modules import grafana_secret_key
+from ansible_collections.kraftops.kafka.plugins.modules.internal import grafana_secret_key
 
 Run = Callable[..., dict[str, Any]]
 

@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import info as _node_report
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import storage as _storage
-from ansible_collections.kraftops.kafka.plugins.modules import host_info
+from ansible_collections.kraftops.kafka.plugins.modules.internal import host_info
 
 Run = Callable[..., dict[str, Any]]
 

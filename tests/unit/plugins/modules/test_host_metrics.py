@@ -9,7 +9,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.mounts import parse_mounts
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import host_metrics as _steps
-from ansible_collections.kraftops.kafka.plugins.modules import host_metrics
+from ansible_collections.kraftops.kafka.plugins.modules.internal import host_metrics
 
 TABLE = """\
 overlay / overlay rw 0 0

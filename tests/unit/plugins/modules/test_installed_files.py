@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.kraftops.kafka.plugins.modules import installed_files
+from ansible_collections.kraftops.kafka.plugins.modules.internal import installed_files
 
 OURS = [
     "kafka/kafka-4.3.2/.artifact.json",

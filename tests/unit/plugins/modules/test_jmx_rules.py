@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.modules import jmx_rules
+from ansible_collections.kraftops.kafka.plugins.modules.internal import jmx_rules
 from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.kafka_process import run_as
 

@@ -15,7 +15,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import storage as _storage
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.storage import meta_properties
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import kafka_storage as _kafka_storage
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_backup, kafka_metadata_restore
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_backup, kafka_metadata_restore
 
 Run = Callable[..., dict[str, Any]]
 IDENTITY = {"cluster_id": "c", "node_id": 2, "directory_id": "rzU-ZSraQ-2Ar5WdEZMbxA"}

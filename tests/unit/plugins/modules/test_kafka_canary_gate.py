@@ -8,7 +8,7 @@ import socket
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._canary import settings
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_canary_gate
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_canary_gate
 
 
 @pytest.fixture

@@ -14,8 +14,8 @@ import pytest
 from ansible.errors import AnsibleActionFail
 from cryptography import x509
 
-from ansible_collections.kraftops.kafka.plugins.action.kafka_certificates import ActionModule
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_certificate_request, kafka_certificates
+from ansible_collections.kraftops.kafka.plugins.action.internal.kafka_certificates import ActionModule
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_certificate_request, kafka_certificates
 from tests.unit.plugins.authority import NAMES, Authority
 from tests.unit.plugins.company import Company
 

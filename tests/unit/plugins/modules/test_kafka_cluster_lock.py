@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_cluster_lock
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_cluster_lock
 from tests.unit.plugins.clock import stop_clocks
 
 Run = Callable[..., dict[str, Any]]

@@ -22,7 +22,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint impo
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets import digest_secret
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.text import shorten_names
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning import apply_operations
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_configs
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_configs
 from tests.unit.plugins.clock import HANG
 
 Run = Callable[..., dict[str, Any]]

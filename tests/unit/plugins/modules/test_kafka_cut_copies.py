@@ -11,7 +11,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Metadata, Partition
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.kafka_files import CLEAN_SHUTDOWN, list_partitions
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.partition_names import is_partition
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_cut_copies
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_cut_copies
 from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.disks import enable_tiering, read_files, write_layout, write_log
 from tests.unit.plugins.programs import answer_programs

@@ -12,7 +12,7 @@ import yaml
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import TopicEntry
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_description_info
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_description_info
 from tests.unit.plugins.module_utils.views import partition
 
 Run = Callable[..., dict[str, Any]]

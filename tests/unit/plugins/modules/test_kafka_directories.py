@@ -15,7 +15,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._host import storag
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.moved_directories import find_metadata
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import kafka_directories as steps
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import kafka_storage
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_directories
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_directories
 from tests.unit.plugins.disks import format_directory, read_files, write_layout, write_log, write_manifest
 
 FOLDER, META, CLEAN = "__cluster_metadata-0", "meta.properties", ".kafka_cleanshutdown"

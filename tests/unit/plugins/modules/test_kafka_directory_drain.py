@@ -7,13 +7,13 @@ from types import SimpleNamespace
 import pytest
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.kraftops.kafka.plugins.action import kafka_directory_drain as action
+from ansible_collections.kraftops.kafka.plugins.action.internal import kafka_directory_drain as action
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import DISK_RATE, Stored
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
 from ansible_collections.kraftops.kafka.plugins.module_utils._base import waiting
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import release_features
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.directory_drain import CORDON
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_directory_drain as module
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_directory_drain as module
 from tests.unit.plugins.running_kafka import describe
 
 MB = 1_000_000

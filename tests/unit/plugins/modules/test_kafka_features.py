@@ -11,7 +11,8 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin import features as _features
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.features import FeaturesNode
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_feature_info, kafka_features
+from ansible_collections.kraftops.kafka.plugins.modules import kafka_feature_info
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_features
 from tests.unit.plugins.module_utils.views import partition
 
 pytestmark = pytest.mark.filterwarnings("ignore:(read|open)_text is deprecated:DeprecationWarning")

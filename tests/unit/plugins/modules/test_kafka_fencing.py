@@ -11,7 +11,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import Copies
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.metadata_log import FOLDER
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_fencing
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_fencing
 from tests.unit.plugins.clock import Clock
 
 # The registrations of three brokers that have restarted several times. The controller logged 2098 as the last epoch of broker 12.

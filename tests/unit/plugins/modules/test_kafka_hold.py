@@ -9,7 +9,7 @@ from types import SimpleNamespace
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import hold
-from ansible_collections.kraftops.kafka.plugins.modules import host_info, kafka_hold, kafka_process_info
+from ansible_collections.kraftops.kafka.plugins.modules.internal import host_info, kafka_hold, kafka_process_info
 
 START = 'ExecStart="/opt/my java/bin/java" @/etc/kafka/jvm.options kafka.Kafka /etc/kafka/server.properties'
 UNIT = f"[Service]\nExecStartPre=-/usr/bin/timeout 5 other\n{START}\nReadWritePaths=/meta /d1 /var/log/kafka\n"

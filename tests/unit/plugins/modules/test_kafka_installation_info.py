@@ -14,7 +14,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets import DIGEST
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import installation
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_installation_info
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_installation_info
 
 Run = Callable[..., dict[str, Any]]
 SECRET = "s3same"

@@ -6,9 +6,9 @@ import importlib
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_log_fetch
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_log_fetch
 
-ACTION = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.kafka_log_fetch")
+ACTION = importlib.import_module("ansible_collections.kraftops.kafka.plugins.action.internal.kafka_log_fetch")
 LINES = "[2026-11-27T12:00:00,100Z] INFO früh (a.A)\n[2026-11-27T12:00:02,000Z] ERROR late (a.B)\r\n\tat x\n"
 
 

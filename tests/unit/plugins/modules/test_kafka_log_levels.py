@@ -19,7 +19,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._logging.declared_f
     render_declared_levels,
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._logging.node_levels import Outcome, Request
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_log_levels
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_log_levels
 
 Run = Callable[..., dict[str, Any]]
 CHANGE = {"logger": "kafka.server", "live": "INFO", "declared": "DEBUG", "temporary": False}

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_log_merge
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_log_merge
 
 TRACE = "java.io.IOException: disk 7\n\tat a.B.c(B.java:1)\nCaused by: java.lang.Exception: y\n"
 PARTS = {

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError, QuorumView
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_metadata_info
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_metadata_info
 from tests.unit.plugins.module_utils.views import quorum
 
 Run = Callable[..., dict[str, Any]]

@@ -7,7 +7,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._base import waiting
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import Copies, Known
 from ansible_collections.kraftops.kafka.plugins.module_utils._recovery import missed
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_missed_election
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_missed_election
 
 OFFLINE = Copies("", 0, -1, (11, 12), ())
 WAITING = [

@@ -6,7 +6,7 @@ import ssl
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.modules.kafka_oauth_check import main
+from ansible_collections.kraftops.kafka.plugins.modules.internal.kafka_oauth_check import main
 from tests.lab.stores import Identity
 from tests.unit.plugins.https_server import serve_https
 

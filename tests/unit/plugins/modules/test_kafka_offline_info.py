@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import Copies, Known
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.known import parse_known
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_offline_info
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_offline_info
 from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.disks import format_directory, write_segment
 from tests.unit.plugins.module_utils._host.test_metadata_log import SEGMENT

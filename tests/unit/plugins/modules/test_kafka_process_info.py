@@ -15,7 +15,8 @@ from ansible.module_utils import basic
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets import digest_secret
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import process_report
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import process_state as _loaded_state
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_process_info, loaded_state
+from ansible_collections.kraftops.kafka.plugins.modules import loaded_state
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_process_info
 from tests.unit.plugins.clock import stop_clocks
 from tests.unit.plugins.programs import answer_programs
 

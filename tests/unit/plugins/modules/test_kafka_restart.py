@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_restart
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_restart
 from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.programs import answer_programs
 

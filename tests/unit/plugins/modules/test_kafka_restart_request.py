@@ -8,7 +8,7 @@ import time
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import restart_requests
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_restart_request
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_restart_request
 
 
 @pytest.fixture

@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_retention_info
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_retention_info
 
 Run = Callable[..., dict[str, Any]]
 MS, BYTES = "log.retention.ms", "log.retention.bytes"

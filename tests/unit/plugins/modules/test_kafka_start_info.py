@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_start_info
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_start_info
 
 PROVIDER = "config.providers=p\nconfig.providers.p.class=org.apache.kafka.common.config.provider."
 TLS = "listeners=OUT://:1,PLAINTEXT://:2\nlistener.security.protocol.map=OUT:SASL_SSL\n"

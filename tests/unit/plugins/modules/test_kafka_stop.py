@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_stop
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_stop
 from tests.unit.plugins.programs import answer_programs
 
 Run = Callable[..., dict[str, Any]]

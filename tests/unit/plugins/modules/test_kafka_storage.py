@@ -18,7 +18,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import storage as _storage
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import kafka_storage as _steps
-from ansible_collections.kraftops.kafka.plugins.modules import kafka_storage
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_storage
 
 Run = Callable[..., dict[str, Any]]
 USER = pwd.getpwuid(os.getuid()).pw_name

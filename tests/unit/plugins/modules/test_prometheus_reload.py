@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import prometheus_reload as _steps
-from ansible_collections.kraftops.kafka.plugins.modules import prometheus_reload
+from ansible_collections.kraftops.kafka.plugins.modules.internal import prometheus_reload
 from tests.unit.plugins.clock import Clock
 from tests.unit.plugins.programs import answer_programs
 

@@ -7,7 +7,7 @@ import subprocess
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.modules import component_info
+from ansible_collections.kraftops.kafka.plugins.modules.internal import component_info
 from tests.unit.plugins.staged import serve, staged, wait_until
 
 

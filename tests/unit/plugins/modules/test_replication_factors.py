@@ -7,11 +7,8 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Reassignment, TopicEntry
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance import collect, execute
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.canary import TOPIC as CANARY
-from ansible_collections.kraftops.kafka.plugins.modules import (
-    kafka_canary,
-    kafka_partition_balance,
-    kafka_replication_info,
-)
+from ansible_collections.kraftops.kafka.plugins.modules import kafka_partition_balance
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_canary, kafka_replication_info
 from tests.unit.plugins.modules.test_kafka_partition_balance import NAMES, Cluster, Node
 
 OFFSETS = "__consumer_offsets"

@@ -16,7 +16,7 @@ import pytest
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._log_shipping.search import Search
-from ansible_collections.kraftops.kafka.plugins.modules import search_index_template
+from ansible_collections.kraftops.kafka.plugins.modules.internal import search_index_template
 from tests.unit.plugins.company import Company
 from tests.unit.plugins.https_server import serve_https
 

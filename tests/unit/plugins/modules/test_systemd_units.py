@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import systemd_units as _steps
-from ansible_collections.kraftops.kafka.plugins.modules import systemd_units
+from ansible_collections.kraftops.kafka.plugins.modules.internal import systemd_units
 from tests.unit.plugins.clock import HANG, Clock, stop_clocks
 from tests.unit.plugins.programs import answer_programs
 

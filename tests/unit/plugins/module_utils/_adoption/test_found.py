@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.adoption_plan import check_inventory
-from ansible_collections.kraftops.kafka.plugins.filter.oauth_needs import oauth_needs
-from ansible_collections.kraftops.kafka.plugins.filter.prometheus_rules import prometheus_rules
+from ansible_collections.kraftops.kafka.plugins.filter.internal._adoption_plan import check_inventory
+from ansible_collections.kraftops.kafka.plugins.filter.internal._oauth_needs import oauth_needs
+from ansible_collections.kraftops.kafka.plugins.filter.internal._prometheus_rules import prometheus_rules
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.found import MARK
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.oauth import add_validators

@@ -6,7 +6,7 @@ import os
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.adoption_plan import check_inventory
+from ansible_collections.kraftops.kafka.plugins.filter.internal._adoption_plan import check_inventory
 from ansible_collections.kraftops.kafka.plugins.module_utils._adoption.plan import plan_adoption
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.installation import find_homes
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.node_exporter import find_node_exporters
@@ -17,7 +17,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._host.old_files imp
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.tools import tool_files
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import config_files as steps
-from ansible_collections.kraftops.kafka.plugins.modules import config_files
+from ansible_collections.kraftops.kafka.plugins.modules.internal import config_files
 from tests.unit.plugins.kafka_process import run_as
 from tests.unit.plugins.module_utils._adoption.found import make_combined, read_security
 from tests.unit.plugins.module_utils._adoption.test_found import check

@@ -65,7 +65,7 @@ def test_python_asks_before_it_destroys():
 
 
 def test_the_search_finds_a_call_without_the_guard():
-    text = (ROOT / "plugins/modules/kafka_registration.py").read_text("utf-8")
+    text = (ROOT / "plugins/modules/internal/kafka_registration.py").read_text("utf-8")
     assert find_unguarded(text.replace("require_safe(", "print(")) == {"unregister_nodes"}
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.host_system import FilterModule
+from ansible_collections.kraftops.kafka.plugins.filter.internal._host_system import FilterModule
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import LINES
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.operating_systems import (
     SYSTEMS,
@@ -64,12 +64,12 @@ REPORTS = [
 @pytest.mark.parametrize(("name", "version", "machine", "package", "home"), REPORTS)
 def test_the_filter(name: str, version: str, machine: str, package: str, home: str) -> None:
     report = {"os": {"id": name, "version": version}, "machine": machine}
-    found = FilterModule().filters()["host_system"](report)
+    found = FilterModule().filters()["_host_system"](report)
     assert (found["java_packages"], found["java_home"]) == ([package] if package else [], home)
 
 
 def describe(name: str, version: str, **more: object) -> dict:
-    return FilterModule().filters()["host_system"](
+    return FilterModule().filters()["_host_system"](
         {"os": {"id": name, "version": version}, "machine": "x86_64", **more}
     )
 

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.plan_summary import plan_summary
-from ansible_collections.kraftops.kafka.plugins.filter.roll_turns import roll_turns
+from ansible_collections.kraftops.kafka.plugins.filter.internal._plan_summary import plan_summary
+from ansible_collections.kraftops.kafka.plugins.filter.internal._roll_turns import roll_turns
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.change_plan import ChangePlan, plan_changes
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.node_input import ClusterState, read_node_state
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.options import Options

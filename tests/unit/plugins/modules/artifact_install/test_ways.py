@@ -9,7 +9,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.fetch import fetch_file
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.source import plan_sources
-from ansible_collections.kraftops.kafka.plugins.modules import artifact_install
+from ansible_collections.kraftops.kafka.plugins.modules.internal import artifact_install
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._artifact_components import components
 
 FASTER, OFFICIAL = "/faster/tool-1.tgz", "/official/tool-1.tgz"

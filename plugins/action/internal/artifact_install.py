@@ -1,0 +1,65 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Run the module artifact_install; copy a file to the host only if it needs one."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from ansible.errors import AnsibleActionFail
+from ansible.plugins.action import ActionBase
+
+from ...module_utils._artifact.catalogue import ArtifactError
+from ...module_utils._artifact.wheel import get_wheel
+from ...plugin_utils._artifact_plan import plan_artifact
+
+MODULE = "kraftops.kafka.artifact_install"
+ARGUMENTS = {
+    "component": {"type": "str", "required": True},
+    "version": {"type": "str", "required": True},
+    "source": {"type": "str", "default": "official"},
+    "catalogue": {"type": "dict", "default": {}},
+    "optional": {"type": "bool", "default": False},
+    "root": {"type": "path", "default": "/opt"},
+    "proxy": {"type": "str", "no_log": True},
+}
+
+
+class ActionModule(ActionBase):
+    """Find the source of the artifact on the control node; the module does the rest."""
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Return the module's result."""
+        super().run(tmp, task_vars)
+        _result, given = self.validate_argument_spec(argument_spec=ARGUMENTS)
+        # Plain copies, because templated values may be lazy or tagged.
+        arguments: dict[str, Any] = json.loads(json.dumps(given, default=str))
+        proxy = arguments.pop("proxy") or (task_vars or {}).get("host_download_proxy")
+        if proxy:
+            arguments["proxy"] = str(given["proxy"] or self._templar.template(proxy))
+        try:
+            arguments["plan"], warnings = plan_artifact(arguments)
+            result: dict[str, Any] = self._execute_module(MODULE, module_args=arguments, task_vars=task_vars)
+            if result.get("upload_for"):
+                result = self._with_upload(arguments, result["upload_for"], task_vars)
+            if warnings and result.get("changed"):
+                result["warnings"] = [*result.get("warnings", []), *warnings]
+        except ArtifactError as error:
+            raise AnsibleActionFail(str(error)) from error
+        return result
+
+    def _with_upload(self, arguments: dict[str, Any], arch: str, task_vars: dict[str, Any] | None) -> dict[str, Any]:
+        step = arguments["plan"][arch]
+        local = step.get("local") or get_wheel(step["package"], step["file"], step["digest"])
+        # The folder of the earlier calls, which would otherwise be left on the host.
+        folder = self._connection._shell.tmpdir or self._make_tmp_path()
+        try:
+            remote = self._connection._shell.join_path(folder, "artifact")
+            self._transfer_file(local, remote)
+            self._fixup_perms2((folder, remote))
+            arguments["upload"] = remote
+            result: dict[str, Any] = self._execute_module(MODULE, module_args=arguments, task_vars=task_vars)
+            return result
+        finally:
+            self._remove_tmp_path(folder)

@@ -1,0 +1,102 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Run the module component_info with what only the control node knows: the roles' steps, the source of each artifact, and parsed YAML."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from typing import Any
+
+from ansible.module_utils.common.validation import check_type_list
+from ansible.plugins.action import ActionBase
+
+from ...module_utils._artifact.catalogue import ArtifactError
+from ...module_utils._steps.artifact_install import ARGUMENTS
+from ...module_utils._steps.compare import add_details
+from ...plugin_utils._artifact_plan import plan_artifact
+from ...plugin_utils._preload import preload_steps
+from ...plugin_utils._role_steps import RoleSteps, Step
+from ...plugin_utils._supplied import Read, read_public
+from ...plugin_utils._vault import make_reader
+from ...plugin_utils._yaml import load_yaml
+
+DEFAULTS = {name: option["default"] for name, option in ARGUMENTS.items() if "default" in option}
+
+preload_steps()
+
+
+class ActionModule(ActionBase):
+    """Complete the steps; the module does the rest."""
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Return the module's result. It is called once, and again after each step whose result the next ones need."""
+        super().run(tmp, task_vars)
+        # Plain copies, because templated values may be lazy or tagged.
+        arguments: dict[str, Any] = json.loads(json.dumps(self._task.args, default=str))
+        names, stages, files = (check_type_list(arguments.pop(option, [])) for option in ("roles", "stage", "files"))
+        roles = {role: RoleSteps(role, self._loader, self._templar, task_vars or {}) for role in names}
+        unread = {role: steps.read(stages, files=files) for role, steps in roles.items()}
+        batches = {role: take_batch(steps) for role, steps in unread.items()}
+        total = result = self._compare(arguments, batches, task_vars)
+        while "components" in result:
+            asked = {role: batch[-1] for role, batch in batches.items() if batch and batch[-1].register}
+            answered = {role: found for role in asked if (found := result["components"][role].get("registered"))}
+            for role, found in answered.items():
+                roles[role].register(asked[role], found)
+            batches = {role: take_batch(unread[role]) for role in answered}
+            if not any(batches.values()):
+                return total
+            result = self._compare({**arguments, "components": {}}, batches, task_vars)
+            for role in batches if "components" in result else ():
+                add_differences(total["components"][role], result["components"][role])
+        return result
+
+    def _compare(
+        self, arguments: dict[str, Any], batches: dict[str, list[Step]], task_vars: dict[str, Any] | None
+    ) -> dict[str, Any]:
+        listed = {role: [step.as_question() for step in batch] for role, batch in batches.items()}
+        components, read = {**arguments.get("components", {}), **listed}, make_reader(self, task_vars)
+        for steps in components.values():
+            for step in steps:
+                complete_step(step, read)
+        result: dict[str, Any] = self._execute_module(
+            module_args={**arguments, "components": components}, task_vars=task_vars
+        )
+        return result
+
+
+def take_batch(steps: Iterator[Step]) -> list[Step]:
+    """Return the next steps, up to the first that registers its result."""
+    batch = []
+    for step in steps:
+        batch.append(step)
+        if step.register:
+            break
+    return batch
+
+
+def add_differences(total: dict[str, Any], more: dict[str, Any]) -> None:
+    """Add what a further call has found of a component."""
+    total["changed"] = total["changed"] or more["changed"]
+    total["lines"] = [*total["lines"], *more["lines"]]
+    for kind, details in more["steps"].items():
+        add_details(total["steps"].setdefault(kind, {}), details)
+
+
+def complete_step(step: dict[str, dict[str, Any]], read: Read) -> None:
+    """Add the plan of an artifact, certificates, and the parsed rules of the JMX exporter."""
+    if "artifact_install" in step:
+        step["artifact_install"]["plan"] = find_plan({**DEFAULTS, **step["artifact_install"]})
+    if "kafka_certificates" in step:
+        step["kafka_certificates"].update(read_public(step["kafka_certificates"], read))
+    if "jmx_rules" in step:
+        step["jmx_rules"]["rules"] = load_yaml(step["jmx_rules"]["content"])
+
+
+def find_plan(artifact: dict[str, Any]) -> dict[str, Any]:
+    """Return the plan for all architectures; an artifact without a source is reported by the host's comparison."""
+    try:
+        return plan_artifact(artifact)[0]
+    except ArtifactError as problem:
+        return {architecture: {"error": str(problem)} for architecture in ("amd64", "arm64")}

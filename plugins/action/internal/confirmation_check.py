@@ -1,0 +1,66 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Name the confirmations that were left in the inventory, and refuse those of this run that are unclear."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+
+from ...module_utils._base.confirmations import CONFIRMATIONS, check_confirmed, find_left_out, list_given
+from ...module_utils._base.problems import list_hosts
+from ...module_utils._base.untag import untag_value
+from ...module_utils._model.model import Model, from_plain
+from ...plugin_utils._confirmations import is_from_inventory, read_inventory
+
+
+class ActionModule(ActionBase):
+    """Documented with the module of the same name."""
+
+    _requires_connection = False
+    _VALID_ARGS = frozenset[str]()
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Check all confirmations."""
+        result: dict[str, Any] = super().run(tmp, task_vars)
+        variables = task_vars or {}
+        model = from_plain(variables["__kafka_model"])
+        warnings, problems = list(self._find_leftovers(model, variables)), list(self._find_problems(model, variables))
+        refusal = {"failed": True, "msg": " ".join([*problems, "No host was contacted."])} if problems else {}
+        return {**result, "changed": False, "warnings": warnings, **refusal}
+
+    def _find_leftovers(self, model: Model, variables: dict[str, Any]) -> Iterator[str]:
+        places: dict[str, list[str]] = {}
+        for host in dict.fromkeys([*model.nodes, *model.monitoring]):
+            declared = read_inventory(variables, host)
+            for name in declared.keys() & CONFIRMATIONS.keys():
+                # A template may pass on a variable of the command line, and be empty without it.
+                if list_given(name, untag_value(variables["hostvars"][host][name])):
+                    places.setdefault(name, []).append(host)
+        for name, hosts in sorted(places.items()):
+            yield (
+                f"{list_hosts(hosts)}: {name} is set in the inventory, where it is ignored: a confirmation applies to one run only. "
+                f"Delete it there, and use -e {name}=... when you need it."
+            )
+
+    def _find_problems(self, model: Model, variables: dict[str, Any]) -> Iterator[str]:
+        hosts = untag_value(variables["ansible_play_hosts_all"])
+        chosen = sorted({model.nodes[host].cluster for host in hosts if host in model.nodes})
+        for name in sorted(CONFIRMATIONS.keys() & variables.keys()):
+            value = self._templar.template(variables[name])
+            plain = untag_value(value)
+            if not list_given(name, plain) or is_from_inventory(variables, name, value, self._templar.template):
+                continue
+            yield from check_confirmed(name, plain, model.clusters, chosen or list(model.clusters), model.nodes)
+            for item in find_left_out(name, plain, model.clusters, chosen):
+                yield f"{name} = {item}: --limit excludes its cluster, so it would have no effect. Run again without --limit."
+            if CONFIRMATIONS[name].is_task and not runs_kafka(variables):
+                yield f"{name}: this run skips the tag kafka, so the option would have no effect. Run again without --tags and --skip-tags."
+
+
+def runs_kafka(variables: dict[str, Any]) -> bool:
+    """Return whether the run has the tasks with the tag kafka."""
+    matching = {"all", "tagged", "kafka"}
+    return bool(matching & set(variables["ansible_run_tags"])) and not matching & set(variables["ansible_skip_tags"])

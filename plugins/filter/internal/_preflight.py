@@ -1,0 +1,332 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Filter: check the hosts' reports against the model."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: _preflight
+short_description: Check the hosts' reports against the cluster model
+version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
+author: The kraftops.kafka maintainers (@kraftops)
+description:
+  - Decides from live reports whether a run may change anything, and how to treat each node's disks.
+  - Contacts no host and changes nothing; the reports come from M(kraftops.kafka.host_info).
+  - Ignores hosts that were not asked, because the run does not change them.
+positional: hostvars, accept_new_disk, secure, confirm_security, replace, take_over, run_tags, skip_tags
+options:
+  _input: {description: The cluster model., type: dict, required: true}
+  hostvars:
+    description:
+      - The variables of all hosts, with the registered results of the module.
+      - Reads C(__kafka_report) of nodes, C(__kafka_monitoring_report) of monitoring hosts, and C(__kafka_other_reports) of any node, with
+        the results for nodes outside the run's limit and the node's name in C(item).
+    type: dict
+    required: true
+  accept_new_disk:
+    description: Directories, each as C(host:/directory), that the operator has confirmed to be new or replaced.
+    type: list
+    elements: str
+    default: []
+  secure:
+    description: Whether this run takes the next step between plaintext and TLS.
+    type: bool
+    default: false
+  confirm_security:
+    description: Name of the cluster for which the operator has confirmed a step that opens it, or that cuts clients off.
+    type: str
+    default: ""
+  replace:
+    description: Comma-separated names of the nodes that start with new disks, or on new hosts, under their old ids.
+    type: str
+    default: ""
+  take_over:
+    description: Whether this run sets nodes up, also those that another installation has set up before.
+    type: bool
+    default: false
+  run_tags: {description: The tags of the run., type: list, elements: str, default: [all]}
+  skip_tags: {description: The tags that the run skips., type: list, elements: str, default: []}
+  leaving:
+    description: Names or ids of the nodes that this run removes or uninstalls. Their disks need not be usable.
+    type: list
+    elements: str
+    default: []
+  confirm_data_loss:
+    description: Hosts and topics whose messages are given up when a broker starts empty, and no other has a copy.
+    type: list
+    elements: str
+    default: []
+  others:
+    description: Deprecated; see O(hostvars). The results for nodes outside the run's limit, by name or before O(accept_new_disk).
+    type: list
+    elements: dict
+"""
+
+EXAMPLES = r"""
+- name: Preflight | Check the reports
+  kraftops.kafka.show_text:
+    lines: "{{ (__kafka_model | kraftops.kafka.preflight(hostvars)).lines.problems }}"
+"""
+
+RETURN = r"""
+_value:
+  description:
+    - C(problems), C(warnings), C(lines) (both as text) and C(nodes), the decision for each node that answered.
+    - C(next_steps), the ways out of the problems, for M(kraftops.kafka.refuse).
+    - C(certificates), by secured cluster C(lines) for people, and the next C(step) to replace its authority, explained by C(text).
+    - C(guard), by cluster the options of M(kraftops.kafka.kafka_data_guard) for the nodes that would start empty; empty if none does.
+    - C(left_alone), the nodes to skip, with the reason (in maintenance, or masked unit); they are treated as unavailable.
+    - C(predecessors), by host the process of another installation that runs the node until its turn.
+    - C(informants), by cluster a running node, in the run or not, that is asked about the cluster if the first node of the run cannot be.
+    - C(security), the step between plaintext and TLS; C(lines), what it does; C(next), what to do after it; C(voters), by cluster the
+      endpoints of controllers that must be in the quorum's record before it.
+  type: dict
+"""
+
+import dataclasses
+from collections.abc import Collection, Iterable
+from typing import Any
+
+from ...module_utils._base.confirmations import select_confirmed, split_items
+from ...module_utils._base.next_step import list_steps
+from ...module_utils._base.problems import Problem, find_steps, format_finding, merge_findings
+from ...module_utils._base.untag import untag_value
+from ...module_utils._config.voter_addresses import advise_names
+from ...module_utils._host.installation import find_predecessor
+from ...module_utils._host.operating_systems import ARCHITECTURES
+from ...module_utils._logging.preflight import judge_logs
+from ...module_utils._model.model import read_plain, read_tree
+from ...module_utils._model.results import read_results
+from ...module_utils._preflight import cluster_identity as _identity
+from ...module_utils._preflight.answers import find_causes, find_reports, gather_answers, select_done, select_reports
+from ...module_utils._preflight.authorities import judge_certificates
+from ...module_utils._preflight.empty_starts import plan_questions
+from ...module_utils._preflight.firewall import check_firewalls
+from ...module_utils._preflight.found import check_found, refuse_own_security
+from ...module_utils._preflight.listeners import check_renamed
+from ...module_utils._preflight.machines import check_machines
+from ...module_utils._preflight.maintenance import advise_maintenance, left_alone, refuse_skipped
+from ...module_utils._preflight.monitoring import check_monitors
+from ...module_utils._preflight.nodes import check_cluster
+from ...module_utils._preflight.roles import check_handover
+from ...module_utils._preflight.security import (
+    check_course,
+    describe_course,
+    describe_next,
+    find_voter_endpoints,
+    plan_course,
+)
+from ...module_utils._preflight.takeover import check_quorum, check_takeover
+from ...module_utils._preflight.users import check_tags
+from ...plugin_utils._deprecated_calls import accept_others
+
+
+def confirmed(value: Any) -> frozenset[str]:
+    """Parse the confirmed directories: a list or, on the command line, comma-separated text."""
+    return frozenset(item.rstrip("/") for item in split_items(value))
+
+
+class Verdict:
+    """Collects the findings about the hosts of a run."""
+
+    def __init__(
+        self,
+        model: dict[str, Any],
+        hostvars: Any,
+        replaced: Collection[str] = (),
+        take_over: bool = False,
+        leaving: Collection[str] = (),
+    ) -> None:
+        """Read the answers of all hosts."""
+        self.replaced, self.take_over = replaced, take_over
+        self.model, self.typed = model, read_tree(model)
+        self.leaving = {name for name, node in self.typed.nodes.items() if {name, str(node.node_id)} & set(leaving)}
+        self.questions: dict[str, dict[str, Any]] = {}
+        answers, self.outside = gather_answers(read_results(hostvars, model["nodes"]))
+        # Clusters without a node in the run are none of its business: their hosts may be down.
+        chosen = {model["nodes"][name]["cluster"] for name in answers if name not in self.outside}
+        self.answers = {name: answer for name, answer in answers.items() if model["nodes"][name]["cluster"] in chosen}
+        reports = find_reports(self.answers)
+        self.alone = left_alone([model["nodes"][name] for name in self.answers], reports, {*replaced, *self.leaving})
+        self.reports = {name: report for name, report in reports.items() if name not in self.alone}
+        found = {name: find_predecessor(report) for name, report in self.reports.items()}
+        self.predecessors = {name: process for name, process in found.items() if process}
+        monitors = read_results(hostvars, model["monitoring"])
+        self.monitors = select_done({host: monitor.monitoring_report for host, monitor in monitors.items()})
+        self.problems: list[Problem] = []
+        self.warnings: list[Problem] = []
+        self.steps: dict[str, int] = {}
+        self.security: dict[str, Any] = {"lines": [], "next": [], "voters": {}}
+
+    def add(self, found: tuple[Iterable[Problem], Iterable[Problem]]) -> None:
+        """Add problems and warnings."""
+        self.problems += found[0]
+        self.warnings += found[1]
+
+    def check_hosts(self) -> None:
+        """Run all checks that do not depend on a cluster."""
+        for name in (name for name in self.replaced if name not in self.model["nodes"]):
+            fix = "Use the inventory name of the node that is replaced"
+            self.problems.append(Problem("", "kafka_replace", name, "no host in group kafka has this name", fix))
+        typed, monitors = self.typed, find_reports(self.monitors)
+        staying = {name: report for name, report in self.reports.items() if name not in self.leaving}
+        self.add(judge_logs(typed, staying))
+        self.warnings += advise_maintenance(self.alone)
+        self.add(check_machines({**monitors, **self.reports}))
+        self.add(check_monitors(typed, monitors, find_causes(self.monitors)))
+
+    def check_tags(self, run: Collection[str], skipped: Collection[str]) -> None:
+        """Check that the run does not leave out what its new hosts need first."""
+        hosts = [host for host in self.reports if self.take_over and host not in self.outside]
+        self.problems += [problem for host in hosts for problem in check_tags(host, self.reports[host], run, skipped)]
+
+    def check_certificates(self) -> dict[str, Any]:
+        """Check the certificates of all hosts; return what is to say about those of each cluster."""
+        reports = [*find_reports(self.answers).items(), *find_reports(self.monitors).items()]
+        problems, clusters = judge_certificates(self.typed, reports, self.outside)
+        self.problems += problems
+        return clusters
+
+    def check_programs(self) -> None:
+        """Check that the programs of each host are available for its architecture."""
+        for name, report in {**find_reports(self.monitors), **self.reports}.items():
+            missing = self.typed.missing_programs.get(name, {}).get(ARCHITECTURES.get(report["machine"], ""), [])
+            missing = missing + (
+                [] if report["manifest"] else self.typed.missing_programs.get(name, {}).get("blank", [])
+            )
+            self.problems += [Problem(**problem) for problem in missing]
+
+    def check_firewalls(self) -> None:
+        """Check the firewalls of all hosts, for the listeners that the nodes have after this run."""
+        staying = {name: report for name, report in self.reports.items() if name not in self.leaving}
+        self.add(check_firewalls(self.typed, self.steps, staying, find_reports(self.monitors), self.outside))
+
+    def check_cluster(self, cluster: dict[str, Any], accepted: frozenset[str], lost: Any = ()) -> dict[str, Any]:
+        """Check one cluster; return the decision for each of its nodes. `lost` is the data loss that the operator has confirmed."""
+        nodes = [self.model["nodes"][name] for name in cluster["nodes"]]
+        seen = [node for node in nodes if node["name"] not in self.alone]
+        accepted |= {
+            f"{node['name']}:{path}"
+            for node in seen
+            if node["name"] in self.predecessors
+            for path in _identity.directories_of(node)
+        }
+        causes = find_causes({node["name"]: self.answers.get(node["name"], {}) for node in seen})
+        reports = select_reports(self.reports, cluster["nodes"])
+        problems, warnings = check_cluster(self.typed, cluster, seen, reports, causes, find_reports(self.monitors))
+        # A full or broken host is the usual reason to remove it.
+        self.add(([item for item in problems if item.host not in self.leaving & reports.keys()], warnings))
+        members = [
+            dataclasses.replace(
+                _identity.join_member(
+                    node, self.reports.get(name), accepted, name not in self.outside, name in self.replaced
+                ),
+                left_alone=self.alone.get(name, ""),
+                leaves=name in self.leaving,
+            )
+            for name, node in zip(cluster["nodes"], nodes)
+        ]
+        decision = _identity.judge_cluster(cluster["name"], members)
+        self.problems += check_handover(self.typed.clusters[cluster["name"]], members, decision)
+        self.warnings += advise_names(self.typed.controllers_of(cluster["name"]) if decision.first_start else ())
+        staying = [] if decision.first_start else [item for item in members if not item.leaves]
+        given_up = select_confirmed("kafka_confirm_data_loss", lost, cluster["name"])
+        self.questions[cluster["name"]], own = plan_questions(staying, decision.cluster_id, given_up)
+        return {name: {**node, "guard": own.get(name, {})} for name, node in decision.nodes.items()}
+
+    def find_informant(self, name: str) -> str:
+        """Return a running node that this collection has set up, a broker if there is one; an empty string if there is none."""
+        cluster = self.typed.clusters[name]
+        found = select_reports(self.reports, (*cluster.brokers, *cluster.controllers))
+        running = (host for host, report in found.items() if report["kafka_active"] and host not in self.predecessors)
+        return next(running, "")
+
+    def check_nodes(self, name: str) -> None:
+        """Check the nodes of a cluster that another installation has set up."""
+        cluster = self.typed.clusters[name]
+        found = select_reports(self.reports, cluster.nodes)
+        bare = [host for host, report in found.items() if host in self.outside and not report["manifest"]]
+        self.problems += check_found(cluster, self.typed.nodes, found)
+        for host, report in found.items():
+            node = self.typed.nodes[host]
+            self.problems += check_takeover(cluster, node, report, self.take_over, [] if host in self.outside else bare)
+            self.problems += check_quorum(cluster, node, report)
+            self.problems += check_renamed(self.model["nodes"][host], report, cluster.listener_names)
+
+    def check_security(self, name: str, secure: bool, confirmed: str) -> None:
+        """Check the cluster's step between plaintext and TLS."""
+        cluster = self.typed.clusters[name]
+        reports = select_reports(self.reports, cluster.nodes)
+        course = plan_course(cluster, reports, secure)
+        self.steps.update(course.after)
+        if cluster.is_found:
+            self.problems += [refuse_own_security(cluster)] * secure
+            self.security["voters"][name] = []
+            return
+        self.add(check_course(cluster, course, reports, self.outside, confirmed))
+        self.security["voters"][name] = find_voter_endpoints(cluster, course, self.typed.controllers_of(name))
+        if secure:
+            self.security["lines"] += describe_course(cluster, course)
+            self.security["next"] += describe_next(cluster, course, self.typed.nodes_of(name))
+
+
+def preflight(
+    model: Any,
+    hostvars: Any,
+    accept_new_disk: Any = None,
+    secure: Any = False,
+    confirm_security: Any = "",
+    replace: Any = "",
+    take_over: Any = False,
+    run_tags: Any = ("all",),
+    skip_tags: Any = (),
+    leaving: Any = (),
+    confirm_data_loss: Any = (),
+) -> dict[str, Any]:
+    """Check all hosts of the run and their clusters; see DOCUMENTATION."""
+    model = read_plain(model)
+    verdict = Verdict(
+        model,
+        hostvars,
+        split_items(untag_value(replace)),
+        bool(take_over and not secure),
+        split_items(untag_value(leaving)),
+    )
+    accepted, decisions = confirmed(untag_value(accept_new_disk or [])), {}
+    verdict.check_hosts()
+    verdict.problems += refuse_skipped(verdict.alone, split_items(untag_value(replace)), accepted)
+    verdict.check_tags(untag_value(run_tags), untag_value(skip_tags))
+    verdict.check_programs()
+    certificates = verdict.check_certificates()
+    for cluster in model["clusters"].values():
+        if any(name in verdict.answers for name in cluster["nodes"]):
+            verdict.check_security(cluster["name"], bool(secure), str(untag_value(confirm_security)))
+            verdict.check_nodes(cluster["name"])
+            decisions.update(verdict.check_cluster(cluster, accepted, untag_value(confirm_data_loss)))
+    verdict.check_firewalls()
+    result = {
+        "problems": merge_findings([dataclasses.asdict(problem) for problem in verdict.problems]),
+        "warnings": merge_findings([dataclasses.asdict(warning) for warning in verdict.warnings]),
+    }
+    lines = {key: [format_finding(finding) for finding in findings] for key, findings in result.items()}
+    return {
+        **result,
+        "lines": lines,
+        "next_steps": list_steps(find_steps(verdict.problems)),
+        "nodes": decisions,
+        "guard": verdict.questions,
+        "left_alone": verdict.alone,
+        "predecessors": verdict.predecessors,
+        "informants": {name: verdict.find_informant(name) for name in model["clusters"]},
+        "certificates": certificates,
+        "security": verdict.security,
+    }
+
+
+class FilterModule:
+    """The filter plugin for Ansible."""
+
+    def filters(self) -> dict[str, Any]:
+        """Return the filter by name."""
+        return {"_preflight": accept_others(preflight)}

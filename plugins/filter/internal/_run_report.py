@@ -1,0 +1,163 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Filter: report what a run did, what it did not complete, and its notes."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: _run_report
+short_description: Report what a run did, what it did not complete, and its notes
+version_added: 0.1.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
+author: The kraftops.kafka maintainers (@kraftops)
+description:
+  - Collects the changes on each node, their reasons, and the duration of each part of its turn, from the results of the run.
+  - In check mode, reports the expected changes. Lists nodes that did not answer, and live nodes that are missing in the inventory.
+  - Lists failures outside Kafka, which do not interrupt a run. Stages record them in facts of their hosts (C(__kafka_monitoring_undone),
+    C(__kafka_exporters_undone) and so on).
+positional: hostvars, hosts
+options:
+  _input: {description: The cluster model., type: dict, required: true}
+  hostvars: {description: The variables of all hosts., type: dict, required: true}
+  hosts: {description: The nodes that took part in the run., type: list, elements: str, required: true}
+  check: {description: Whether this is check mode., type: bool, default: false}
+  finished: {description: Whether the run has finished., type: bool, default: false}
+  lost: {description: The hosts that dropped out of the run., type: list, elements: str, default: []}
+  requested: {description: "Whether the run was asked to restart nodes, whatever has changed.", type: bool, default: false}
+  stopped_at: {description: The node whose turn has failed., type: str, default: ""}
+"""
+
+EXAMPLES = r"""
+- name: Show what was not completed
+  kraftops.kafka.show_text:
+    lines: "{{ (__kafka_model | kraftops.kafka.run_report(hostvars, groups['kafka_checked'])).undone }}"
+"""
+
+RETURN = r"""
+_value:
+  description:
+    - C(undone), lines for which the run fails; C(notes), other lines for people.
+    - C(lines), the results of nodes with completed or pending changes, by host; C(screen), the same as lines for people, with results
+      shared by several nodes listed once.
+    - C(next_steps) for M(kraftops.kafka.refuse), to do what is undone or to go on after the failed turn.
+    - C(document), the whole report as data.
+  type: dict
+"""
+
+from typing import Any
+
+from ...module_utils._base.next_step import list_steps
+from ...module_utils._base.untag import untag_value
+from ...module_utils._model.results import find_decision, read_results
+from ...module_utils._planning.resume import advise_rest, advise_turn
+from ...module_utils._run import change_report as reports
+from ...module_utils._run.report import (
+    alone_lines,
+    beside_lines,
+    find_silent,
+    find_unstarted,
+    lost_lines,
+    pending_lines,
+    silent_lines,
+    stopped_lines,
+    unknown_lines,
+    unsettled_lines,
+)
+
+FORMAT = 1
+PUT_OFF = "kafka_roll_deferred"  # a group of the play that comes after the other controllers
+APART = "kafka_roll_apart"  # a group of the play that comes after the batches
+QUIET = (reports.UNCHANGED, reports.OUTSIDE)
+
+
+class Run:
+    """The state of the run so far, from the hosts' variables."""
+
+    def __init__(self, model: dict[str, Any], hostvars: Any, check: bool) -> None:
+        """Read the results of all nodes, and the decisions, which are the same on all hosts."""
+        self.model, self.check = model, check
+        every = read_results(hostvars, [*model["nodes"], *model.get("monitoring", [])])
+        self.results = {host: every[host] for host in model["nodes"]}
+        self.plan, self.turns = (find_decision(self.results, name) for name in ("plan", "turns"))
+        self.left_alone: dict[str, str] = find_decision(self.results, "preflight").get("left_alone", {})
+        self.beside = beside_lines(every)
+        self.levels = next((why for result in self.results.values() if (why := result.failure("levels"))), "")
+        # A group, because the second turn of such a node overwrites the results of the first one.
+        self.put_off = [host for host, result in self.results.items() if PUT_OFF in result.groups]
+
+    def cluster(self, name: str) -> dict[str, Any]:
+        """Return the report of one cluster."""
+        hosts = self.model["clusters"][name]["nodes"]
+        plan = self.plan.get("clusters", {}).get(name, {})
+        # A run executes the first phase of a plan.
+        restart = plan["phases"][0]["restart"] if plan else []
+        why = {item["host"]: item["reasons"] for item in restart}
+        nodes = {host: self._node(host, why.get(host, [])) for host in hosts}
+        return {
+            "planned": [item["host"] for item in restart],
+            "refused": plan.get("refused", False),
+            "restarted": [host for host in self._order(nodes) if nodes[host]["result"] == reports.RESTARTED],
+            "pending": [host for host in self.turns.get("pending", []) if host in hosts],
+            "live": reports.live_changes(self.results[host] for host in hosts),
+            "nodes": nodes,
+        }
+
+    def _node(self, host: str, why: list[str]) -> dict[str, Any]:
+        found = reports.node_report(self.results[host], why, self.left_alone.get(host, ""), self._waiting(host))
+        found["deferred"] = host in self.put_off
+        return reports.without_times(found) if self.check else found
+
+    def _waiting(self, host: str) -> str:
+        if host in self.turns.get("pending", []):
+            return reports.PENDING
+        return reports.NOT_REACHED if host in (*self.turns.get("first", []), *self.turns.get("last", [])) else ""
+
+    def _order(self, nodes: dict[str, Any]) -> list[str]:
+        """Return a cluster's nodes in the order of their turns."""
+        first = self.turns.get("first", [])
+        put_off = [host for host in first if host in self.put_off]
+        order = [host for host in first if host not in put_off] + put_off
+        order += sorted(self.turns.get("last", []), key=lambda host: APART in self.results[host].groups)
+        return [host for host in order if host in nodes]
+
+
+def run_report(
+    model: Any,
+    hostvars: Any,
+    hosts: Any,
+    check: Any = False,
+    finished: Any = False,
+    lost: Any = (),
+    requested: Any = False,
+    stopped_at: Any = "",
+) -> dict[str, Any]:
+    """Collect the report; see DOCUMENTATION."""
+    model, took_part = untag_value(model), [str(host) for host in untag_value(hosts)]
+    run = Run(model, hostvars, bool(check))
+    clusters = {name: run.cluster(name) for name in model["clusters"]}
+    nodes = {host: node for cluster in clusters.values() for host, node in cluster["nodes"].items()}
+    ready = {host: reports.find_view(run.results[host]) for host in took_part}
+    asked = {host: run.results[host].report for host in model["nodes"] if host not in run.left_alone}
+    stopped = [] if check else find_unstarted(nodes, asked, run.plan.get("restart", []))
+    beside = [*([run.levels] if run.levels else []), *run.beside, *lost_lines(untag_value(lost), took_part)]
+    beside += unsettled_lines(run.results)
+    steps = advise_rest(find_silent(asked), stopped, bool(beside), bool(requested))
+    if stopped_at:
+        steps = advise_turn(run.results, model["clusters"][model["nodes"][stopped_at]["cluster"]]["nodes"])
+    found = {
+        "undone": silent_lines(asked) + stopped_lines(stopped) + beside,
+        "notes": unknown_lines(model, ready) + alone_lines(run.left_alone) + pending_lines(run.turns),
+    }
+    document = {"format": FORMAT, "check_mode": bool(check), "finished": bool(finished), "clusters": clusters, **found}
+    touched = {host: node for host, node in nodes.items() if node["result"] not in QUIET}
+    outcomes = {host: reports.in_words(host, node, bool(check)) for host, node in touched.items()}
+    screen = reports.in_lines(touched, bool(check))
+    return {**found, "lines": outcomes, "screen": screen, "document": document, "next_steps": list_steps(steps)}
+
+
+class FilterModule:
+    """The filter plugin for Ansible."""
+
+    def filters(self) -> dict[str, Any]:
+        """Return the filter by name."""
+        return {"_run_report": run_report}

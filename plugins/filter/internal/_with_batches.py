@@ -1,0 +1,69 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Filter: add the batches of one cluster to the turns of a rolling restart."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: _with_batches
+short_description: Add the batches of one cluster to the turns of a rolling restart
+version_added: 0.2.0
+extends_documentation_fragment: [kraftops.kafka.audience.internal]
+author: The kraftops.kafka maintainers (@kraftops)
+description:
+  - Brokers that go alone keep their place, and the batches follow them.
+positional: choice, answer
+options:
+  _input: {description: What P(kraftops.kafka.roll_turns#filter) returns., type: dict, required: true}
+  choice: {description: One of its C(choices)., type: dict, required: true}
+  answer: {description: The result of M(kraftops.kafka.kafka_restart_batches) for that choice., type: dict, required: true}
+  forks: {description: How many hosts Ansible works on at the same time; 0 if unknown., type: int, default: 0}
+"""
+
+EXAMPLES = r"""
+- name: Plan | Add the batches
+  ansible.builtin.set_fact:
+    __kafka_turns: "{{ __kafka_turns | kraftops.kafka.with_batches(__kafka_turns.choices[0], __kafka_formed) }}"
+"""
+
+RETURN = r"""
+_value:
+  description: The turns, with other C(last), C(batches) and C(lines).
+  type: dict
+"""
+
+from dataclasses import asdict
+from typing import Any
+
+from ...module_utils._base.untag import untag_value
+from ...module_utils._rolling.batch_plan import NO_PARTNER, describe_turns, read_batches
+
+
+def with_batches(turns: Any, choice: Any, answer: Any, forks: Any = 0) -> dict[str, Any]:
+    """Return the turns; see DOCUMENTATION."""
+    turns, choice = untag_value(turns), untag_value(choice)
+    formed = read_batches(untag_value(answer), choice["candidates"])
+    batches = [batch for batch in formed if batch.hosts[1:]]
+    singles = {batch.hosts[0]: batch.why or NO_PARTNER for batch in formed if not batch.hosts[1:]}
+    every = [*turns["batches"], *({"cluster": choice["cluster"], **asdict(batch)} for batch in batches)]
+    together = [host for batch in every for host in batch["hosts"]]
+    lines = describe_turns(choice["cluster"], choice["size"], {**choice["singles"], **singles}, batches)
+    if 0 < int(forks) < (largest := max((len(batch.hosts) for batch in batches), default=0)):
+        lines.append(
+            f"  Ansible works on {forks} hosts at a time, so a batch restarts in waves. Use --forks {largest} to avoid that."
+        )
+    return {
+        **turns,
+        "last": [*(host for host in turns["last"] if host not in together), *together],
+        "together": together,
+        "batches": every,
+        "lines": [*turns["lines"], *lines],
+    }
+
+
+class FilterModule:
+    """The filter plugin for Ansible."""
+
+    def filters(self) -> dict[str, Any]:
+        """Return the filter by name."""
+        return {"_with_batches": with_batches}

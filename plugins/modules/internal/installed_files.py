@@ -1,0 +1,99 @@
+#!/usr/bin/python
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""Remove the programs and certificates that this collection has installed on a host."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: installed_files
+short_description: Remove installed programs and certificates, and nothing else
+version_added: 0.1.0
+description:
+  - Deletes the versions of programs that M(kraftops.kafka.artifact_install) has installed, certificates with their keys, and then the
+    directories that have become empty.
+  - Never enters a mount, a directory that Kafka has formatted, or one of O(keep), and follows no link.
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
+options:
+  directories:
+    description: Directories with versions of a program, such as F(/opt/kafka), or others to delete if they are empty.
+    type: list
+    elements: path
+    default: []
+  certificates: {description: Directories with certificates., type: list, elements: path, default: []}
+  keep: {description: Directories that must stay with all their content., type: list, elements: path, default: []}
+author: The kraftops.kafka maintainers (@kraftops)
+"""
+
+EXAMPLES = r"""
+- name: Remove all versions of Kafka
+  kraftops.kafka.installed_files:
+    directories: [/opt/kafka]
+    keep: [/opt/kafka/data]
+"""
+
+RETURN = r"""
+kept: {description: What stays in these directories., returned: always, type: list, elements: str}
+"""
+
+import os
+import re
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ...module_utils._artifact.install import MARKER
+from ...module_utils._files.remove import remove_entry, walk_tree
+from ...module_utils._host.kafka_files import META, list_names
+from ...module_utils._host.storage import read_mounts
+from ...module_utils._steps.step import finish_step
+
+# A certificate, the key that waits for it, and either while it is written.
+CERTIFICATE = re.compile(r"(node|admin|host|trust)\.pem(\.key|\.new)*")
+BYTECODE = "__pycache__"
+
+
+def find_own(module: AnsibleModule) -> list[str]:
+    """Return the entries that this collection has created in the directories."""
+    inside = [os.path.join(folder, name) for folder in module.params["directories"] for name in list_names(folder)]
+    programs = [path for path in inside if os.path.isfile(os.path.join(path, MARKER)) or path.endswith(f"/{BYTECODE}")]
+    return programs + [
+        os.path.join(folder, name)
+        for folder in module.params["certificates"]
+        for name in list_names(folder)
+        if CERTIFICATE.fullmatch(name)
+    ]
+
+
+def remove_installed(module: AnsibleModule) -> dict[str, Any]:
+    """Delete what is ours, then the empty directories, the deepest first."""
+    protected = {*map(os.path.realpath, module.params["keep"]), *read_mounts()}
+
+    def stays(path: str) -> bool:
+        return os.path.realpath(path) in protected or os.path.exists(os.path.join(path, META))
+
+    gone = [path for own in find_own(module) for path, goes in walk_tree(own, stays) if goes]
+    # The marker goes last, so that an interrupted call still recognizes the rest.
+    last = {path for marker in gone if marker.endswith(f"/{MARKER}") for path in (marker, os.path.dirname(marker))}
+    gone.sort(key=last.__contains__)
+    kept, going = [], set(gone)
+    for folder in sorted({*module.params["directories"], *module.params["certificates"]}, reverse=True):
+        left = [path for name in list_names(folder) if (path := os.path.join(folder, name)) not in going]
+        kept += left if not stays(folder) else []
+        if os.path.isdir(folder) and not left and not stays(folder) and not os.path.islink(folder):
+            gone.append(folder)
+            going.add(folder)
+    for path in [] if module.check_mode else gone:
+        remove_entry(path)
+    return {"changed": bool(gone), "kept": sorted(kept)}
+
+
+def main() -> None:
+    """Run the module."""
+    paths = {"type": "list", "elements": "path", "default": []}
+    options = dict.fromkeys(("directories", "certificates", "keep"), paths)
+    finish_step(AnsibleModule(argument_spec=options, supports_check_mode=True), remove_installed)
+
+
+if __name__ == "__main__":
+    main()
