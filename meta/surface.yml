@@ -1,7 +1,7 @@
 ---
 # Which roles and plugins are public, and which are internal. Deprecated modules are listed in runtime.yml.
 # Public names keep working, and so do the internal names of version 0.1.0. Internal names that were added later may change in any release.
-# `python -m tools.role_docs` writes the two lists of roles from the roles' descriptions; list plugins by hand.
+# `python -m tools.generate.role_docs` writes the two lists of roles from the roles' descriptions; list plugins by hand.
 
 # For a user's own plays.
 public:

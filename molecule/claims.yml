@@ -307,7 +307,7 @@ claims:
     fresh: true
     affected_by:
       [README.md, docs/getting_started.md, plugins/callback/*, plugins/plugin_utils/_output.py, plugins/module_utils/_run/closing.py,
-       tools/requirements-newest.txt]
+       tools/pins/newest.txt]
     shows: >-
       the README's quick start and `docs/getting_started.md` work word for word, from the tarball: first start, vault, first message,
       log level; on the newest ansible-core, as a user who is not root; the output is short and readable, and ends with what an application needs
@@ -356,7 +356,7 @@ claims:
     limit: 35
     fresh: true
     affected_by:
-      [meta/*.yml, tools/releases.py, plugins/module_utils/_deprecated/*, plugins/module_utils/_steps/*, plugins/doc_fragments/*,
+      [meta/*.yml, tools/record/releases.py, plugins/module_utils/_deprecated/*, plugins/module_utils/_steps/*, plugins/doc_fragments/*,
        playbooks/stages/exporter_ports.yml, roles/kafka/*]
     shows: >-
       today's `site.yml` on a cluster that the last release has set up, while messages flow: none is lost, and only what the plan names
@@ -368,7 +368,7 @@ claims:
     minutes: 8
     limit: 35
     fresh: true
-    affected_by: &stored [tools/releases.py, tests/lab/releases.py, plugins/module_utils/_steps/*, plugins/module_utils/_planning/*, roles/kafka/*]
+    affected_by: &stored [tools/record/releases.py, tests/lab/releases.py, plugins/module_utils/_steps/*, plugins/module_utils/_planning/*, roles/kafka/*]
     shows: >-
       today's `site.yml` on a cluster of the first release (66ae3f4), while messages flow: none is lost, only what the plan names restarts, and a
       second run changes nothing; the inventory relies on the old defaults, so the cluster stays without TLS and gets the newer patch of Kafka
@@ -439,7 +439,7 @@ claims:
     affected_by:
       [plugins/module_utils/_firewall/*, plugins/module_utils/_host/operating_systems.py, plugins/module_utils/_host/packages.py,
        plugins/module_utils/_preflight/firewall.py, plugins/module_utils/_preflight/system.py, plugins/module_utils/_steps/firewall_rules.py,
-       plugins/action/internal/system_packages.py, playbooks/stages/close_ports.yml, roles/kafka_firewall/*, tools/hosts/*, tools/host_images.py]
+       plugins/action/internal/system_packages.py, playbooks/stages/close_ports.yml, roles/kafka_firewall/*, tools/hosts/*, tools/hosts/host_images.py]
     shows: >-
       the preflight names wrong packages, `noexec` and closed ports at once; check mode, a first run and a second one work with dnf and behind
       firewalls; a stranger reaches only the clients' port; a roll moves that port; a node joins, is not cut off when it is forgotten, and takes its

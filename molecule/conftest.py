@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from tools.docker_cli import CACHE
+from tools.hosts.docker_cli import CACHE
 
 # For plain `molecule`; tools/molecule has set them. The helpers read them when they are imported.
 os.environ.setdefault("KRAFTOPS_RUN", str(CACHE / "run"))

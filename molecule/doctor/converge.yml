@@ -12,4 +12,4 @@
   ansible.builtin.import_playbook: ../../site.yml
 
 - name: Start the traffic of the demo
-  ansible.builtin.import_playbook: ../../tools/demo_traffic.yml
+  ansible.builtin.import_playbook: ../../tools/demo_parts/traffic.yml

@@ -7,7 +7,7 @@
   tasks:
     - name: Converge | Run site.yml of the release, or today's in a clone without it
       ansible.builtin.command:
-        argv: ["{{ ansible_playbook_python }}", -m, tools.releases, "{{ release_commit }}", site]
+        argv: ["{{ ansible_playbook_python }}", -m, tools.record.releases, "{{ release_commit }}", site]
         chdir: "{{ playbook_dir }}/../.."
       environment:
         ANSIBLE_INVENTORY: "{{ ansible_inventory_sources | select('exists') | join(',') }}"

@@ -14,7 +14,7 @@
 # used. Partitions without a commit are -1 in one exporter and absent in the other; both are excluded.
 #
 # The rules of a group run in their order with the same timestamp, so a sum is never older than its parts. A rule costs time for every
-# series of each of its selectors, so only the lag and the traffic follow every scrape. `python -m tools.bench_rules` shows the costs.
+# series of each of its selectors, so only the lag and the traffic follow every scrape. `python -m tools.bench.rules` shows the costs.
 groups:
   - name: kafka_offsets
     rules:

@@ -1,7 +1,7 @@
 """Recorded answers of modules, in the place of hosts: real playbooks and roles run from start to end, and no host is there.
 
 Every module call of every action plugin goes through one method of Ansible's, `ActionBase._execute_module`. A recording writes down what
-comes back from it (tools/record_answers.py), a replay answers in its place. What runs on the control node itself runs as ever.
+comes back from it (tools/record/answers.py), a replay answers in its place. What runs on the control node itself runs as ever.
 
 A file of tests/fixtures/answers holds `origin` and `records`, each with the `module`, the `hosts` that gave this `answer`, and what tells
 the question from others to that module, `asked`. An argument is named by its path: `files.path` are the paths of all files.

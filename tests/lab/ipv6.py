@@ -29,7 +29,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.cluster_
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import kafka_storage
 from tests.lab.gates import FAILED, answer
 from tests.lab.live import Live, wait_for
-from tools.access import read_defaults
+from tools.hosts.access import read_defaults
 
 ADDRESS = "::1"
 IDS = (1, 2, 3)

@@ -25,8 +25,8 @@ import testinfra
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.identity import CLIENT_FILE
 from ansible_collections.kraftops.kafka.plugins.module_utils._model import model
-from tools.access import borrow_certificate, find_endpoint, read_model
-from tools.releases import choose_old_exporter
+from tools.hosts.access import borrow_certificate, find_endpoint, read_model
+from tools.record.releases import choose_old_exporter
 
 ROOT = Path(__file__).resolve().parents[2]
 FIGURES: list[str] = []
@@ -176,7 +176,9 @@ class Live:
             password = (folder / f"{self.user}.password").read_text(encoding="utf-8").split()[0]
             authority = (folder / self.cluster / "ca.crt").read_text(encoding="utf-8")
         servers = ",".join(self.settings.client_servers)
-        template = jinja2.Template((ROOT / "tools/kcat.conf.j2").read_text(encoding="utf-8"), trim_blocks=True)
+        template = jinja2.Template(
+            (ROOT / "tools/demo_parts/kcat.conf.j2").read_text(encoding="utf-8"), trim_blocks=True
+        )
         config = template.render(servers=servers, user=self.user, password=password)
         write = (
             "mkdir -p /etc/kcat /root/.config; printf %s {} > /etc/kcat/ca.crt; printf %s {} > /root/.config/kcat.conf"

@@ -15,8 +15,8 @@ from pathlib import Path
 import yaml
 
 from tests.lab.pages import ROOT
-from tools import interpreters
-from tools.check_core_versions import NEWEST
+from tools.checks.core_versions import NEWEST
+from tools.install import interpreters
 
 
 class Newcomer:

@@ -132,7 +132,7 @@ class Demo(threading.Thread):
 
     def run(self) -> None:
         """Set it up."""
-        self.play = playbook("tools/demo_traffic.yml")
+        self.play = playbook("tools/demo_parts/traffic.yml")
 
     def wait(self) -> None:
         """Return when it runs."""

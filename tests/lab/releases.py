@@ -12,7 +12,7 @@ import pytest
 from tests.lab.change import Processes, wait_until_whole, words
 from tests.lab.live import ROOT, figure, playbook
 from tests.lab.traffic import Traffic
-from tools.releases import FIXTURES, has_release
+from tools.record.releases import FIXTURES, has_release
 
 # The ids of the cluster, the node and its directories, and the authorities that it trusts.
 IDENTITY = "grep -v '^#' /var/lib/kafka/*/meta.properties | sort; cat /etc/kafka/tls/trust.pem 2>/dev/null || true"
@@ -39,7 +39,7 @@ def needs_release(commit):
 def run_release(commit, book, *arguments):
     """Run a playbook of a release on the inventory of the scenario; a failure fails the test."""
     artifacts = f"@{os.environ['KRAFTOPS_ARTIFACTS']}/vars.yml"
-    command = [sys.executable, "-m", "tools.releases", commit, book, "-e", artifacts, *arguments]
+    command = [sys.executable, "-m", "tools.record.releases", commit, book, "-e", artifacts, *arguments]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
 

@@ -14,7 +14,7 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from tools.newer_core import compare_with_index
+from tools.checks.newer_core import compare_with_index
 from tools.runner import claims, repeat
 from tools.runner.claims import README, ROOT, Part, Plan, read_plan, render_table, replace_table
 from tools.runner.execute import OUTPUT, execute, say, stop_on_signals

@@ -10,7 +10,7 @@ import threading
 import time
 from types import FrameType
 
-from tools.docker_cli import CACHE
+from tools.hosts.docker_cli import CACHE
 from tools.runner.claims import ROOT
 from tools.runner.schedule import FAILED, NO_TIME, PASSED, POSTPONED, Result, Step
 

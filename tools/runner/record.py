@@ -32,9 +32,9 @@ NOT_FOR_SCENARIOS = (
     "molecule/*/tests/*",
     "tests/grafana/*",
     "tests/unit/*",
-    "tools/bench_*",
-    "tools/check_sanity.py",
-    "tools/check_tarball.py",
+    "tools/bench/*",
+    "tools/checks/sanity.py",
+    "tools/checks/tarball.py",
     "tools/promtool-check",
     "tools/runner/*",
 )

@@ -29,7 +29,7 @@ LINT_DOCS = (
 PYTHON_SCRIPTS = ("tools/containers", "tools/demo", "tools/promtool-check")
 BASH_SCRIPTS = (
     "tools/engine",
-    "tools/hardened_host.sh",
+    "tools/hosts/hardened_host.sh",
     "tools/hosts/dnf.sh",
     "tools/hosts/firewalls.sh",
     "tools/hosts/plain.sh",
@@ -100,7 +100,7 @@ def _cheap_steps() -> list[Step]:
         Step("dashboards in Grafana", "unit", venv_command("pytest", "tests/grafana")),
         Step("antsibull-docs", "package", ["bash", "-c", LINT_DOCS]),
         Step("changelog", "package", venv_command("antsibull-changelog", "lint")),
-        Step("tarball", "package", venv_command("python", "tools/check_tarball.py")),
+        Step("tarball", "package", venv_command("python", "tools/checks/tarball.py")),
     ]
 
 
@@ -112,9 +112,9 @@ def _pytest_step(name: str, group: str, *arguments: str) -> Step:
 def _sanity_steps(turn: int, every_core: bool) -> list[Step]:
     """Return ansible-test sanity, and the unit tests on the oldest or the newest ansible-core when it is their turn."""
     cores = [core for at, core in CORES.items() if every_core or at == turn % CORE_TURNS]
-    check = venv_command("python", "tools/check_core_versions.py")
+    check = venv_command("python", "tools/checks/core_versions.py")
     return [
-        Step("ansible-test sanity", SANITY, venv_command("python", "tools/check_sanity.py"), limit=30),
+        Step("ansible-test sanity", SANITY, venv_command("python", "tools/checks/sanity.py"), limit=30),
         *(Step(f"{core} core", SANITY, [*check, core], 60, ("artifacts",), PYTEST) for core in cores),
     ]
 

@@ -27,7 +27,7 @@ from tests.lab.live import Live, figure, wait_for
 from tests.lab.metrics import Prometheus
 from tests.lab.traffic import Traffic
 from tests.lab.wire import Wire
-from tools import rule_render
+from tools.rules import rule_render
 
 testinfra_hosts = ["ansible://kafka_brokers"]
 SKEWED = {"name": "balance-skewed", "partitions": 12}

@@ -1,4 +1,4 @@
-"""The hosts are as unfriendly as a company's (tools/hardened_host.sh), and nothing but a run restarts Kafka."""
+"""The hosts are as unfriendly as a company's (tools/hosts/hardened_host.sh), and nothing but a run restarts Kafka."""
 
 from __future__ import annotations
 

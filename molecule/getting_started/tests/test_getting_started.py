@@ -13,7 +13,7 @@ import yaml
 from tests.lab.live import figure
 from tests.lab.newcomer import Newcomer
 from tests.lab.pages import GETTING_STARTED, read_blocks
-from tools.check_core_versions import NEWEST
+from tools.checks.core_versions import NEWEST
 
 RUN = Path(os.environ["KRAFTOPS_RUN"])
 # Progress lines are not counted, because their number depends on how busy this machine is.

@@ -13,8 +13,8 @@ from tests.lab.live import Live, figure, playbook, wait_for
 from tests.lab.metrics import Prometheus
 from tests.lab.receiver import Receiver
 from tests.lab.rehearsal import MONITORING, QUICK, assert_green
-from tools import rule_render
 from tools.dashboards.queries import FOLDER
+from tools.rules import rule_render
 
 
 def test_no_secret_is_shown_or_readable(live: Live, receiver: Receiver) -> None:

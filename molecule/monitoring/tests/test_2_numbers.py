@@ -13,7 +13,7 @@ from tests.lab.load import BEFORE, CONSUMED, PRODUCED, Load
 from tests.lab.metrics import Prometheus
 from tests.lab.rehearsal import STEP, SecondExporter
 from tests.lab.wire import Wire
-from tools import rule_render
+from tools.rules import rule_render
 
 REWOUND, LEFT = 1_000_000, 100_000
 # Records that have no data on a healthy cluster under this load, and why.

@@ -138,7 +138,7 @@ def test_only_a_broker_that_cannot_start_is_rolled_back(live, core):
     """The versions of ansible-core differ in which hosts they send into a rescue."""
     value, arguments = change()
     folder = subprocess.check_output(
-        [sys.executable, "tools/check_core_versions.py", "--path", core], cwd=ROOT, text=True
+        [sys.executable, "tools/checks/core_versions.py", "--path", core], cwd=ROOT, text=True
     )
     broken = {"kafka_jmx_agent": "{{ '-javaagent:/etc/os-release' if inventory_hostname == 'b-2' else '' }}"}
     with keep_writing(live, f"a broker that cannot start, {core} ansible-core"):

@@ -7,7 +7,7 @@ import re
 import pytest
 
 from tests.lab.pages import GETTING_STARTED, ROOT, read_blocks
-from tools import role_docs
+from tools.generate import role_docs
 
 README = ROOT / "README.md"
 GUIDES = sorted(ROOT.glob("docs/*.md"))

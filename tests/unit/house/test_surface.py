@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tools.role_docs import write_role_lists
+from tools.generate.role_docs import write_role_lists
 
 ROOT = Path(__file__).resolve().parents[3]
 SURFACE = yaml.safe_load((ROOT / "meta/surface.yml").read_text(encoding="utf-8"))
@@ -66,4 +66,6 @@ def test_an_old_name_reaches_the_action_plugin_of_its_successor():
 
 
 def test_the_roles_are_listed_as_their_descriptions_declare():
-    assert (ROOT / "meta/surface.yml").read_text(encoding="utf-8") == write_role_lists(), "python -m tools.role_docs"
+    assert (ROOT / "meta/surface.yml").read_text(encoding="utf-8") == write_role_lists(), (
+        "python -m tools.generate.role_docs"
+    )

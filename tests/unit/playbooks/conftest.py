@@ -40,9 +40,9 @@ class Outcome:
 
 @pytest.fixture(scope="session")
 def zip_cache(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return a folder for PYTHONPATH, with which modules that run on this machine find their bytecode (tools/zip_cache.py)."""
+    """Return a folder for PYTHONPATH, with which modules that run on this machine find their bytecode (tools/hosts/zip_cache.py)."""
     folder = tmp_path_factory.mktemp("zip_cache")
-    (folder / "zip_cache.py").symlink_to(ROOT / "tools/zip_cache.py")
+    (folder / "zip_cache.py").symlink_to(ROOT / "tools/hosts/zip_cache.py")
     (folder / "sitecustomize.py").write_text(f"import zip_cache; zip_cache.install({str(folder)!r})\n")
     return folder
 

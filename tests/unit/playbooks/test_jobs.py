@@ -51,7 +51,7 @@ def project(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def job(project: Path, tmp_path: Path, environment: dict[str, str]) -> Job:
-    made = subprocess.check_output([ROOT / "tools/venv", ROOT / "tools/requirements-runner.txt"], text=True)
+    made = subprocess.check_output([ROOT / "tools/venv", ROOT / "tools/pins/runner.txt"], text=True)
     environment = {**environment, "PATH": f"{Path(sys.executable).parent}:{environment['PATH']}"}
 
     def run(playbook: str, options: str = "--diff") -> tuple[int, str]:

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from tools.docker_cli import CACHE
+from tools.hosts.docker_cli import CACHE
 
 ROOT = Path(__file__).resolve().parents[3]
 EXAMPLE = ROOT / "inventories" / "example"

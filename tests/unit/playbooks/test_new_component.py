@@ -153,7 +153,7 @@ def test_a_run_sets_it_up_checks_opens_scrapes_and_examines_it(
 
 def test_the_generated_pages_list_it(collection: Path, tmp_path: Path) -> None:
     (collection / "docs").mkdir()
-    run_python(tmp_path, collection, "-m", "tools.role_docs")
+    run_python(tmp_path, collection, "-m", "tools.generate.role_docs")
     reference = (collection / "docs/reference.md").read_text()
     assert "| 9633 | TCP | `disk_exporter_port` | `kafka` | monitoring hosts |" in reference
     assert "| `disk_exporter_version` | str | `1.0.0` |" in reference

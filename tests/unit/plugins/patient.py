@@ -15,7 +15,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions impo
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.known import describe_known
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._command_line import format_program
-from tools.access import read_model
+from tools.hosts.access import read_model
 
 NOW, GIB = 1.8e9, 1 << 30
 CONTROLLERS, BROKERS = ["controller-1", "controller-2", "controller-3"], ["broker-1", "broker-2", "broker-3"]

@@ -1,4 +1,4 @@
-"""Every name and argument that a release offered is still there. `python -m tools.record_release <commit>` records a release."""
+"""Every name and argument that a release offered is still there. `python -m tools.record.new_release <commit>` records a release."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import shutil
 import pytest
 import yaml
 
-from tools.releases import (
+from tools.record.releases import (
     IN_COLLECTIONS,
     NAMES_FILE,
     PREFIX,

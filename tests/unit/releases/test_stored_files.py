@@ -1,4 +1,4 @@
-"""Today's code opens what each release has stored. `python -m tools.record_release <commit>` lets the release write it."""
+"""Today's code opens what each release has stored. `python -m tools.record.new_release <commit>` lets the release write it."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._topics.declared im
 from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_metadata_restore
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._authority import read_authority, sign_request
 from tests.unit.plugins.conftest import Fleet
-from tools.releases import FIXTURES, RELEASES
+from tools.record.releases import FIXTURES, RELEASES
 
 every_release = pytest.mark.parametrize("stored", RELEASES, indirect=True)
 # The first release had no TLS, no backups, and no key for its reports.

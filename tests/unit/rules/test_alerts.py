@@ -14,8 +14,9 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._lag.page import HE
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.runbook_links import find_panel_id
 from ansible_collections.kraftops.kafka.plugins.module_utils._run import tools as _tools
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import host_metrics
-from tools import alert_cases, alert_docs, rule_render
 from tools.dashboards import check, metrics, queries
+from tools.generate import alert_docs
+from tools.rules import alert_cases, rule_render
 
 ROOT = Path(__file__).resolve().parents[3]
 RUNBOOKS = ROOT / "docs" / "runbooks"

@@ -6,9 +6,9 @@ import re
 
 import pytest
 
-from tools import application_cases
-from tools.application_cases import Alarm, Case
-from tools.application_series import read_application
+from tools.rules import application_cases
+from tools.rules.application_cases import Alarm, Case
+from tools.rules.application_series import read_application
 
 CASES = list(application_cases.list_cases())
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from tools import alert_cases, rule_render
+from tools.rules import alert_cases, rule_render
 
 SOURCES = {name: rule_render.sources()[name] for name in ("offsets.yml", "consumers.yml")}
 BACKLOG = "kafka:group_partition:backlog"

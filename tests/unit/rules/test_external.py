@@ -8,7 +8,7 @@ from ansible_collections.kraftops.kafka.plugins.filter.internal._prometheus_rule
 from tests.unit.plugins.filter.test_external_input import check
 from tests.unit.plugins.staged import staged
 from tests.unit.rules.test_alerts import ALERTS, CHECKS, EITHER_EXPORTER, NEW, OLD, ROOT, needs, recorded, rendered
-from tools import alert_cases, rule_render
+from tools.rules import alert_cases, rule_render
 
 # The role node_exporter writes these.
 OF_THE_HOST = {"kafka_log_dir_info", "kafka_host_network_speed_bytes"}

@@ -11,7 +11,7 @@ from typing import Optional
 import pytest
 
 from tests.unit.plugins.staged import staged
-from tools import alert_cases, rule_render
+from tools.rules import alert_cases, rule_render
 
 STEP, SCRAPE, END = 15, 45, 1500
 RATES = {"kafka:topic:messages_in:rate5m": 48, "kafka:group_topic:messages_consumed:rate5m:seen": 24}

@@ -12,7 +12,7 @@ import yaml
 
 from tests.lab.outage import GRAPHS
 from tests.unit.plugins.staged import staged
-from tools import alert_cases, rule_render
+from tools.rules import alert_cases, rule_render
 
 RECORDINGS = rule_render.ROOT / "tests" / "fixtures" / "recordings"
 # Records come before the rules that use them.

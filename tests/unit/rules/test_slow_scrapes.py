@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.filter.internal._prometheus_rules import prometheus_rules
 from ansible_collections.kraftops.kafka.plugins.filter.inventory_check import inventory_check
 from tests.unit.plugins.staged import staged
-from tools import alert_cases, rule_render
+from tools.rules import alert_cases, rule_render
 
 DOWN, MISSING, NEAR = "KafkaNodeDown", "KafkaNodeMetricsMissing", "KafkaScrapeNearLimit"
 LEADERLESS, AT_RISK, MIN_ISR = "KafkaNoActiveController", "KafkaControllerQuorumAtRisk", "KafkaUnderMinIsrPartitions"

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
-from tools.jmx_render import Bean
+from tools.rules.jmx_render import Bean
 
 # Attributes that are words; all others of Kafka's beans are numbers, or Value is a word where it says so.
 WORDS = {"current-state": "leader", "RateUnit": "SECONDS", "LatencyUnit": "MILLISECONDS", "EventType": "requests"}

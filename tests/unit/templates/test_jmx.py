@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring import jmx_rules as _jmx_rules
 from tests.unit.templates.jmx_engine import Series, beans_of, matches, series_of
-from tools.jmx_render import BEANS, Bean, beans, grown, rules
+from tools.rules.jmx_render import BEANS, Bean, beans, grown, rules
 
 ROOT = Path(__file__).resolve().parents[3]
 METRICS = ROOT / "tests" / "fixtures" / "metrics"

@@ -10,7 +10,7 @@ import yaml
 
 from tests.unit.templates.jmx_engine import series_of
 from tools.dashboards import metrics
-from tools.jmx_render import beans, rules
+from tools.rules.jmx_render import beans, rules
 
 ROOT = Path(__file__).resolve().parents[3]
 PANELS: dict[str, list[str]] = yaml.safe_load(

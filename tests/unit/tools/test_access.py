@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tools.access import find_endpoint, read_model
+from tools.hosts.access import find_endpoint, read_model
 
 HOSTS = {"controller-1": 1, "broker-1": 11}
 

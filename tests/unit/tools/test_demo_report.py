@@ -8,7 +8,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
 
-from tools.demo_report import grafana_lines
+from tools.demo_parts.report import grafana_lines
 
 
 class Health(BaseHTTPRequestHandler):

@@ -6,8 +6,8 @@ import os
 
 import pytest
 
-from tools.check_core_versions import NEWEST
-from tools.newer_core import compare_with_index
+from tools.checks.core_versions import NEWEST
+from tools.checks.newer_core import compare_with_index
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from tests.lab.answers import Call, Record, UnknownQuestionError, find_answer, merge_answers, read_times, write_times
-from tools.record_answers import condense_answers
+from tools.record.answers import condense_answers
 
 NOW = 1_800_000_000.0
 UP = Record(

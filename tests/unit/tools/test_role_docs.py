@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tools import role_docs
+from tools.generate import role_docs
 
 ROLES = sorted(path.name for path in role_docs.ROLES.iterdir() if path.is_dir())
 
@@ -12,12 +12,12 @@ ROLES = sorted(path.name for path in role_docs.ROLES.iterdir() if path.is_dir())
 @pytest.mark.parametrize("role", ROLES)
 def test_up_to_date(role: str) -> None:
     page = role_docs.read_page(role_docs.ROLES / role / "README.md")
-    assert page == role_docs.write_readme(role), "python -m tools.role_docs"
+    assert page == role_docs.write_readme(role), "python -m tools.generate.role_docs"
 
 
 def test_the_reference_is_up_to_date_and_has_every_variable_and_port():
     page = role_docs.read_page(role_docs.REFERENCE)
-    assert page == role_docs.write_reference(), "python -m tools.role_docs"
+    assert page == role_docs.write_reference(), "python -m tools.generate.role_docs"
     names = [name for role in ROLES for name in role_docs.read_spec(role)["options"]]
     assert [name for name in names if f"\n| `{name}` |" not in page] == []
     ports = page.partition("## Ports")[2].partition("\n## ")[0]

@@ -13,7 +13,7 @@ ROOT = Path(__file__).resolve().parents[3]
 PROGRAM = """
 import sys
 sys.path.insert(0, sys.argv[1])
-from tools import zip_cache
+from tools.hosts import zip_cache
 zip_cache.install(sys.argv[2])
 sys.path.insert(0, sys.argv[3])
 import told

@@ -15,7 +15,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring import 
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.rule_first_step import find_first_step
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.runbook_links import find_panel_id
 from tests.unit.plugins.module_utils.views import as_fact
-from tools import rule_render
+from tools.rules import rule_render
 
 SOURCE = """
 thresholds:

@@ -8,7 +8,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.collect import NoViewError, Probe
 from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_restart_batches
-from tools.bench_batches import simulate_cluster
+from tools.bench.batches import simulate_cluster
 
 NINE = simulate_cluster(9, 54)
 

@@ -1,5 +1,5 @@
 ---
-# Healthy applications, each with its real faults. tools/application_series.py explains the keys; times are minutes, and the default is a
+# Healthy applications, each with its real faults. tools/rules/application_series.py explains the keys; times are minutes, and the default is a
 # group with one member that keeps up with 100 messages a second for 70 minutes. A fault changes some keys.
 #
 # `fires` lists every alert that fires at some time, without the prefix KafkaConsumer. No other critical alert may even be pending.

@@ -78,7 +78,7 @@ def test_a_killed_run_is_continued_on_a_shared_cluster_that_is_set_up_again(chec
         ("docs/getting_started.md", ["getting_started"]),
         ("docs/performance.md", []),
         ("molecule/claims.yml", []),
-        ("tools/bench_runs.py", []),
+        ("tools/bench/runs.py", []),
     ],
 )
 def test_a_change_repeats_the_steps_that_read_the_file(checkout, file, again):

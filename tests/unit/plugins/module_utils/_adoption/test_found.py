@@ -22,7 +22,7 @@ from tests.unit.plugins.module_utils._adoption.found import (
     read_security,
 )
 from tests.unit.plugins.module_utils._adoption.test_plan import BESIDES, adopt, list_changed, read_files, render
-from tools import rule_render
+from tools.rules import rule_render
 
 SECRET = "planted-passw0rd-4711"
 KAFKA = "org.apache.kafka.common.security"

@@ -28,7 +28,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._balance.leaders im
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance.metrics import measure_layout
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance.plan import Plan, apply_plan, plan_moves
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance.topic_leaders import even_topics
-from tools.bench_balance import Shape, filled, hot_rack, imbalance, least, lost_broker, new_broker, thirds, uneven_racks
+from tools.bench.balance import Shape, filled, hot_rack, imbalance, least, lost_broker, new_broker, thirds, uneven_racks
 
 GIB = 1 << 30
 MANY = settings(max_examples=200, deadline=None, suppress_health_check=list(HealthCheck), derandomize=True)

@@ -26,8 +26,8 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.reserved
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from tests.unit.plugins.filter.conftest import Inventory
 from tests.unit.plugins.staged import CACHE
-from tools import property_table
-from tools.cache_folder import fill_once
+from tools.generate import property_table
+from tools.install.cache_folder import fill_once
 
 ARCHIVES = {
     path.name[len("kafka_2.13-") : -len(".tgz")]: path for path in CACHE.glob("artifacts/*/kafka-*/kafka_2.13-*.tgz")

@@ -13,7 +13,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._guard.known import
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.starts import select_exposed
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import to_plain
 from tests.unit.plugins.module_utils._guard.world import DATA, DEAD, GOOD, LAYOUTS, META, NODE
-from tools.access import read_model
+from tools.hosts.access import read_model
 
 CLUSTER, CLUSTER_ID = "orders", "c"
 

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Partition
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.batches import form_batches
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.gates import Question, Target, judge_before
-from tools.bench_batches import count_turns, simulate_cluster
+from tools.bench.batches import count_turns, simulate_cluster
 
 NINE = simulate_cluster(9, 54)
 NAMES = {number: f"b{number}" for number in range(9)}

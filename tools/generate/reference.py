@@ -1,0 +1,128 @@
+"""The sections of docs/reference.md that are not tables of a role: versions, ports, confirmations, roles and plugins."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+ROOT = Path(__file__).resolve().parents[2]
+sys.path.append(str(ROOT / ".collections"))
+
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import CONFIRMATIONS
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import SUPPORTED
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.components import (
+    COMPONENTS,
+    WITH_TLS,
+    Component,
+)
+
+# Who connects to each of Kafka's listeners. For all other ports, that follows from the component's row.
+LISTENERS = {
+    "kafka_tls_port": "clients",
+    "kafka_internal_port": "Kafka nodes, the first monitoring host",
+    "kafka_controller_tls_port": "Kafka nodes",
+    "kafka_port": "clients, Kafka nodes, the first monitoring host",
+    "kafka_controller_port": "Kafka nodes",
+}
+ONLY = {(): "", WITH_TLS: "; only with TLS", ("plaintext",): "; only without TLS"}
+PROMISE = (
+    "Internal roles and plugins that were added after version 0.1.0 are not an interface, and may change in any release. "
+    "Those that version 0.1.0 offered keep working"
+)
+
+
+def write_versions() -> list[str]:
+    """Return the versions of Kafka."""
+    return [
+        f"`kafka_version` accepts {', '.join(SUPPORTED)}. To use another patch release, see [software sources](../packaging/README.md)."
+    ]
+
+
+def write_ports(options: Mapping[str, Any]) -> list[str]:
+    """Return the section on ports, with Kafka's listeners first."""
+    owners = {name: owner for owner in COMPONENTS for name in owner.all_ports}
+    lines = [
+        "The control node needs only SSH access to the hosts. Each entry of `kafka_listeners` adds a TCP port for clients.",
+        "",
+        "| default port | protocol | variable | opened on | who connects |",
+        "| --- | --- | --- | --- | --- |",
+    ]
+    for name in dict.fromkeys([*LISTENERS, *owners]):
+        owner = owners[name]
+        protocol = "TCP and UDP" if name == owner.peer_port else "TCP"
+        cells = (options[name]["default"], protocol, f"`{name}`", _list_names(owner.groups), _name_clients(name, owner))
+        lines.append(f"| {' | '.join(map(str, cells))} |")
+    return lines
+
+
+def _name_clients(port: str, owner: Component) -> str:
+    if port in LISTENERS:
+        return LISTENERS[port] + ONLY[owner.security]
+    if port == owner.peer_port:
+        return "other monitoring hosts; only if there are several"
+    clients = ", ".join(name for name, does in (("people", owner.pages), ("monitoring hosts", owner.job)) if does)
+    if behind := [other.ports[0] for other in COMPONENTS if other.proxy and other.proxy == owner.switch]:
+        return f"{clients}, instead of `{behind[0]}`; only with `{owner.switch}`"
+    return clients + ("; one port for each cluster, on the first monitoring host" if owner.each_cluster else "")
+
+
+def write_confirmations() -> list[str]:
+    """Return the section on confirmations."""
+    return [
+        "A confirmation permits one risky step for one run. Pass it with `-e`, or set it in your own playbook. A confirmation in the",
+        "inventory is ignored ([data_safety.md](data_safety.md)).",
+        "",
+        "| example | allows the run to |",
+        "| --- | --- |",
+        *(f"| `-e {name}={known.example}` | {known.permits} |" for name, known in CONFIRMATIONS.items()),
+    ]
+
+
+def write_surface() -> list[str]:
+    """Return which roles and plugins are public, the groups for module_defaults, and the deprecated names."""
+    surface, runtime = (
+        yaml.safe_load((ROOT / "meta" / name).read_text(encoding="utf-8")) for name in ("surface.yml", "runtime.yml")
+    )
+    lines = [
+        "You can use the public roles and plugins in your own plays, and `ansible-doc` shows examples for them. The internal ones are",
+        "parts of the collection's playbooks, which prepare their input.",
+        "",
+        f"{PROMISE}, as do all public names ([upgrading.md](upgrading.md#what-keeps-working)).",
+        "",
+        "| kind | public | internal |",
+        "| --- | --- | --- |",
+    ]
+    for kind in ("role", "module", "filter", "lookup", "callback"):
+        public, internal = (_list_names(surface[audience].get(kind, [])) for audience in ("public", "internal"))
+        lines.append(f"| {kind} | {public} | {internal} |")
+    lines += [
+        "",
+        "Run the modules that talk to Kafka on a node of the cluster, with `become`. The public filters take the fact `kafka_model`, which",
+        "the playbook `kraftops.kafka.validate` sets. To set the connection once for a whole play, use these groups in `module_defaults`:",
+        "",
+        "| group | sets the option | for the public modules |",
+        "| --- | --- | --- |",
+    ]
+    for group, members in runtime["action_groups"].items():
+        names = _list_names([name for name in members if name in surface["public"]["module"]])
+        lines.append(f"| `group/kraftops.kafka.{group}` | `{group}` | {names} |")
+    lines += [
+        "",
+        "These names are deprecated. They still work, but print a warning:",
+        "",
+        "| name | what to do |",
+        "| --- | --- |",
+    ]
+    for name, route in runtime["plugin_routing"]["modules"].items():
+        lines.append(f"| module `{name}` | {route['deprecation']['warning_text']} |")
+    for name, successor in surface["deprecated"]["filter"].items():
+        lines.append(f"| filter `{name}` | Use kraftops.kafka.{successor}. |")
+    return lines
+
+
+def _list_names(names: Iterable[str]) -> str:
+    return ", ".join(f"`{name}`" for name in names)
