@@ -40,6 +40,6 @@
       kraftops.kafka.show_text:
         lines: >-
           No host was changed.
-          {{ ('Would write' if ansible_check_mode else 'Wrote') ~ ' the inventory ' ~ kafka_adopt_inventory ~ '. Read it, then run plan.yml with it.'
+          {{ ('Would write' if ansible_check_mode else 'Wrote') ~ ' the inventory ' ~ kafka_adopt_inventory ~ '. Read it, then run kraftops.kafka.plan with it.'
              if kafka_adopt_inventory else 'To write the inventory, add -e kafka_adopt_inventory=<new folder>.' }}
       run_once: true

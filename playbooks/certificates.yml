@@ -24,7 +24,7 @@
       kraftops.kafka.show_text:
         lines: >-
           {{ item }}: keeps the certificates that it was found with. To renew one, replace its file in /etc/kafka/found on the host,
-          and run site.yml.
+          and run kraftops.kafka.site.
       loop: "{{ __kafka_model.clusters.values() | selectattr('security', 'eq', 'found') | map(attribute='name') | list }}"
       run_once: true
 

@@ -43,7 +43,7 @@
     - name: Uninstall | Check that all of its hosts take part
       kraftops.kafka.refuse:
         msg: >-
-          {{ __kafka_missing | join(', ') }}: not in this run, so the cluster would go on without the others. To remove some nodes, use remove.yml.
+          {{ __kafka_missing | join(', ') }}: not in this run, so the cluster would go on without the others. To remove some nodes, use kraftops.kafka.remove.
           Nothing was changed.
         next_steps: "{{ [__kafka_whole] + ([__kafka_part] if ansible_limit is defined and __kafka_present else []) }}"
       vars:

@@ -148,7 +148,7 @@ def lines(plan: TopicPlan) -> list[str]:
     """Return the warnings and notes."""
     warnings = list(plan.warnings)
     warnings += [
-        f"{name}: has {before} replicas but {after} are declared; run balance.yml to plan the change"
+        f"{name}: has {before} replicas but {after} are declared; run kraftops.kafka.balance to plan the change"
         for name, (before, after) in plan.factors.items()
     ]
     others = [
@@ -156,7 +156,7 @@ def lines(plan: TopicPlan) -> list[str]:
         for name, keys in plan.undeclared.items()
     ]
     if others:
-        others.append("To remove such a config, declare it as null and run topics.yml")
+        others.append("To remove such a config, declare it as null and run kraftops.kafka.topics")
     return warnings + others
 
 
@@ -164,7 +164,7 @@ def describe_undeclared(names: list[str]) -> list[str]:
     """Return a line about the topics that stay although they are not declared."""
     if not names:
         return []
-    advice = "To delete such a topic, declare it with state: absent and run topics.yml"
+    advice = "To delete such a topic, declare it with state: absent and run kraftops.kafka.topics"
     return [f"topics that are not declared stay with their messages: {shorten_names(names, NAMED)}. {advice}"]
 
 
@@ -221,7 +221,8 @@ def keep_topics(module: KafkaModule) -> dict[str, Any]:
             topics = [topic for topic in topics if topic.name not in seen.names]
             plan = replace(plan_topics(topics, seen, allowed), undeclared=plan.undeclared)
             plan.warnings += [
-                f"topic {name} differs from kafka_topics and was left unchanged; run topics.yml" for name in differing
+                f"topic {name} differs from kafka_topics and was left unchanged; run kraftops.kafka.topics"
+                for name in differing
             ]
         if plan.problems or plan.delete:
             # The sizes of topics matter only now.

@@ -108,7 +108,7 @@ def test_the_plan_shows_the_takeover_and_changes_nothing(adopted: Live) -> None:
     assert "this collection takes the node over from another installation" in words(play.output)
     assert "payments: 3 nodes to restart, one at a time" in words(play.output)
     refused = playbook("playbooks/rolling_restart.yml")
-    assert "and this collection has not taken it over yet. Run site.yml first." in words(refused.output)
+    assert "and this collection has not taken it over yet. Run kraftops.kafka.site first." in words(refused.output)
     assert find_processes(adopted) == before
     ours = "find /etc/kafka/*.json /etc/kafka/*.yml /opt/kraftops_kafka /var/lib/kraftops 2>/dev/null || true"
     assert set(adopted.everywhere(ours).values()) == {""}

@@ -43,7 +43,7 @@ def test_grown_and_changed_and_what_is_not_declared_is_left_alone(live: Live) ->
     told = words(play.output)
     assert "balance-orders: grows permanently from 12 to 15 partitions" in told
     assert "if its messages have keys, they map to other partitions from now on" in told
-    assert "balance-orders: has 3 replicas but 4 are declared; run balance.yml to plan the change" in told
+    assert "balance-orders: has 3 replicas but 4 are declared; run kraftops.kafka.balance to plan the change" in told
     assert "balance-orders: set but not declared, left unchanged: max.message.bytes=2000000" in told
     assert sum(name == "balance-orders" for name, _number in replicas(live)) == 15
     with moves(live) as node:

@@ -26,7 +26,7 @@ def test_a_live_node_missing_from_the_inventory_is_reported_and_not_touched(inst
     outcome = installed.run("kafka")
     assert outcome.code == 0
     assert (
-        "cluster small: broker 14 is not in the inventory; to remove it, run remove.yml with kafka_remove=14"
+        "cluster small: broker 14 is not in the inventory; to remove it, run kraftops.kafka.remove with kafka_remove=14"
         in outcome.words
     )
     assert on(NEW_NODE, "systemctl is-active kafka") == "active"

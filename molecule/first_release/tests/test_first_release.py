@@ -22,5 +22,5 @@ def test_an_inventory_that_relies_on_the_old_defaults_works_unchanged(live, tmp_
     others = os.environ["ANSIBLE_INVENTORY"].partition(",")[2]
     monkeypatch.setenv("ANSIBLE_INVENTORY", f"{tmp_path}/hosts.yml,{others}")
     done, restarted = check_upgrade(live, tmp_path, RELEASE)
-    assert "Run security.yml to change that, or set kafka_security: plaintext." in words(done.output)
+    assert "Run kraftops.kafka.security to change that, or set kafka_security: plaintext." in words(done.output)
     assert restarted == set(live.nodes)

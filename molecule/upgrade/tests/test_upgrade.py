@@ -76,7 +76,9 @@ def test_the_plan_shows_the_path_and_changes_nothing(live: Live) -> None:
     said = words(play.output)
     assert play.code == 0, play.output
     assert f"Kafka: {OLD} → {NEW} [restart] newer release line." in said, play.output
-    assert f"upgrade.yml changes {OLD} to {NEW} in a rolling restart; site.yml refuses to." in said, play.output
+    assert (
+        f"kraftops.kafka.upgrade changes {OLD} to {NEW} in a rolling restart; kraftops.kafka.site refuses to." in said
+    ), play.output
     assert before.restarted(Processes(live)) == {}
 
 
@@ -121,7 +123,9 @@ def everything_else_copes_with_two_versions(live: Live) -> None:
     assert effective(live, [LOGGER]) == alike(live.nodes, {LOGGER: "ERROR"})
     status = run("status", NEW)
     assert status.code == 0, status.output
-    assert f"versions: {OLD} and {NEW} run side by side; upgrade.yml resumes the upgrade" in words(status.output)
+    assert f"versions: {OLD} and {NEW} run side by side; kraftops.kafka.upgrade resumes the upgrade" in words(
+        status.output
+    )
 
 
 def a_killed_leader_comes_back(live: Live) -> None:

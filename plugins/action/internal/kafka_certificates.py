@@ -70,7 +70,7 @@ class ActionModule(ActionBase):
             result = self._module({**arguments, "private_key": read_key(owner, read)}, task_vars)
         if result.get("reasons") and not self._task.check_mode:
             raise AnsibleActionFail(
-                f"{find_files(owner)[0]} is missing, or does not match the key on this host. Run site.yml, which requests a certificate."
+                f"{find_files(owner)[0]} is missing, or does not match the key on this host. Run kraftops.kafka.site, which requests a certificate."
             )
         return result
 

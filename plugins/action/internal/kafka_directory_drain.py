@@ -128,6 +128,6 @@ class ActionModule(ActionBase):
         if stopped.get("paused"):
             text += (
                 f". {advise_restart([host]).reason}. The run that finishes the move restarts it; "
-                f"if you put the directories back into kafka_log_dirs instead, run rolling_restart.yml with --limit {host}"
+                f"if you put the directories back into kafka_log_dirs instead, run kraftops.kafka.rolling_restart with --limit {host}"
             )
         return text

@@ -44,7 +44,7 @@ class ActionModule(ActionBase):
             state, why = find_state(results, model.clusters[name].nodes)
             if state is None or state.stale:
                 failures.append(
-                    f"No answer for {name}, which has no current metadata: {state.stale if state else why}. Run doctor.yml."
+                    f"No answer for {name}, which has no current metadata: {state.stale if state else why}. Run kraftops.kafka.doctor."
                 )
                 continue
             answers[name] = answer_cluster(state, nodes, hosts, racks)

@@ -84,7 +84,9 @@ def advise_rest(model: Model, cluster: str, results: RunResults, planned: list[N
     removed = {host for host, found in results.items() if found.read_part("report", "report", "manifest", "removed")}
     brokers = [node for node in model.brokers_of(cluster) if node.name not in removed]
     stopped = [node.name for node in brokers if node.node_id not in known.unfenced]
-    start = NextStep(f"Start {', '.join(stopped)}, or use remove.yml to take stopped brokers out of the cluster", START)
+    start = NextStep(
+        f"Start {', '.join(stopped)}, or use kraftops.kafka.remove to take stopped brokers out of the cluster", START
+    )
     blank = [node.name for node in brokers if node.name in results and results[node.name].replicas.get("is_blank")]
     # Without an answer, the cluster's id is unknown, and every directory looks blank.
     blank = [] if known.partitions is None else blank

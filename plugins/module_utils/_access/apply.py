@@ -48,7 +48,7 @@ def find_login_ports(module: KafkaModule, asked: Endpoint) -> list[LoginPort]:
         return [*(LoginPort(endpoint, make_context()) for endpoint in nearest), *local]
     except OSError as problem:
         raise AdminError(
-            f"passwords cannot be tried with this host's certificates: {problem}. Run site.yml"
+            f"passwords cannot be tried with this host's certificates: {problem}. Run kraftops.kafka.site"
         ) from problem
 
 

@@ -101,6 +101,6 @@ def describe_passwords(declared: Access, seen: Seen, plain_users: Mapping[str, C
         if remaining := [name for name in ended if name in names]:
             lines += [
                 f"Still has a password for PLAIN in {path}: {shorten_names(remaining)}.",
-                "  To end this login, remove the user from that file on each broker, and run site.yml.",
+                "  To end this login, remove the user from that file on each broker, and run kraftops.kafka.site.",
             ]
     return lines

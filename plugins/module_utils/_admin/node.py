@@ -157,7 +157,7 @@ class AdminNode:
             if problem.name != "kafka":
                 raise
             raise LibraryError(
-                f"kafka-python is not installed in {library}. Run site.yml first.", name="kafka"
+                f"kafka-python is not installed in {library}. Run kraftops.kafka.site first.", name="kafka"
             ) from problem
 
         self.endpoint = endpoint
@@ -371,7 +371,7 @@ def _find_login(endpoint: Endpoint) -> Optional[Login]:
     role = endpoint.security.login
     if role and role not in read_logins():
         raise AdminError(
-            f"{endpoint} needs a login for {role}s, which this host does not have. Run site.yml, or use a broker"
+            f"{endpoint} needs a login for {role}s, which this host does not have. Run kraftops.kafka.site, or use a broker"
         )
     return read_logins()[role] if role else None
 
@@ -382,7 +382,7 @@ def _prepare_security(endpoint: Endpoint, login: Optional[Login]) -> dict[str, A
         context = (login.make_context() if login else make_context()) if endpoint.security.has_tls else None
     except OSError as problem:  # ssl.SSLError is one too
         raise AdminError(
-            f"{endpoint} needs a certificate, and this host's cannot be used: {problem}. Run site.yml"
+            f"{endpoint} needs a certificate, and this host's cannot be used: {problem}. Run kraftops.kafka.site"
         ) from problem
     if not (login and login.mechanism):
         return {"ssl_context": context}

@@ -34,7 +34,7 @@ def ask_about_neighbors(node: FoundNode, kept: Mapping[str, str]) -> Iterator[st
     if node.node_exporter and not node.node_exporter["own"]:
         yield from (f"node exporter: {text}" for text in _ask_about_exporter(node.node_exporter))
     if (find_metrics_agent(node.process["jvm_options"]) or "").endswith(f":{OWN_RULES}"):
-        yield f"{OWN_RULES}: site.yml replaces these rules before the first restart. Copy them if you want to keep them."
+        yield f"{OWN_RULES}: kraftops.kafka.site replaces these rules before the first restart. Copy them if you want to keep them."
     if node.process.get("open_files", 0) > OPEN_FILES // 2:
         yield (
             f"open files: Kafka has {node.process['open_files']}, and the collection's unit allows {OPEN_FILES}. "

@@ -97,7 +97,9 @@ def _describe(name: str, nodes: Sequence[FoundNode], check: Check) -> Adoption:
         *_list_section("What the inventory declares as it is now", export.describe_files()),
         *_list_section("What the inventory does not declare, and runs leave unchanged", export.describe_left_out()),
         *_list_section("What you need to decide or fill in", find_questions(name, nodes, found)),
-        *_list_section("What validate.yml will ask you to correct", map(format_finding, checked["problems"])),
+        *_list_section(
+            "What kraftops.kafka.validate will ask you to correct", map(format_finding, checked["problems"])
+        ),
     ]
     return Adoption(lines=lines, files={**arrange_files(groups, hosts), **export.files})
 

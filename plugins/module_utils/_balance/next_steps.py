@@ -11,12 +11,12 @@ from .._base.text import shorten_names
 from .plan import Plan
 
 MAKE_ROOM = NextStep(
-    "Add a broker or disk space with site.yml, or drain or exclude fewer brokers, "
+    "Add a broker or disk space with kraftops.kafka.site, or drain or exclude fewer brokers, "
     "so that another broker can take each replica. Then run again",
     AGAIN,
 )
 ADD_BROKERS = NextStep(
-    "Start or add brokers with site.yml, free disk space, or lower replication_factor in kafka_topics. Then run again",
+    "Start or add brokers with kraftops.kafka.site, free disk space, or lower replication_factor in kafka_topics. Then run again",
     AGAIN,
 )
 PLAN_AGAIN = NextStep("Make a new plan for the current state of the cluster, and continue", AGAIN)

@@ -445,7 +445,7 @@ def parse_listener_names(value: Any) -> dict[str, str]:
     names = {"CLIENT": "CLIENT", "CONTROLLER": "CONTROLLER", **found}
     # There must be exactly two roles, with different names.
     if (len(names), len({*names.values()})) != (2, 2) or not all(map(_KAFKA_LISTENER.fullmatch, found.values())):
-        fix = "Use the value that adopt.yml wrote, such as {client: PLAINTEXT, controller: CONTROLLER}"
+        fix = "Use the value that kraftops.kafka.adopt wrote, such as {client: PLAINTEXT, controller: CONTROLLER}"
         raise BadValueError("must name the two listeners without TLS", fix)
     taken = {*found.values()} & {"CLIENT_TLS", "CONTROLLER_TLS", "INTERNAL"}
     if taken:
@@ -458,7 +458,9 @@ def parse_voters(value: Any) -> str:
     """Return the voters of a static quorum verbatim, or an empty string for a dynamic quorum."""
     found = parse_text(value)
     if found and not all(_VOTER.fullmatch(voter.strip()) for voter in found.split(",")):
-        raise BadValueError("not a list of voters", "Use the nodes' controller.quorum.voters, as adopt.yml writes it")
+        raise BadValueError(
+            "not a list of voters", "Use the nodes' controller.quorum.voters, as kraftops.kafka.adopt writes it"
+        )
     return found
 
 

@@ -65,7 +65,7 @@ def _describe_changes(present: list[Replicas], changed: dict[int, Replicas]) -> 
 
 def _describe_shortage(placed: list[Replicas], factor: int) -> list[str]:
     short = [f"{TOPIC}-{number}" for number, replicas in enumerate(placed) if len(replicas) < factor]
-    why = f"fewer replicas than kafka_replication_factor {factor}. site.yml adds the missing replicas when all brokers are serving"
+    why = f"fewer replicas than kafka_replication_factor {factor}. kraftops.kafka.site adds the missing replicas when all brokers are serving"
     return [f"{shorten_names(short)}: {why}"] if short else []
 
 
@@ -110,4 +110,6 @@ def _wait_for_leaders(node: MovesNode, wanted: dict[int, Replicas]) -> None:
         others = [item for item in found if item.leader != item.replicas[0]]
         if len(found) == len(wanted) and not others:
             return
-    raise AdminError(f"{TOPIC} still lacks its preferred leaders after {SETTLE_SECONDS:.0f} s. Run status.yml")
+    raise AdminError(
+        f"{TOPIC} still lacks its preferred leaders after {SETTLE_SECONDS:.0f} s. Run kraftops.kafka.status"
+    )

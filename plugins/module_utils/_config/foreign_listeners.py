@@ -19,7 +19,7 @@ from .listener import (
 )
 
 PLAINTEXT = "PLAINTEXT"
-ADOPT_AGAIN = "Use the inventory that adopt.yml writes, which keeps this with kafka_security: found"
+ADOPT_AGAIN = "Use the inventory that kraftops.kafka.adopt writes, which keeps this with kafka_security: found"
 
 
 class Loss(NamedTuple):

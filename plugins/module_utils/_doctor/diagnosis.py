@@ -220,7 +220,7 @@ def _list_missing_series(host: Host) -> list[tuple[str, str]]:
         *(
             []
             if metrics["held"]
-            else [("quotas", f"{lacking} them; site.yml installs the collection's exporter rules")]
+            else [("quotas", f"{lacking} them; kraftops.kafka.site installs the collection's exporter rules")]
         ),
         *([("the log cleaner", f"{lacking} it")] if metrics["dead_cleaners"] is None else []),
     ]

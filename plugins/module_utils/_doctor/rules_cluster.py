@@ -67,7 +67,7 @@ def find_quorum_lost(case: Case) -> Iterator[Finding]:
             f"and the quorum needs {count_majority(len(controllers))}",
             *quotes,
         ]
-        advice = "Bring the controllers back; until then no leader is elected. Use recover_quorum.yml only if their disks are lost"
+        advice = "Bring the controllers back; until then no leader is elected. Use kraftops.kafka.recover_quorum only if their disks are lost"
         advice = FIRST if case.moves else advice
         yield Finding(lost or controllers, "the quorum is lost", evidence, advice, f"{PLAYBOOK}status")
 
@@ -127,7 +127,7 @@ def describe_partitions(
 @make_rule(Stage.PARTITION, "KafkaOfflinePartitions")
 def find_partitions_offline(case: Case) -> Iterator[Finding]:
     """Find partitions without a leader."""
-    advice = f"{FIRST}, and start brokers only with site.yml. This playbook shows which copies are left"
+    advice = f"{FIRST}, and start brokers only with kraftops.kafka.site. This playbook shows which copies are left"
     return describe_partitions(
         case, lambda _state, partition: partition.leader < 0, "offline", advice, "recover_partitions"
     )
@@ -249,7 +249,7 @@ def find_node_unknown(case: Case) -> Iterator[Finding]:
         *(voter["node_id"] for view in case.quorums for voter in view["voters"]),
     }
     for node_id in sorted(members - {node.node_id for _host, node in case.nodes}):
-        advice = f"Add it to the inventory, or remove it with remove.yml and -e kafka_remove={node_id}"
+        advice = f"Add it to the inventory, or remove it with kraftops.kafka.remove and -e kafka_remove={node_id}"
         yield Finding(
             case.name_nodes([node_id]),
             "the node is not in the inventory",

@@ -57,7 +57,7 @@ def find_reading_denied(case: Case) -> Iterator[Finding]:
                     [host.name],
                     f"{denial['user']} may not {denial['operation']} {denial['kind'].lower()} {denial['name']}",
                     [f"{denial['count']} x denied from {denial['address']}, most recently {ago} ago"],
-                    "Grant the permission in kafka_users, or remove the deny rule from kafka_acls, and run users.yml. Then start the "
+                    "Grant the permission in kafka_users, or remove the deny rule from kafka_acls, and run kraftops.kafka.users. Then start the "
                     "application, if it has given up. This command shows what differs from the inventory",
                     CHECK,
                     explains=frozenset(Subject("group", name) for name in groups),

@@ -27,9 +27,7 @@ NO_SPACE = re.compile(r"No space left on device|No usable temporary directory")
 # A clock that is off by this much or more breaks certificates and retention.
 FAR_SECONDS = 60
 DAY = 86400
-LOST_DISK = (
-    "With a new disk, use replace.yml. To continue without a data disk, remove it from kafka_log_dirs and run site.yml"
-)
+LOST_DISK = "With a new disk, use kraftops.kafka.replace. To continue without a data disk, remove it from kafka_log_dirs and run kraftops.kafka.site"
 
 
 def count_reached(case: Case, host: Host) -> tuple[int, int]:
@@ -67,7 +65,7 @@ def find_host_down(case: Case) -> Iterator[Finding]:
                 else "no other node could try its ports"
             )
             what = "the host is down, frozen or cut off" if tried else "the host cannot be read"
-            advice = "Check its power, console and network. If it is lost for good, use replace.yml"
+            advice = "Check its power, console and network. If it is lost for good, use kraftops.kafka.replace"
             yield Finding([host.name], what, [host.failure, ports], advice, "uptime")
 
 
@@ -141,10 +139,8 @@ def find_directory_unusable(case: Case) -> Iterator[Finding]:
         for disk in (disk for disk in member.disks if disk.record):
             if own := [problem for problem in problems if problem.value == disk.path]:
                 fix = own[0].fix.partition(". If this is intended")[0]
-                start = f"restart Kafka with rolling_restart.yml --limit {host.name}"
-                advice = (
-                    f"{fix}. Then {start if host.runs and not host.held else 'start Kafka with site.yml'}. {LOST_DISK}"
-                )
+                start = f"restart Kafka with kraftops.kafka.rolling_restart --limit {host.name}"
+                advice = f"{fix}. Then {start if host.runs and not host.held else 'start Kafka with kraftops.kafka.site'}. {LOST_DISK}"
                 evidence, command = (
                     [f"{disk.path} {problem.why}" for problem in own],
                     f"findmnt --target {shlex.quote(disk.path)}; lsblk -f",
@@ -203,7 +199,7 @@ def advise_renewal(host: Host, path: str) -> tuple[str, str]:
             "Replace the listener's certificate and key on the control node, and install them",
             f"{PLAYBOOK}certificates",
         )
-    return "Renew it; for a certificate authority, use replace_authority.yml", f"{PLAYBOOK}certificates"
+    return "Renew it; for a certificate authority, use kraftops.kafka.replace_authority", f"{PLAYBOOK}certificates"
 
 
 @make_rule(Stage.HOST, "KafkaCertificateExpiresVerySoon")
@@ -255,7 +251,7 @@ def find_disk_filling(case: Case) -> Iterator[Finding]:
         for disk in list_disks(host):
             is_low = disk["free"] < case.limits.log_dir_free * disk["size"]
             if not is_full(disk) and (is_low or disk["free_inodes"] < case.limits.log_dir_inodes * disk["inodes"]):
-                advice = "Enlarge the disk, reduce a topic's retention, or move partitions with balance.yml"
+                advice = "Enlarge the disk, reduce a topic's retention, or move partitions with kraftops.kafka.balance"
                 yield Finding(
                     [host.name],
                     f"the disk {disk['mountpoint']} is nearly full",

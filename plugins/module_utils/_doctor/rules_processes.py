@@ -198,7 +198,7 @@ def find_kafka_not_answering(case: Case) -> Iterator[Finding]:
                 [host.name], "Kafka is starting, or is waiting for the quorum", evidence, advice, f"{PLAYBOOK}doctor"
             )
         else:
-            advice = "Look for long pauses in gc.log and a lack of CPU. If this persists, restart Kafka with rolling_restart.yml --limit"
+            advice = "Look for long pauses in gc.log and a lack of CPU. If this persists, restart Kafka with kraftops.kafka.rolling_restart --limit"
             yield Finding(
                 [host.name],
                 "Kafka runs but does not answer",

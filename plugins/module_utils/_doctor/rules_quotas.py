@@ -60,7 +60,7 @@ def find_slowed_groups(case: Case, delayed: Mapping[str, Any]) -> set[str]:
 def advise_quota(setting: str) -> str:
     """Return what to do about a quota that is reached."""
     return (
-        f"Raise {setting} in kafka_users or kafka_quotas and run users.yml, or reduce the client's load. "
+        f"Raise {setting} in kafka_users or kafka_quotas and run kraftops.kafka.users, or reduce the client's load. "
         "This command shows the quotas, including those that were set by hand"
     )
 

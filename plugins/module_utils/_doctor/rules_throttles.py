@@ -101,7 +101,7 @@ def find_replica_throttled(case: Case) -> Iterator[Finding]:
     names = sorted({partition.name for partition, _follower, _throttle in held})
     hosts = case.name_nodes(follower for _partition, follower, _throttle in held)
     if case.state.adding:
-        advice = "Raise the throttle. Partitions are being moved, and removing the throttle with balance.yml would revert the moves"
+        advice = "Raise the throttle. Partitions are being moved, and removing the throttle with kraftops.kafka.balance would revert the moves"
         command = format_raise(throttles)
     else:
         advice, command = "Remove the throttle: no partition is being moved", format_removal(case)

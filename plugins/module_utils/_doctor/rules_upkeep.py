@@ -34,7 +34,7 @@ def find_gc_time_high(case: Case) -> Iterator[Finding]:
             [host.name],
             "Kafka spends too much time in garbage collection",
             evidence,
-            "If the heap stays nearly full, raise kafka_heap and run site.yml. If not, look for swapping or a lack of CPU",
+            "If the heap stays nearly full, raise kafka_heap and run kraftops.kafka.site. If not, look for swapping or a lack of CPU",
             f"sudo grep Pause {shlex.quote(f'{node.app_log_dir}/gc.log')} | tail; vmstat 1 5",
             explains=frozenset([Subject("node", host.name)]),
             is_minor=share < HEAVY * case.limits.gc_time,

@@ -107,7 +107,9 @@ def render_present(cluster: str, state: State, nodes: Sequence[Node]) -> list[st
     silent = [node.name for node in nodes if node.node_id in state.silent]
     return [
         *(
-            [f"{cluster} already has {' and '.join(facts)}. The effects below are in addition to that; run doctor.yml."]
+            [
+                f"{cluster} already has {' and '.join(facts)}. The effects below are in addition to that; run kraftops.kafka.doctor."
+            ]
             if facts
             else []
         ),

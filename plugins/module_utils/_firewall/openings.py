@@ -106,5 +106,5 @@ def explain_strangers(model: Model, host: str, summary: Mapping[str, Any], leavi
     known = {node.node_id for node in model.nodes_of(model.nodes[host].cluster) if node.name not in leaving}
     members = [*summary["brokers"], *(summary["quorum"] or {}).get("voters", ())]
     strangers = ",".join(map(str, sorted({member["node_id"] for member in members} - known)))
-    advice = f"Put it back into the inventory, or run remove.yml with kafka_remove={strangers}"
+    advice = f"Put it back into the inventory, or run kraftops.kafka.remove with kafka_remove={strangers}"
     return f"the cluster still has node {strangers}, which would be cut off. {advice}" if strangers else ""

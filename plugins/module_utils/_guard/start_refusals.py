@@ -20,7 +20,7 @@ def advise_election(known: Known, without: Iterable[int], topics: Collection[str
     """Return the step that gives up the copies of some brokers. It repeats the `topics` whose loss is confirmed already."""
     text = (
         "Bring back what is missing on these brokers. "
-        "If it is lost, run recover_partitions.yml, which elects the brokers with the best copies as leaders"
+        "If it is lost, run kraftops.kafka.recover_partitions, which elects the brokers with the best copies as leaders"
     )
     confirmed = {CONFIRM: ",".join(sorted(topics))} if topics else {}
     return NextStep(text, "recover_partitions", {WITHOUT: known.join_nodes(without), **confirmed})
@@ -41,7 +41,7 @@ def advise_replacement(hosts: str, disks: str = "") -> NextStep:
     It keeps what the refused run has named. Otherwise, two hosts would take turns in being refused.
     """
     text = (
-        "Mount the disks that are missing. If they were replaced, run replace.yml. To continue without a dead data disk, take it out of "
+        "Mount the disks that are missing. If they were replaced, run kraftops.kafka.replace. To continue without a dead data disk, take it out of "
         "kafka_log_dirs instead"
     )
     variables = {"kafka_replace": hosts, **({"kafka_accept_new_disk": disks} if disks else {})}

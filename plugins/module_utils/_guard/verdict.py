@@ -34,12 +34,13 @@ from .actions import (
 from .start_refusals import WITHOUT, advise_confirmation, describe_losses
 from .starts import find_losses
 
-START_NODES = NextStep("Start the stopped nodes with site.yml, then run this again", "site")
+START_NODES = NextStep("Start the stopped nodes with kraftops.kafka.site, then run this again", "site")
 RECOVER_QUORUM = NextStep(
-    "Start Kafka on the other controllers. If a majority has lost its disks, run recover_quorum.yml", "recover_quorum"
+    "Start Kafka on the other controllers. If a majority has lost its disks, run kraftops.kafka.recover_quorum",
+    "recover_quorum",
 )
 LATER = NextStep("Run again when the quorum has a leader", AGAIN)
-RESUME = NextStep("Run remove.yml again", AGAIN)
+RESUME = NextStep("Run kraftops.kafka.remove again", AGAIN)
 
 
 def judge_action(action: Action, known: Known) -> list[Refusal]:
@@ -156,14 +157,17 @@ def _explain_move(partition: Copies, after: tuple[int, ...]) -> Iterator[Refusal
     if set(before) <= set(after):
         return
     if partition.leader < 0:
-        step = NextStep("Run recover_partitions.yml, which shows the copies and what to do", "recover_partitions")
+        step = NextStep(
+            "Run kraftops.kafka.recover_partitions, which shows the copies and what to do", "recover_partitions"
+        )
         yield Refusal("no leader to copy from", step)
     elif len(after) >= len(before):
         return
     elif partition.min_isr > len(after) or partition.min_isr == len(after) > 1:
         reason = f"{count_things(len(after), 'replica')} would be too few for min.insync.replicas {partition.min_isr}"
         yield Refusal(
-            reason, NextStep("Raise replication_factor, or lower min.insync.replicas with topics.yml first", AGAIN)
+            reason,
+            NextStep("Raise replication_factor, or lower min.insync.replicas with kraftops.kafka.topics first", AGAIN),
         )
     elif any(node in before and node not in partition.isr for node in after):
         yield Refusal("a replica that would stay is not in sync", NextStep("Run again when it has caught up", AGAIN))
@@ -176,7 +180,7 @@ def _judge_election(action: ElectUnclean, known: Known) -> Iterator[Refusal]:
     absent = {node for item in chosen for node in set(item.replicas) - known.serving(item)}
     for node in sorted(absent - action.confirmed):
         partitions = list_partitions(item for item in chosen if node in item.replicas)
-        text = f"Start Kafka there with site.yml. If that is not possible, add it to {WITHOUT}"
+        text = f"Start Kafka there with kraftops.kafka.site. If that is not possible, add it to {WITHOUT}"
         reason = f"{known.name(node)} does not serve its copy of {partitions}, which may be better"
         yield Refusal(reason, NextStep(text, AGAIN, {WITHOUT: known.join_nodes([node])}))
     stopped = [item for item in chosen if action.leaders[item.name] not in known.serving(item)]

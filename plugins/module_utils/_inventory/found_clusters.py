@@ -23,7 +23,7 @@ from .reader import HostReader
 
 Readers = Mapping[str, HostReader]
 PROTOCOL, PORT = f"{PREFIX}protocol", f"{PREFIX}port"
-AS_WRITTEN = "Use the properties that adopt.yml has written"
+AS_WRITTEN = "Use the properties that kraftops.kafka.adopt has written"
 # Variables for the collection's own listeners, each with the property to change in its place.
 NOT_USED = {"kafka_listeners": BOUND, "kafka_super_users": SUPER_USERS}
 

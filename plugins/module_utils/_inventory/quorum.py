@@ -50,7 +50,7 @@ def _check(cluster: Cluster, voters: int, findings: Findings) -> None:
         findings.problem(where, None, why, "From Kafka 4.1 on, make the quorum dynamic first (docs/kafka_upgrade.md)")
     elif is_between_steps(cluster):
         why = f"{voters} controllers are allowed only while migrating from combined nodes to dedicated controllers"
-        fix = f"Run site.yml to add the new ones, remove {list_hosts(find_combined(cluster))} from kafka_controllers, and run it again"
+        fix = f"Run kraftops.kafka.site to add the new ones, remove {list_hosts(find_combined(cluster))} from kafka_controllers, and run it again"
         findings.warning(where, None, why, f"{fix} (docs/nodes.md)")
     elif voters % 2 == 0:
         why = f"{voters} controllers tolerate no more losses than {voters - 1}"

@@ -175,7 +175,7 @@ def _find_other_logins(cluster: Cluster, broker: Node, access: Access) -> Iterat
     if with_plain and absent and cluster.is_found:
         places = " and ".join(sorted({_locate_plain_passwords(broker, name) for name in with_plain}))
         why = f"{shorten_names(absent)}: state: absent does not end a login with {PLAIN} in a found cluster"
-        yield USERS, why, f"Remove the user from {places} on each broker, and run site.yml"
+        yield USERS, why, f"Remove the user from {places} on each broker, and run kraftops.kafka.site"
     if with_plain and kept and not cluster.is_found:
         why = f"{shorten_names(kept)}: has keep_password, so it can log in with SCRAM, but not with {PLAIN}"
         yield USERS, why, f"Declare the password of each user who needs {PLAIN}"

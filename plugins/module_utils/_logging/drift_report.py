@@ -61,7 +61,9 @@ def _format_node(node: dict[str, Any]) -> list[str]:
         lost = "" if entry["in_force"] else "; the process has lost this level; the host sets it again within a minute"
         lines.append(f"{report.describe_temporary_level(entry)}{lost}")
     if node["file_differs"]:
-        lines.append("its log configuration differs from the inventory; run log_levels.yml or site.yml to update it")
+        lines.append(
+            "its log configuration differs from the inventory; run kraftops.kafka.log_levels or kraftops.kafka.site to update it"
+        )
     elif node["loaded"] is False:
         lines.append("the process has not loaded its log configuration")
     return lines

@@ -158,5 +158,5 @@ def _refuse(homeless: list[Shift], first: Shift, targets: list[str], room: float
     ways = [f"take {', '.join(closed)} out of {CORDON}"] if closed else []
     ways += ["free some space"] if targets else []
     ways += ["add a directory to kafka_log_dirs and keep the old ones listed for one run"]
-    text = f"{', or '.join(ways)}, or move the replicas to other brokers with balance.yml and kafka_balance_drain"
+    text = f"{', or '.join(ways)}, or move the replicas to other brokers with kraftops.kafka.balance and kafka_balance_drain"
     return Refusal(reason, NextStep(text[0].upper() + text[1:], AGAIN))

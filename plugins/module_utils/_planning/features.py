@@ -91,7 +91,7 @@ def _describe_quorum(cluster: Cluster, present: Mapping[str, int], release: str)
     if release != KRAFT and not present.get(KRAFT) and minor_of(cluster.version) >= DYNAMIC_SINCE:
         yield f"{_describe_step(KRAFT, 0, 1)} To finalize it, type kafka_finalize={KRAFT}."
     elif cluster.quorum_voters and (release == KRAFT or present.get(KRAFT)):
-        yield "Once the quorum is dynamic, remove kafka_quorum_voters from the inventory, and run site.yml. No node restarts."
+        yield "Once the quorum is dynamic, remove kafka_quorum_voters from the inventory, and run kraftops.kafka.site. No node restarts."
 
 
 def _find_other_versions(cluster: Cluster, results: RunResults) -> Iterator[Refusal]:
@@ -113,7 +113,7 @@ def _find_other_versions(cluster: Cluster, results: RunResults) -> Iterator[Refu
             f". It skips {shorten_names(skipped)}: fix that, or delete the host from the inventory" if skipped else ""
         )
         yield Refusal(
-            f"still on {version}, not {cluster.version}: {shorten_names(hosts)}. Run upgrade.yml first.",
+            f"still on {version}, not {cluster.version}: {shorten_names(hosts)}. Run kraftops.kafka.upgrade first.",
             NextStep(f"Complete the upgrade first{first}", "upgrade"),
         )
 
@@ -141,7 +141,7 @@ def _check_elr(levels: Mapping[str, int], found: Mapping[str, Any]) -> Iterator[
         listed = ", ".join(f"{value or 'none'} on {node}" for node, value in found["min_insync_replicas"].items())
         yield Refusal(
             f"{ELR} applies the active controller's min.insync.replicas to the whole cluster, but the controllers have different values "
-            f"({listed or 'none answered'}). Run site.yml first.",
+            f"({listed or 'none answered'}). Run kraftops.kafka.site first.",
             NextStep("Declare the same min.insync.replicas for all controllers, and apply it", "site"),
         )
 

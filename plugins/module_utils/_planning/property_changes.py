@@ -79,7 +79,7 @@ def _read_at_start(prop: Property) -> Lines:
     old = prop.loaded if node.loaded is not None or prop.live is None else prop.live
     reason = "Kafka reads it only when it starts"
     if prop.key == "broker.rack" and node.role != "controller":
-        reason += ". Its replicas stay where they are: run balance.yml afterwards, which shows the moves that the new rack needs"
+        reason += ". Its replicas stay where they are: run kraftops.kafka.balance afterwards, which shows the moves that the new rack needs"
     if prop.names_plugin:
         reason = "Kafka loads the classes of plug-ins only when it starts"
     if prop.secret and find_scope(prop.key, node.known_version):

@@ -83,7 +83,7 @@ class Removal:
                 if node.host and not node.takes_part
             ],
             "later": [
-                "Controllers stay registered until Kafka 4.4 is finalized. That can prevent finalize.yml; see docs/kafka_upgrade.md."
+                "Controllers stay registered until Kafka 4.4 is finalized. That can prevent kraftops.kafka.finalize; see docs/kafka_upgrade.md."
             ],
         }
 
@@ -98,7 +98,7 @@ class Removal:
         hosts = [node.host for node in self.nodes if node.host]
         names = ", ".join(node.name for node in self.nodes)
         then = (
-            f" Now delete {', '.join(hosts)} from the inventory and run site.yml, which stops monitoring the removed nodes."
+            f" Now delete {', '.join(hosts)} from the inventory and run kraftops.kafka.site, which stops monitoring the removed nodes."
             if hosts
             else ""
         )
@@ -245,7 +245,7 @@ def _check_voters(summary: Mapping[str, Any], nodes: Iterable[Leaving], cluster:
     voters = {voter["node_id"]: voter["caught_up"] for voter in summary["quorum"]["voters"]}
     names, staying = ", ".join(leaving.values()), len(voters) - len(leaving)
     if leaving and cluster.quorum_voters:
-        why = f"{names} cannot be removed: the quorum is static (kafka_quorum_voters). Make it dynamic with finalize.yml first"
+        why = f"{names} cannot be removed: the quorum is static (kafka_quorum_voters). Make it dynamic with kraftops.kafka.finalize first"
         text = (
             "Make the quorum dynamic, which cannot be undone. Afterwards, take kafka_quorum_voters out of the inventory"
         )

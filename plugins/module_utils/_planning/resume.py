@@ -27,7 +27,7 @@ def advise_pause(host: str) -> NextStep:
     text = (
         f"Stop Kafka on {host} (sudo systemctl stop kafka). Repair its failed directories, or take them out of kafka_log_dirs. Another "
         "broker has a failed directory too, so the gate will not open by itself. The partitions that are named above accept no "
-        f"acks=all writes until {host} is back. Then start it with site.yml"
+        f"acks=all writes until {host} is back. Then start it with kraftops.kafka.site"
     )
     return NextStep(text, "site", limit=NO_LIMIT, instead=True)
 

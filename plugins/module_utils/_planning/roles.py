@@ -32,7 +32,9 @@ from .restart_only import DIRECTORIES, ROLES
 CONFIRM = "kafka_change_roles"
 BROKER, CONTROLLER = "broker", "controller"
 AT_ITS_TURN = "written to the file together with the new roles, at the node's turn"
-STAYS_REGISTERED = "Kafka keeps it registered as a controller, which can prevent finalize.yml (docs/kafka_upgrade.md)"
+STAYS_REGISTERED = (
+    "Kafka keeps it registered as a controller, which can prevent kraftops.kafka.finalize (docs/kafka_upgrade.md)"
+)
 
 
 @dataclass(frozen=True)
@@ -55,7 +57,9 @@ class RoleChanges:
             return own  # the others follow from the roles, and their advice would mislead
         replaced = {line.what for line in own}
         if node.host in self.changing and BROKER not in read_roles(node) & _read_desired(node):
-            replaced.update(DIRECTORIES)  # it has no replicas there: it was not a broker, or remove.yml has moved them
+            replaced.update(
+                DIRECTORIES
+            )  # it has no replicas there: it was not a broker, or kraftops.kafka.remove has moved them
         rest = [line for line in ordinary if line.what not in replaced]
         return [*own, *(_defer(node, line) if node.host in self.changing else line for line in rest)]
 
@@ -173,7 +177,7 @@ def _find_obstacle(
         (
             not cluster.is_found and any(before not in (None, after) for before, after in steps),
             "roles cannot change in the same run as the listeners of the controllers",
-            NextStep("Change the roles first, and run security.yml afterwards", "site"),
+            NextStep("Change the roles first, and run kraftops.kafka.security afterwards", "site"),
         ),
         (
             unread,
@@ -200,8 +204,8 @@ def _refuse_other(node: NodeState, voters: set[int], is_static: bool) -> Differe
         NextStep(f"Then put {node.host} in its new groups, and add it again", "replace", {"kafka_replace": node.host}),
     ]
     if node.roll_node.node_id in voters:
-        odd = "remove.yml must leave an odd number of controllers. If it would not, name one more controller in kafka_remove"
-        steps.insert(0, NextStep(f"{odd}, and add two with site.yml first if too few would stay"))
+        odd = "kraftops.kafka.remove must leave an odd number of controllers. If it would not, name one more controller in kafka_remove"
+        steps.insert(0, NextStep(f"{odd}, and add two with kraftops.kafka.site first if too few would stay"))
     return replace(_refuse(node, reason, steps[0]), later=tuple(steps[1:]))
 
 

@@ -50,7 +50,7 @@ def _find_other_playbook(node: NodeState, cluster: Cluster) -> Optional[Refusal]
     if newer_patch:
         return None
     if not cluster.upgrade:
-        why = f"only upgrade.yml rolls out this change. To keep the running version, set {keep}"
+        why = f"only kraftops.kafka.upgrade rolls out this change. To keep the running version, set {keep}"
         return Refusal(why, NextStep(roll_out, "upgrade", instead=True))
     # Later, a node that did not come back with one version must be able to start with the other.
     if not node.running and not cluster.upgrade_begun:
@@ -125,7 +125,7 @@ def _find_obstacles(model: Model, name: str, decision: Mapping[str, Any], found:
     for broker in sorted(set(found["registered"]["brokers"]) - known):
         why = (
             "not in the inventory, and no new feature could ever be finalized while its old version is registered. "
-            f"Add it to the inventory, or run remove.yml with kafka_remove={broker}"
+            f"Add it to the inventory, or run kraftops.kafka.remove with kafka_remove={broker}"
         )
         step = NextStep(
             "If the brokers not in the inventory are gone for good", "remove", {"kafka_remove": str(broker)}
@@ -164,9 +164,9 @@ def _describe_upgrade(model: Model, name: str, before: list[str], found: Mapping
     version = model.clusters[name].version
     level = found.get("finalized", {}).get("metadata.version", "unknown")
     lines = [
-        f"{name}: upgrade.yml changes {' and '.join(before)} to {version} in a rolling restart; site.yml refuses to.",
+        f"{name}: kraftops.kafka.upgrade changes {' and '.join(before)} to {version} in a rolling restart; kraftops.kafka.site refuses to.",
         f"{name}: checked: Java of each host, properties, topics, registered brokers, and metadata.version {level}.",
-        f"{name}: to roll back, run upgrade.yml with the old kafka_version. That works until finalize.yml has been run.",
+        f"{name}: to roll back, run kraftops.kafka.upgrade with the old kafka_version. That works until kraftops.kafka.finalize has been run.",
     ]
     # Old librdkafka sends its nonce twice (its pull request 4895), which Kafka 3.9 accepts and does not count.
     has_scram = model.clusters[name].login_servers or any(node.logins for node in model.nodes_of(name))
@@ -175,7 +175,7 @@ def _describe_upgrade(model: Model, name: str, before: list[str], found: Mapping
     known = {node.node_id for node in model.nodes_of(name)}
     ghosts = sorted(set(found.get("registered", {}).get("controllers", [])) - known)
     lines += [
-        f"{name}: controller {ghost} is registered but not in the inventory; it will block finalize.yml (docs/kafka_upgrade.md)."
+        f"{name}: controller {ghost} is registered but not in the inventory; it will block kraftops.kafka.finalize (docs/kafka_upgrade.md)."
         for ghost in ghosts
     ]
     return lines

@@ -65,7 +65,7 @@ def check_authorities(found: Found) -> Iterator[Problem]:
         refusing = [other for other, its in found if _refuses(its, item["root"])]
         if item["root"] and item["root"] != root and refusing:
             why = f"belongs to an authority that {list_hosts(refusing)} will trust only after a restart"
-            fix = "Add that authority to ca.crt, run site.yml with the previous certificates, and then use this certificate"
+            fix = "Add that authority to ca.crt, run kraftops.kafka.site with the previous certificates, and then use this certificate"
             text = "Add the new authority to ca.crt, and put the previous certificates back until this run has ended"
             yield Obstacle(name, f"{item['folder']}/{item['file']}", "", why, fix, NextStep(text, "site"))
 

@@ -184,7 +184,7 @@ def check_strangers(members: list[Member]) -> list[Problem]:
     for item in members:
         for other in item.strangers:
             why = f"runs Kafka in {other['metadata_log_dir']}, and this collection has not set it up"
-            fix = "Describe that node in the inventory, as adopt.yml does, so that a second Kafka does not start next to it"
+            fix = "Describe that node in the inventory, as kraftops.kafka.adopt does, so that a second Kafka does not start next to it"
             problems.append(Problem(item.name, other["unit"] or "process", "", why, fix))
     fix = "Stop and remove that Kafka, or remove the host from this inventory"
     why = "already runs but was not set up by this collection (no manifest), and these Kafka directories are not formatted: "
@@ -203,7 +203,7 @@ def check_lost(name: str, members: list[Member], cluster_id: str) -> list[Proble
     blank = ", ".join(item.name for item in controllers)
     why = f"the nodes belong to cluster {cluster_id}, but all of its controllers are blank: {blank}"
     fix = (
-        "Mount the controllers' disks. If they are lost, run recover_quorum.yml. Only if you give up that cluster and all its data: "
+        "Mount the controllers' disks. If they are lost, run kraftops.kafka.recover_quorum. Only if you give up that cluster and all its data: "
         "stop Kafka, remove /etc/kafka/manifest.json and empty Kafka's directories on every node, and run again"
     )
     return [Obstacle("", "kafka_cluster_name", name, why, fix, RECOVER)]
@@ -240,7 +240,7 @@ def check_blank_controllers(members: list[Member]) -> list[Problem]:
         if item.metadata_disk.was_formatted or not _was_voter(item, members):
             continue  # an emptied disk has its own message
         why = "is a blank controller, but the cluster has started without it: as a voter with an empty log it could lose committed metadata"
-        fix = f"Mount its disk. If the disk or the host was replaced, run replace.yml with kafka_replace={item.name}"
+        fix = f"Mount its disk. If the disk or the host was replaced, run kraftops.kafka.replace with kafka_replace={item.name}"
         problems.append(
             Obstacle(
                 item.name, "kafka_metadata_log_dir", item.metadata_disk.path, why, fix, advise_replacement(item.name)

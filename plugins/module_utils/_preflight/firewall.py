@@ -156,7 +156,7 @@ def _advise(managed: bool, opens: bool) -> str:
     if opens:
         return "An administrator's rule or zone causes this, and the run leaves it unchanged. Change it, unless this is intended"
     if managed:
-        return "This run does not open ports on this host. Run site.yml with --tags firewall,monitoring and without --limit first"
+        return "This run does not open ports on this host. Run kraftops.kafka.site with --tags firewall,monitoring and without --limit first"
     return f"Open these ports, or set {SWITCH}: true to have the run do it (docs/systems.md)"
 
 

@@ -19,7 +19,7 @@ from .found_takeover import check_node, check_rights
 
 Report = Mapping[str, Any]
 VARIABLE = "kafka_security"
-FIRST = "Take the node over with the inventory that adopt.yml writes, and change this afterwards"
+FIRST = "Take the node over with the inventory that kraftops.kafka.adopt writes, and change this afterwards"
 
 
 def check_found(cluster: Cluster, nodes: Mapping[str, Node], reports: Mapping[str, Report]) -> list[Problem]:
@@ -46,7 +46,11 @@ def refuse_own_security(cluster: Cluster) -> Problem:
     """Return why security.yml does not change a found cluster."""
     why = "this cluster keeps its own listeners, so it has no steps towards the collection's"
     return Problem(
-        cluster.name, VARIABLE, FOUND, why, "Change its properties in the inventory, and run site.yml (docs/adopt.md)"
+        cluster.name,
+        VARIABLE,
+        FOUND,
+        why,
+        "Change its properties in the inventory, and run kraftops.kafka.site (docs/adopt.md)",
     )
 
 
@@ -58,7 +62,9 @@ def _check_origin(
         host for host, report in own.items() if report.get("network") and report["manifest"] and host not in marked
     ):
         why = "this node has the collection's own listeners"
-        yield Problem(host, VARIABLE, FOUND, why, "Restore the previous value. Change its security with security.yml")
+        yield Problem(
+            host, VARIABLE, FOUND, why, "Restore the previous value. Change its security with kraftops.kafka.security"
+        )
     has_data = any(item["meta"] for report in own.values() for item in report["directories"])
     if len(own) == len(cluster.nodes) and not has_others and not has_data:
         why = "is for clusters that another installation has set up, but no node has any data"

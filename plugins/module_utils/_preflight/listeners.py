@@ -14,7 +14,7 @@ from .._config.listeners import CLIENT, CONTROLLER, CONTROLLER_TLS, INTERNAL, PO
 from .._config.property_types import split_list
 
 FIX = (
-    "Set it to {port}. To offer clients another port, use kafka_listeners. To change this port, stop Kafka on the node, and run site.yml "
+    "Set it to {port}. To offer clients another port, use kafka_listeners. To change this port, stop Kafka on the node, and run kraftops.kafka.site "
     "--limit {host}"
 )
 

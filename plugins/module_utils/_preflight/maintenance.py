@@ -22,7 +22,7 @@ WAY_BACK = {
     REMOVED: (
         "kafka_replace",
         "",
-        "Delete the host from the inventory. To add it to the cluster again, run replace.yml with kafka_replace=<host>",
+        "Delete the host from the inventory. To add it to the cluster again, run kraftops.kafka.replace with kafka_replace=<host>",
     ),
 }
 RELEASE = {
@@ -70,7 +70,7 @@ def refuse_skipped(alone: Mapping[str, str], replaced: Iterable[str], accepted: 
             continue
         if alone[host] == REMOVED:
             step = NextStep(f"To add {host} to the cluster again", "replace", {"kafka_replace": host, variable: value})
-            fix = "Add it again with replace.yml"
+            fix = "Add it again with kraftops.kafka.replace"
         else:
             fix = RELEASE[alone[host]].format(host)
             step = NextStep(f"{fix}, then run again", AGAIN)

@@ -23,7 +23,9 @@ def check_old_files(node: Mapping[str, Any], report: Mapping[str, Any]) -> tuple
         if find_predecessor(report) and not report["manifest"]:
             problems.append(Problem(name, "kafka_program_dir", USUAL, why, fix))
         else:
-            fix += " and run site.yml, which restarts the nodes one at a time, before you delete anything there"
+            fix += (
+                " and run kraftops.kafka.site, which restarts the nodes one at a time, before you delete anything there"
+            )
             warnings.append(Problem(name, "kafka_program_dir", USUAL, why, fix))
     if old.get("open_secrets"):
         why = "may have keys or passwords, and every user of the host can read them"

@@ -130,7 +130,10 @@ def check_course(
     problems: list[Problem] = []
     if missing:
         why = "not part of this run, but each node must take this step before the next one"
-        fix, step = "Run security.yml without --limit when all nodes are up", _include(missing, course, reports)
+        fix, step = (
+            "Run kraftops.kafka.security without --limit when all nodes are up",
+            _include(missing, course, reports),
+        )
         problems.append(Obstacle(list_hosts(missing), "", "", why, fix, step))
     if cluster.name not in split_items(confirmed):
         problems += _ask(cluster, course, after, reports)
@@ -154,9 +157,11 @@ def _advise(cluster: Cluster, course: Course) -> list[Problem]:
     if steps == {course.target}:
         return []
     state = (
-        NOW[min(steps)] if len(steps) == 1 else "its nodes are at different steps, because security.yml was interrupted"
+        NOW[min(steps)]
+        if len(steps) == 1
+        else "its nodes are at different steps, because kraftops.kafka.security was interrupted"
     )
-    fix = "Run security.yml" + (
+    fix = "Run kraftops.kafka.security" + (
         " when all clients use TLS" if steps == {PREFERRED} and course.target else " to change that"
     )
     if len(steps) == 1 and min(steps) in (PLAINTEXT, ENCRYPTED):
@@ -200,11 +205,11 @@ def describe_next(cluster: Cluster, course: Course, nodes: Iterable[Node]) -> li
     if after == course.target:
         return [f"{cluster.name}: {NOW[after]}."]
     if after != PREFERRED or not course.target:
-        return [f"{cluster.name}: run security.yml again for the next step."]
+        return [f"{cluster.name}: run kraftops.kafka.security again for the next step."]
     ports = next(node.ports for node in nodes if node.is_broker)
     return [
         f"{cluster.name}: clients can move from port {ports[CLIENT]} to port {ports[CLIENT_TLS]} now, with TLS and a login.",
-        f"{cluster.name}: when all clients have moved, run security.yml again.",
+        f"{cluster.name}: when all clients have moved, run kraftops.kafka.security again.",
     ]
 
 

@@ -43,7 +43,7 @@ def _check_accepted(name: str, item: dict[str, Any], supplied: Supplied) -> Iter
     refusing = [other for other, users in accepted.items() if users and f"User:{item['subject']}" not in users]
     if refusing:
         why = f"has the subject {item['subject']}, which {list_hosts(refusing)} will accept only after a restart"
-        fix = "Run site.yml with the previous certificate first or, for a new node, without this host (--limit)"
+        fix = "Run kraftops.kafka.site with the previous certificate first or, for a new node, without this host (--limit)"
         step = NextStep(
             "Restart the running nodes first, so that they accept the new nodes", "site", limit=",".join(refusing)
         )

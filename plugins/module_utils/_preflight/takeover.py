@@ -51,7 +51,7 @@ def check_takeover(cluster: Cluster, node: Node, report: Report, allowed: bool, 
     if not allowed:
         why = "runs the node, and this collection has not taken it over yet"
         step = NextStep("Take the nodes over first, which restarts them one at a time", "site")
-        problems.append(Obstacle(node.name, name, "", why, "Run site.yml first", step))
+        problems.append(Obstacle(node.name, name, "", why, "Run kraftops.kafka.site first", step))
     problems += [Problem(node.name, name, "", why, fix) for why, fix in _find_obstacles(cluster, node, process)]
     if allowed and bare:
         why = f"cannot be replaced yet: the gate asks the other nodes, and this run does not set up {', '.join(bare)}"
@@ -115,7 +115,7 @@ def check_quorum(cluster: Cluster, node: Node, report: Report) -> list[Problem]:
     metadata = next(item for item in report["directories"] if item["path"] == node.metadata_log_dir)
     if metadata["static_quorum"] and not cluster.quorum_voters:
         why = "missing, but the quorum is static: the node would start without voters"
-        fix = "Set it to controller.quorum.voters of the nodes, as adopt.yml writes it"
+        fix = "Set it to controller.quorum.voters of the nodes, as kraftops.kafka.adopt writes it"
         return [Problem(node.name, "kafka_quorum_voters", "", why, fix)]
     if cluster.quorum_voters and node.is_controller and not metadata["meta"]:
         why = "is a blank controller, and no controller can be added to a static quorum"

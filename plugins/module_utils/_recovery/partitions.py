@@ -155,7 +155,7 @@ def _find_others(
             yield Refusal(f"{name} is not in {WITHOUT}", step)
     gone = [choice.partition for choice in choices if not choice.copies]
     if gone:
-        text = "Bring a disk back, or make its host reachable. Otherwise, site.yml says how to give the partitions up"
+        text = "Bring a disk back, or make its host reachable. Otherwise, kraftops.kafka.site says how to give the partitions up"
         holders = {node for partition in gone for node in partition.replicas}
         step = advise_confirmation(known.join_nodes(holders), START) if holders <= set(read) else NextStep(text, START)
         yield Refusal(f"no copy of {list_partitions(gone)} was found", step)

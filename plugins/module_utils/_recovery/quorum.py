@@ -325,7 +325,7 @@ def find_obstacles(quorum: Quorum) -> Iterator[Refusal]:
             reason = (
                 f"{item.name} runs as {other['unit'] or 'a process without a unit'}, which this playbook cannot stop"
             )
-            yield Refusal(reason, NextStep("Run site.yml first", "site"))
+            yield Refusal(reason, NextStep("Run kraftops.kafka.site first", "site"))
     if not quorum.copies:
         yield by_hand(
             "no host that answered has a copy of the metadata log", "Mount the disk of any controller or broker"

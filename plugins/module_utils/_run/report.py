@@ -44,7 +44,7 @@ def unknown_lines(model: dict[str, Any], views: Results) -> list[str]:
             strange = {node_id for view in seen for node_id in view.get(key, [])} - known
             lines += [
                 f"cluster {cluster['name']}: {kind} {node_id} is not in the inventory; "
-                f"to remove it, run remove.yml with kafka_remove={node_id}"
+                f"to remove it, run kraftops.kafka.remove with kafka_remove={node_id}"
                 for node_id in sorted(strange)
             ]
     return lines
@@ -63,7 +63,7 @@ def find_unstarted(nodes: Results, reports: Results, planned: Iterable[str]) -> 
 
 def stopped_lines(stopped: Iterable[str]) -> list[str]:
     """Return a line for each node that is left stopped."""
-    return [f"{host}: not running and not started; run site.yml to start it" for host in stopped]
+    return [f"{host}: not running and not started; run kraftops.kafka.site to start it" for host in stopped]
 
 
 def alone_lines(left_alone: dict[str, str]) -> list[str]:

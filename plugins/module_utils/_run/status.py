@@ -169,7 +169,10 @@ def held_lines(seen: Seen) -> list[str]:
         if status.get("held")
     ]
     return (
-        ["held back, because their start could lose messages (site.yml starts them, or says why not):", *held]
+        [
+            "held back, because their start could lose messages (kraftops.kafka.site starts them, or says why not):",
+            *held,
+        ]
         if held
         else []
     )
@@ -184,18 +187,22 @@ def lock_lines(seen: Seen) -> list[str]:
 def pending_lines(seen: Seen) -> list[str]:
     """Return the changes that wait for a restart, by node, if any."""
     waiting = [f"  {name}: {', '.join(what)}" for name, what in seen.pending.items() if what]
-    return ["waiting for a restart (details: plan.yml):", *waiting] if waiting else []
+    return ["waiting for a restart (details: kraftops.kafka.plan):", *waiting] if waiting else []
 
 
 def version_lines(seen: Seen) -> list[str]:
     """Return whether an upgrade is unfinished: nodes of several versions, or features that were never finalized."""
     versions = sorted({status["version"] for status in seen.statuses.values() if status.get("version")})
     if len(versions) > 1:
-        return [f"versions: {' and '.join(versions)} run side by side; upgrade.yml resumes the upgrade"]
+        return [f"versions: {' and '.join(versions)} run side by side; kraftops.kafka.upgrade resumes the upgrade"]
     finalized = seen.health.get("features") or {}
     levels = find_unfinalized(versions[0], finalized) if versions and finalized else {}
     waiting = [f"  {name}: {finalized.get(name, 0)}, could be {level}" for name, level in levels.items()]
-    return [f"features of {versions[0]} that are not finalized (details: finalize.yml):", *waiting] if waiting else []
+    return (
+        [f"features of {versions[0]} that are not finalized (details: kraftops.kafka.finalize):", *waiting]
+        if waiting
+        else []
+    )
 
 
 def quorum_lines(seen: Seen) -> list[str]:
@@ -269,7 +276,7 @@ def stranger_lines(seen: Seen) -> list[str]:
     live = {broker["node_id"]: "broker" for broker in seen.summary.get("brokers", [])}
     live.update({voter["node_id"]: "voter" for voter in seen.quorum.get("voters", [])})
     return [
-        f"{kind} {node_id} is not in the inventory; to remove it, run remove.yml with kafka_remove={node_id}"
+        f"{kind} {node_id} is not in the inventory; to remove it, run kraftops.kafka.remove with kafka_remove={node_id}"
         for node_id, kind in sorted(live.items())
         if node_id not in known
     ]

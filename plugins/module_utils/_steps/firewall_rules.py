@@ -30,7 +30,7 @@ ARGUMENTS = {
 }
 POSTPONED = (
     "{kind}: did not {line}, because the inventory has other rules for that port, which this run does not add. "
-    "Run site.yml with --tags firewall,monitoring"
+    "Run kraftops.kafka.site with --tags firewall,monitoring"
 )
 
 

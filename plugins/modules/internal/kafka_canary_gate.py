@@ -75,7 +75,7 @@ def wait_for_round(params: dict[str, Any], settings: Settings) -> tuple[Round, l
     try:
         canary = Canary(settings, read_password(settings.cluster))
     except OSError as problem:
-        raise InputError(f"The canary cannot use its TLS files: {problem}. Run site.yml.") from problem
+        raise InputError(f"The canary cannot use its TLS files: {problem}. Run kraftops.kafka.site.") from problem
     visit = target if gate != BEFORE and any(broker.node_id == target for broker in settings.brokers) else None
     # Clients learn a moment after the election that the broker leads again.
     patience = 5 * PAUSE if gate == AFTER else 0
@@ -102,7 +102,7 @@ def pass_gate(module: KafkaModule) -> dict[str, Any]:
         return {
             "changed": False,
             "failing": [],
-            "notes": ["canary: not set up yet, so nothing was checked. Run site.yml"],
+            "notes": ["canary: not set up yet, so nothing was checked. Run kraftops.kafka.site"],
         }
     sys.path.insert(0, LIBRARY)
     found, failures = wait_for_round(params, settings)

@@ -171,7 +171,7 @@ def describe_restart() -> list[str]:
     left = (read_loaded_expiry(NODE_FILE) or 0) - time.time()
     when = f"within {format_duration(left)}" if left > 0 else "now"
     return [
-        f"restart pending (certificate): the node still connects to the controllers with the previous certificate. Run site.yml {when}"
+        f"restart pending (certificate): the node still connects to the controllers with the previous certificate. Run kraftops.kafka.site {when}"
     ]
 
 
@@ -182,7 +182,7 @@ def serve_certificate(listeners: Listeners) -> dict[str, Any]:
         new, before = listeners.read_file(), listeners.read()
     except OSError as problem:
         if not module.check_mode:
-            raise InputError(f"{listeners.path} is not valid: {problem}. Run site.yml") from problem
+            raise InputError(f"{listeners.path} is not valid: {problem}. Run kraftops.kafka.site") from problem
         return {"served": {}, "before": {}, "after": {}, "lines": [f"{listeners.path} is not valid: {problem}"]}
     behind = find_behind(before, before, new)
     obstacle = (listeners.find_obstacle(before.values(), new) or listeners.reload(behind)) if behind else ""
@@ -191,7 +191,7 @@ def serve_certificate(listeners: Listeners) -> dict[str, Any]:
     if not module.check_mode and (kept := find_behind(reloaded, served, new)):
         module.fail_json(
             msg=f"{listeners.name}: Kafka accepted the new certificate, but does not serve it on {', '.join(kept)}. "
-            "server.log has the reason. Run site.yml, which restarts the node."
+            "server.log has the reason. Run kraftops.kafka.site, which restarts the node."
         )
     lines = describe_served([listener.name for listener in listeners.listeners], served, new)
     return {

@@ -135,7 +135,9 @@ def start_timer(module: KafkaModule, until: float) -> None:
     """Start a systemd timer on this host that ends temporary levels, independent of the control node."""
     unit = "/etc/systemd/system/" + UNIT.format("")
     if not os.path.exists(unit):
-        module.fail_json(msg=f"{unit} does not exist, so nothing would end temporary levels. Run site.yml first.")
+        module.fail_json(
+            msg=f"{unit} does not exist, so nothing would end temporary levels. Run kraftops.kafka.site first."
+        )
     with report_errors(module):
         done = run_program(*build_timer_command(until, time.time()))
     if done.code:
@@ -173,7 +175,7 @@ def find_obstacle(*files: Difference) -> str:
     """Return why the log levels cannot be set on this host, if so."""
     for file in files:
         if not file.after or not os.path.isdir(os.path.dirname(file.path)):
-            return f"{file.path} does not exist; run site.yml to set up this host"
+            return f"{file.path} does not exist; run kraftops.kafka.site to set up this host"
     return ""
 
 

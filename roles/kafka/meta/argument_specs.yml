@@ -33,8 +33,8 @@ argument_specs:
       kafka_security:
         description: 'tls+scram: certificates for nodes, users with passwords and ACLs for clients (docs/security.md). tls: the same, but
           clients have certificates too. plaintext: no protection;
-          use it only inside a trusted network. A running cluster changes only with security.yml. found: the listeners and the security
-          that adopt.yml has found, described by the properties (docs/adopt.md).'
+          use it only inside a trusted network. A running cluster changes only with kraftops.kafka.security. found: the listeners and the security
+          that kraftops.kafka.adopt has found, described by the properties (docs/adopt.md).'
         type: str
         default: tls+scram
         choices:
@@ -101,12 +101,12 @@ argument_specs:
         type: dict
         default: {}
       kafka_listener_names:
-        description: 'For clusters that adopt.yml has found: the names of their listeners without TLS, such as {client: PLAINTEXT}. Never change
+        description: 'For clusters that kraftops.kafka.adopt has found: the names of their listeners without TLS, such as {client: PLAINTEXT}. Never change
           them.'
         type: dict
         default: {}
       kafka_quorum_voters:
-        description: 'For clusters that adopt.yml has found: the controllers of a static quorum (controller.quorum.voters). Never change them; a
+        description: 'For clusters that kraftops.kafka.adopt has found: the controllers of a static quorum (controller.quorum.voters). Never change them; a
           quorum that has become dynamic no longer needs them.'
         type: str
         default: ''

@@ -16,7 +16,7 @@ argument_specs:
         type: str
         default: ''
       kafka_replace:
-        description: Comma-separated inventory names of the nodes that replace.yml starts with new disks, or on new hosts, under their old ids.
+        description: Comma-separated inventory names of the nodes that kraftops.kafka.replace starts with new disks, or on new hosts, under their old ids.
           For use on the command line (-e).
         type: str
         default: ''

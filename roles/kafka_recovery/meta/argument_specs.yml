@@ -12,7 +12,7 @@ argument_specs:
         type: str
         default: ""
       kafka_recover_without:
-        description: Brokers whose copies recover_partitions.yml gives up, by name or id; a list, or comma-separated text. Only shows the
+        description: Brokers whose copies kraftops.kafka.recover_partitions gives up, by name or id; a list, or comma-separated text. Only shows the
           other copies if empty. For use on the command line (-e).
         type: raw
         default: []

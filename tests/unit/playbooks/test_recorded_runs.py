@@ -18,7 +18,7 @@ HOST, EXPORTERS, SERVERS = "Set up the host", "Exporters | Set them up", "Monito
 UNTOUCHED = "Nothing was changed."
 BEN = {"run": "b", "who": "ben", "host": "ops-2", "what": "site.yml", "pid": 12}
 LOCK = {**BEN, "since": 1.8e9, "until": 1.8e9 + 400, "age_seconds": 100, "left_seconds": 300}
-LOCKED_BY = "ben@ops-2 (site.yml, process 12) since 2027-01-15 08:00:00 UTC"
+LOCKED_BY = "ben@ops-2 (kraftops.kafka.site, process 12) since 2027-01-15 08:00:00 UTC"
 TAKEN = {"port": 9090, "pid": 7, "command": "python3", "user": "root", "unit": "taken.service"}
 ROOT = {"uid": 0, "gid": 0, "group": "shared", "home": "/srv", "shell": "/bin/bash"}
 
@@ -230,7 +230,7 @@ CASES = {
         [
             "quorum: controller-3 leads epoch",
             f"locked by {LOCKED_BY}",
-            "waiting for a restart (details: plan.yml): "
+            "waiting for a restart (details: kraftops.kafka.plan): "
             "broker-1: queued.max.requests broker-2: queued.max.requests broker-3: queued.max.requests quorum",
             "all healthy",
         ],
@@ -254,7 +254,7 @@ CASES = {
         SITE,
         2,
         [
-            "controller-1, broker-1: Kafka: 3.9.2 → 4.3.2 [forbidden, refused] only upgrade.yml rolls out this change. "
+            "controller-1, broker-1: Kafka: 3.9.2 → 4.3.2 [forbidden, refused] only kraftops.kafka.upgrade rolls out this change. "
             "To keep the running version, set kafka_version: 3.9.2.",
             f"The plan contains refused changes (listed above). {UNTOUCHED}",
         ],

@@ -587,11 +587,17 @@ def upgrading(site: Site, **found: Any) -> Site:
 def test_another_release_is_refused_but_by_its_own_playbook(site: Site) -> None:
     plan = upgrading(site).plan()
     assert (plan["refused"], plan["restart"]) == (True, [])
-    assert "Kafka: 4.3.1 → 4.4.0 [forbidden, refused] only upgrade.yml rolls out this change." in plan["lines"][0]
+    assert (
+        "Kafka: 4.3.1 → 4.4.0 [forbidden, refused] only kraftops.kafka.upgrade rolls out this change."
+        in plan["lines"][0]
+    )
     plan = site.plan(upgrade=True)
     assert (plan["refused"], plan["restart"]) == (False, ORDER)
     assert {tuple(what) for what in plan["waiting"].values()} == {("Kafka",)}
-    assert "orders: upgrade.yml changes 4.3.1 to 4.4.0 in a rolling restart; site.yml refuses to." in plan["lines"]
+    assert (
+        "orders: kraftops.kafka.upgrade changes 4.3.1 to 4.4.0 in a rolling restart; kraftops.kafka.site refuses to."
+        in plan["lines"]
+    )
 
 
 def test_a_newer_patch_is_no_upgrade(site: Site) -> None:
@@ -651,7 +657,10 @@ def test_an_upgrade_needs_a_view_of_the_cluster(site: Site) -> None:
 def test_a_controller_that_left_is_named_but_stops_no_upgrade(site: Site) -> None:
     plan = upgrading(site, registered={"brokers": [11, 12, 13], "controllers": [1, 2, 3, 5]}).plan(upgrade=True)
     assert not plan["refused"]
-    assert "controller 5 is registered but not in the inventory; it will block finalize.yml" in plan["lines"][-1]
+    assert (
+        "controller 5 is registered but not in the inventory; it will block kraftops.kafka.finalize"
+        in plan["lines"][-1]
+    )
 
 
 def test_a_stopped_node_is_not_started_with_another_release(site: Site) -> None:

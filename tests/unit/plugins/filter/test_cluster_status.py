@@ -93,7 +93,7 @@ def test_a_healthy_cluster(inventory: Any, hostvars: Any) -> None:
             "broker-1     11 broker     a    4.3.1   1d01h no             10       30          0  40% ok",
             "broker-2     12 broker     b    4.3.1   1d01h pending:2      10       30          0  40% ok",
             "broker-3     13 broker     c    4.3.1   1d01h -              10       30          0  40% ok",
-            "waiting for a restart (details: plan.yml):",
+            "waiting for a restart (details: kraftops.kafka.plan):",
             "  broker-2: num.io.threads, heap",
             "quorum: controller-1 leads epoch 5, high watermark 900",
             "  controller-2: 0 records, 40 ms behind",
@@ -119,13 +119,13 @@ def test_an_unfinished_upgrade_is_seen_until_it_is_finalized(
     hostvars["broker-1"]["__kafka_status_cluster"] = health
     shown = "\n".join(screen(inventory, hostvars)["lines"])
     assert (
-        "features of 4.3.1 that are not finalized (details: finalize.yml):\n"
+        "features of 4.3.1 that are not finalized (details: kraftops.kafka.finalize):\n"
         "  metadata.version: 21, could be 30\n"
         "  share.version: 0, could be 1\n"
     ) in shown
     hostvars["broker-3"]["__kafka_status_node"]["status"]["version"] = "3.9.2"
     shown = "\n".join(screen(inventory, hostvars)["lines"])
-    assert "versions: 3.9.2 and 4.3.1 run side by side; upgrade.yml resumes the upgrade" in shown
+    assert "versions: 3.9.2 and 4.3.1 run side by side; kraftops.kafka.upgrade resumes the upgrade" in shown
     assert "not finalized" not in shown
 
 
@@ -160,7 +160,10 @@ def test_a_lock_is_seen_once(inventory: Any, hostvars: Any) -> None:
         hostvars[name]["__kafka_status_node"]["status"]["lock"] = dict(lock)
     said = " ".join(line.strip() for line in screen(inventory, hostvars)["lines"])
     assert said.count("locked by") == 1
-    assert "locked by anna@ops-1 (site.yml, process 7) since 1970-01-01 00:00:00 UTC, 12 minutes 34 seconds old" in said
+    assert (
+        "locked by anna@ops-1 (kraftops.kafka.site, process 7) since 1970-01-01 00:00:00 UTC, 12 minutes 34 seconds old"
+        in said
+    )
 
 
 def test_trouble_of_nodes_is_seen(inventory: Any, hostvars: Any, health: Any) -> None:
@@ -219,8 +222,8 @@ def test_trouble_of_the_cluster_is_seen(inventory: Any, hostvars: Any, health: A
         "disks over their limits:",
         "  broker-1 /var/lib/kafka/data: 86% used, more than 85%",
         "  broker-2 /var/log/kafka: 9.1 TiB of Kafka's own logs, more than 7.7 GiB",
-        "voter 9 is not in the inventory; to remove it, run remove.yml with kafka_remove=9",
-        "broker 19 is not in the inventory; to remove it, run remove.yml with kafka_remove=19",
+        "voter 9 is not in the inventory; to remove it, run kraftops.kafka.remove with kafka_remove=9",
+        "broker 19 is not in the inventory; to remove it, run kraftops.kafka.remove with kafka_remove=19",
     ]
 
 

@@ -87,7 +87,7 @@ def test_every_node_must_run_the_release(upgraded: Upgraded) -> None:
     upgraded.hostvars["broker-3"]["__kafka_report"] = {"report": {"kafka_version": "4.3.2"}}
     assert upgraded.plan()["problems"] == [
         "orders: broker-2 did not answer. Finalizing needs every node: bring them back first.",
-        "orders: still on 4.3.2, not 4.4.0: broker-3. Run upgrade.yml first.",
+        "orders: still on 4.3.2, not 4.4.0: broker-3. Run kraftops.kafka.upgrade first.",
     ]
     assert _other_versions.other_versions(as_fact(upgraded.model), upgraded.hostvars, "orders") == ["broker-3"]
 

@@ -109,7 +109,7 @@ def test_no_rule_is_removed_while_the_cluster_has_a_node_that_the_inventory_lack
         )
 
     assert explain([11, 12], [1, 2, 3], ["broker-3"]) == ""
-    assert explain([11, 14], [1, 4]).endswith("run remove.yml with kafka_remove=4,14")
+    assert explain([11, 14], [1, 4]).endswith("run kraftops.kafka.remove with kafka_remove=4,14")
     assert "still has node 13" in explain([11, 13], [1], ["broker-3"])
     assert "did not answer" in firewall_obstacle(inventory.model(), "broker-1", {})
 

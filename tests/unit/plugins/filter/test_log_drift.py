@@ -103,7 +103,7 @@ def test_files_that_are_not_written_or_not_loaded(inventory: Any) -> None:
     )
     assert found["lines"] == [
         f"3 of 3 {GOOD_NODES}",
-        "broker-1: its log configuration differs from the inventory; run log_levels.yml or site.yml to update it",
+        "broker-1: its log configuration differs from the inventory; run kraftops.kafka.log_levels or kraftops.kafka.site to update it",
         "broker-2: the process has not loaded its log configuration",
         "broker-2: a.B does not exist in the running process; the next restart creates it",
         "broker-1: c.D does not exist yet; the new log configuration creates it",

@@ -233,7 +233,7 @@ def test_what_another_installation_runs_is_not_recovered(lost: Disaster) -> None
     process = {"unit": "bus.service", "metadata_log_dir": METADATA}
     lost.hostvars["controller-1"]["__kafka_report"]["report"]["others"] = [process]
     [found] = lost.problems()
-    assert found == "controller-1 runs as bus.service, which this playbook cannot stop. Run site.yml first."
+    assert found == "controller-1 runs as bus.service, which this playbook cannot stop. Run kraftops.kafka.site first."
 
 
 def test_voters_outside_the_inventory_and_static_quorums_are_refused(lost: Disaster) -> None:

@@ -109,7 +109,7 @@ def test_step_2_is_refused_until_each_node_is_named(cluster):
     plan = cluster.first_step().take_out().plan(change_roles="broker-2")
     assert (plan["refused"], plan["restart"]) == (True, [])
     assert steps_of(plan) == [("again", {"kafka_change_roles": "broker-1,broker-3"}, "")]
-    assert "can prevent finalize.yml" in " ".join(plan["lines"])
+    assert "can prevent kraftops.kafka.finalize" in " ".join(plan["lines"])
 
 
 def test_step_2_gives_turns_to_the_combined_nodes_and_the_active_one_is_last(cluster):

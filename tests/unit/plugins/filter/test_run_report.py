@@ -16,7 +16,7 @@ def test_run_report(fleet: Any) -> None:
     assert {key: report[key] for key in ("undone", "notes")} == {
         "undone": ["broker-3: did not answer; skipped"],
         "notes": [
-            "cluster orders: broker 19 is not in the inventory; to remove it, run remove.yml with kafka_remove=19"
+            "cluster orders: broker 19 is not in the inventory; to remove it, run kraftops.kafka.remove with kafka_remove=19"
         ],
     }
 
@@ -28,8 +28,8 @@ def test_unknown_nodes_are_known_from_the_plan_too(fleet: Any) -> None:
     hostvars["broker-1"]["__kafka_health"] = {"summary": {"brokers": brokers, "quorum": {"voters": [{"node_id": 9}]}}}
     report = FilterModule().filters()["_run_report"](fleet.model, hostvars, ["broker-1", "controller-1"])
     assert report["notes"] == [
-        "cluster orders: broker 19 is not in the inventory; to remove it, run remove.yml with kafka_remove=19",
-        "cluster orders: voter 9 is not in the inventory; to remove it, run remove.yml with kafka_remove=9",
+        "cluster orders: broker 19 is not in the inventory; to remove it, run kraftops.kafka.remove with kafka_remove=19",
+        "cluster orders: voter 9 is not in the inventory; to remove it, run kraftops.kafka.remove with kafka_remove=9",
     ]
 
 
@@ -161,7 +161,7 @@ def test_nodes_that_did_not_run(running: Any) -> None:
     hostvars["broker-1"].update(__kafka_configured={"written": [{"text": "/b: +y"}]}, __kafka_started={"changed": True})
     report = collected(running.model, hostvars)
     assert (report["nodes"]["broker-1"]["result"], report["nodes"]["broker-1"]["changes"]) == ("started", ["/b: +y"])
-    assert report["undone"] == ["broker-2: not running and not started; run site.yml to start it"]
+    assert report["undone"] == ["broker-2: not running and not started; run kraftops.kafka.site to start it"]
     assert collected(running.model, hostvars, check=True)["undone"] == []
 
 

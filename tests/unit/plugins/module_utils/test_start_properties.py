@@ -88,7 +88,7 @@ CASES: list[tuple[str, dict[str, Any], list[Row]]] = [
                 "4.2.1",
                 "4.3.1",
                 "forbidden none refused",
-                "only upgrade.yml rolls out this change. To keep the running version, set kafka_version: 4.2.1",
+                "only kraftops.kafka.upgrade rolls out this change. To keep the running version, set kafka_version: 4.2.1",
             ),
             ("group.coordinator.cached.buffer.max.bytes", "(absent)", "9", "restart", START),
         ],

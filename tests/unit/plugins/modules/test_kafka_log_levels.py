@@ -209,7 +209,7 @@ def test_a_host_that_is_not_set_up_is_left_alone(node: Node, run: Run, tmp_path:
     for path, wish in ((tmp_path / "none" / "log4j2.yaml", {"content": "new\n"}), (tmp_path / "log4j2.yaml", {})):
         found = run(path=str(path), **wish)
         assert (found["answered"], found["set_up"], found["changed"], node.asked) == (False, False, False, [])
-        assert found["reason"] == f"{path} does not exist; run site.yml to set up this host"
+        assert found["reason"] == f"{path} does not exist; run kraftops.kafka.site to set up this host"
         assert not path.exists()
     assert not (tmp_path / "none").exists()
 
@@ -245,7 +245,7 @@ def test_without_the_command_that_ends_them_there_are_no_temporary_levels(
     monkeypatch.setattr(kafka_log_levels, "UNIT", "no-such-unit@{}.service")
     found = run(temporary={"kafka.server": "DEBUG"}, ttl=60)
     assert found["msg"] == (
-        "/etc/systemd/system/no-such-unit@.service does not exist, so nothing would end temporary levels. Run site.yml first."
+        "/etc/systemd/system/no-such-unit@.service does not exist, so nothing would end temporary levels. Run kraftops.kafka.site first."
     )
 
 

@@ -156,7 +156,8 @@ def test_only_missing_topics_are_created_on_request(topics, cluster):
     result = topics(NEW, shorter, {"name": "old", "state": "absent"}, create_only=True)
     assert (cluster.log, result["created"], result["deleted"]) == (["create new"], ["new"], [])
     assert result["lines"] == [
-        f"topic {name} differs from kafka_topics and was left unchanged; run topics.yml" for name in ("old", "orders")
+        f"topic {name} differs from kafka_topics and was left unchanged; run kraftops.kafka.topics"
+        for name in ("old", "orders")
     ]
 
 
@@ -169,7 +170,7 @@ def test_check_mode_changes_nothing(topics: Run, cluster: Cluster) -> None:
 def test_two_requests_when_nothing_changes(topics: Run, cluster: Cluster) -> None:
     assert topics({"name": "orders"})["lines"] == [
         "orders: set but not declared, left unchanged: retention.ms=604800000",
-        "To remove such a config, declare it as null and run topics.yml",
+        "To remove such a config, declare it as null and run kraftops.kafka.topics",
     ]
     assert cluster.requests == 2
 
@@ -208,7 +209,7 @@ def test_another_replication_factor_is_told(topics: Run) -> None:
         {"name": "orders", "replication_factor": 1, "config": {"min.insync.replicas": 1}}, confirm_data_loss=["orders"]
     )
     assert result["factors"] == {"orders": {"from": 3, "to": 1}}
-    assert "orders: has 3 replicas but 1 are declared; run balance.yml to plan the change" in result["lines"]
+    assert "orders: has 3 replicas but 1 are declared; run kraftops.kafka.balance to plan the change" in result["lines"]
 
 
 def test_a_late_no(topics: Run, cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -62,7 +62,7 @@ def test_without_the_library_only_its_use_fails() -> None:
     )
     assert done.stdout == "imported\n"
     assert done.stderr.splitlines()[-1].endswith(
-        "LibraryError: kafka-python is not installed in /nowhere. Run site.yml first."
+        "LibraryError: kafka-python is not installed in /nowhere. Run kraftops.kafka.site first."
     )
 
 
@@ -229,7 +229,7 @@ def test_a_host_without_a_certificate(monkeypatch: pytest.MonkeyPatch, tmp_path:
     monkeypatch.setattr(_tls, "TRUST_FILE", str(tmp_path / "none"))
     _tls.make_context.cache_clear()
     with pytest.raises(
-        AdminError, match=r"^b-1:9096 needs a certificate, and this host's cannot be used: .+ Run site.yml$"
+        AdminError, match=r"^b-1:9096 needs a certificate, and this host's cannot be used: .+ Run kraftops.kafka.site$"
     ):
         AdminNode(Endpoint("b-1", 9096, SSL), library=LIBRARY)
 

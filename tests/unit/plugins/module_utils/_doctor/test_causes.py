@@ -228,7 +228,7 @@ def test_what_the_exporter_does_not_tell_is_listed():
     silent = put(B2, metrics={}, unread={"metrics": "no JMX exporter listens on port 9404"})
     lacking = [put(host, "metrics", held={}, dead_cleaners=None) for host in (B1, "controller-1")]
     assert examine([*lacking, silent])["unchecked"] == [
-        "quotas on broker-1: the JMX exporter has no series for them; site.yml installs the collection's exporter rules",
+        "quotas on broker-1: the JMX exporter has no series for them; kraftops.kafka.site installs the collection's exporter rules",
         "the log cleaner on broker-1: the JMX exporter has no series for it",
         "quotas and the log cleaner on broker-2: no JMX exporter listens on port 9404",
     ]

@@ -47,7 +47,7 @@ CASES = [
     (
         Format({13: frozenset()}, confirmed=frozenset({"broker-3", "orders"})),
         know(LAST_IN_ELR),
-        "run recover_partitions.yml",
+        "run kraftops.kafka.recover_partitions",
     ),
     (Format({13: frozenset({"orders-0"})}), know(LAST_IN_ELR), ""),
     (Format({11: frozenset()}), know(LAST_IN_ELR, unfenced=(12,)), "Kafka waits for broker-3"),
@@ -74,7 +74,7 @@ CASES = [
         "2 other voters must keep up with the quorum, and 1 do",
     ),
     (Format(controllers=frozenset({4})), know(voters=(False, True, True)), ""),
-    (Format(controllers=frozenset({1})), UNREAD, "run recover_quorum.yml"),
+    (Format(controllers=frozenset({1})), UNREAD, "run kraftops.kafka.recover_quorum"),
     (Stop(frozenset({14}), frozenset({4})), know(HEALTHY), ""),
     (Stop(frozenset({11})), know(HEALTHY), "broker-1 must not stop for good: it still has replicas of orders-0"),
     (Stop(frozenset({14})), UNREAD, "no other broker could be asked"),

@@ -457,4 +457,4 @@ def test_nodes_that_should_differ(version: str, kind: str) -> None:
 def test_a_new_rack_points_to_the_moves() -> None:
     [row] = lines(node(was={"broker.rack": "a"}, desired={"broker.rack": "b"}))
     assert row[:4] == ("broker.rack", "a", "b", "restart")
-    assert "run balance.yml afterwards" in row[4]
+    assert "run kraftops.kafka.balance afterwards" in row[4]

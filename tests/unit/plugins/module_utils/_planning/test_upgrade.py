@@ -15,23 +15,23 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._planning.upgrade i
 from tests.unit.plugins.running_kafka import node
 
 SITE, UPGRADE, ROLL = Cluster(), Cluster(upgrade=True), Cluster(installs=False)
-ELSEWHERE = "only upgrade.yml rolls out this change. To keep the running version, set kafka_version: {}"
+ELSEWHERE = "only kraftops.kafka.upgrade rolls out this change. To keep the running version, set kafka_version: {}"
 FINALIZED = "metadata.version 33 is finalized, and this version reads at most 30: a rollback is not possible"
 # title, running, declared, the run, whether it is refused, the reason
 HOPS: list[tuple[str, str, str, Cluster, bool, str]] = [
-    ("a patch by site.yml", "4.3.1", "4.3.2", SITE, False, "newer patch release"),
-    ("a line by site.yml", "3.9.2", "4.4.0", SITE, True, ELSEWHERE.format("3.9.2")),
-    ("back by site.yml", "4.3.2", "4.3.1", SITE, True, ELSEWHERE.format("4.3.2")),
-    ("a line by upgrade.yml", "3.9.2", "4.4.0", UPGRADE, False, "newer release line"),
-    ("back by upgrade.yml", "4.4.0", "3.9.2", UPGRADE, False, "older release line"),
-    ("an older patch by upgrade.yml", "4.3.2", "4.3.1", UPGRADE, False, "older patch release"),
+    ("a patch by kraftops.kafka.site", "4.3.1", "4.3.2", SITE, False, "newer patch release"),
+    ("a line by kraftops.kafka.site", "3.9.2", "4.4.0", SITE, True, ELSEWHERE.format("3.9.2")),
+    ("back by kraftops.kafka.site", "4.3.2", "4.3.1", SITE, True, ELSEWHERE.format("4.3.2")),
+    ("a line by kraftops.kafka.upgrade", "3.9.2", "4.4.0", UPGRADE, False, "newer release line"),
+    ("back by kraftops.kafka.upgrade", "4.4.0", "3.9.2", UPGRADE, False, "older release line"),
+    ("an older patch by kraftops.kafka.upgrade", "4.3.2", "4.3.1", UPGRADE, False, "older patch release"),
     (
         "a patch by a restart",
         "4.3.1",
         "4.3.2",
         ROLL,
         True,
-        "this playbook does not change Kafka's version. Run site.yml first",
+        "this playbook does not change Kafka's version. Run kraftops.kafka.site first",
     ),
     (
         "a line by a restart",
@@ -39,7 +39,7 @@ HOPS: list[tuple[str, str, str, Cluster, bool, str]] = [
         "4.4.0",
         ROLL,
         True,
-        "this playbook does not change Kafka's version. Run upgrade.yml first",
+        "this playbook does not change Kafka's version. Run kraftops.kafka.upgrade first",
     ),
     (
         "a bad one",

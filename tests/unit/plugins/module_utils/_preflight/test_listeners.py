@@ -16,7 +16,9 @@ def test_a_running_node_keeps_its_ports(running: Any) -> None:
         "controller-1: kafka_controller_port = 9193: Kafka listens on 9093, where the other nodes"
     )
     assert found[1].startswith("broker-1: kafka_port = 9192: Kafka listens on 9092")
-    assert found[1].endswith("To change this port, stop Kafka on the node, and run site.yml --limit broker-1.")
+    assert found[1].endswith(
+        "To change this port, stop Kafka on the node, and run kraftops.kafka.site --limit broker-1."
+    )
     running.stop("broker-1", "controller-1")
     assert running.problems() == []
 

@@ -71,21 +71,21 @@ def test_an_ordinary_run_leaves_a_running_cluster_as_it_is(running: Any) -> None
             "tls+scram",
             0,
             "orders: kafka_security = tls+scram: this cluster runs without TLS, and this run does not change that. "
-            "Run security.yml to change that, or set kafka_security: plaintext.",
+            "Run kraftops.kafka.security to change that, or set kafka_security: plaintext.",
         ),
         (
             SECURED,
             "plaintext",
             3,
             "orders: kafka_security = plaintext: this cluster is secured, and this run does not change that. "
-            "Run security.yml to change that, or set kafka_security: tls+scram.",
+            "Run kraftops.kafka.security to change that, or set kafka_security: tls+scram.",
         ),
         (
             PREFERRED,
             "tls+scram",
             2,
             "orders: kafka_security = tls+scram: clients can still connect to this cluster without TLS, and this run does not change "
-            "that. Run security.yml when all clients use TLS.",
+            "that. Run kraftops.kafka.security when all clients use TLS.",
         ),
     ):
         put(running, listeners, target)
@@ -97,7 +97,7 @@ def test_an_ordinary_run_keeps_each_node_of_an_interrupted_step(running: Any) ->
     put(running, PLAIN).reports["controller-1"]["network"] = PREPARED
     assert steps(running)[1] == ["controller-1"]
     (line,) = running.preflight()["lines"]["warnings"]
-    assert "its nodes are at different steps, because security.yml was interrupted" in line
+    assert "its nodes are at different steps, because kraftops.kafka.security was interrupted" in line
     assert list(steps(running, secure=True)) == [1]
 
 
@@ -157,11 +157,11 @@ def test_controllers_publish_the_listeners_that_nodes_will_use(running: Any) -> 
 
 def test_what_comes_next(running: Any) -> None:
     assert put(running, PLAIN, secure=True).preflight()["security"]["next"] == [
-        "orders: run security.yml again for the next step."
+        "orders: run kraftops.kafka.security again for the next step."
     ]
     assert put(running, PREPARED, secure=True).preflight()["security"]["next"] == [
         "orders: clients can move from port 9092 to port 9094 now, with TLS and a login.",
-        "orders: when all clients have moved, run security.yml again.",
+        "orders: when all clients have moved, run kraftops.kafka.security again.",
     ]
     assert put(running, SECURED, secure=True).preflight()["security"]["next"] == ["orders: this cluster is secured."]
 

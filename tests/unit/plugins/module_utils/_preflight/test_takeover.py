@@ -61,9 +61,10 @@ def test_a_run_that_was_killed_before_their_turn_goes_on(old: Any) -> None:
 def test_other_playbooks_do_not_touch_them(old: Any) -> None:
     for old.options in ({}, {"take_over": True, "secure": True}):
         lines = old.problems()
-        assert len([line for line in lines if line.endswith("has not taken it over yet. Run site.yml first.")]) == 1, (
-            lines
-        )
+        assert (
+            len([line for line in lines if line.endswith("has not taken it over yet. Run kraftops.kafka.site first.")])
+            == 1
+        ), lines
 
 
 def test_the_way_out_of_another_playbook_is_site(old: Any) -> None:
@@ -159,7 +160,7 @@ def test_a_node_that_an_earlier_release_has_taken_over_gets_warnings(running: An
     running.reports["broker-1"]["old_files"] = {"programs": "/opt/kafka", "open_secrets": ["/etc/kafka/jaas.conf"]}
     assert running.problems() == []
     said = str(running.preflight()["warnings"])
-    assert "Set kafka_program_dir: /opt/kraftops_kafka/kafka and run site.yml" in said
+    assert "Set kafka_program_dir: /opt/kraftops_kafka/kafka and run kraftops.kafka.site" in said
     assert "/etc/kafka/jaas.conf" in said
 
 

@@ -65,7 +65,9 @@ def test_a_blank_controller_does_not_replace_a_voter_unasked() -> None:
 
 def test_a_voter_is_recorded_with_its_present_address() -> None:
     here = replace(candidate(2), listeners={"CONTROLLER": ("::1", 9093), "CONTROLLER_TLS": ("::1", 9095)})
-    recorded = {"CONTROLLER": ("0:0:0:0:0:0:0:1", 9093)}  # which is the same; and security.yml adds listeners itself
+    recorded = {
+        "CONTROLLER": ("0:0:0:0:0:0:0:1", 9093)
+    }  # which is the same; and kraftops.kafka.security adds listeners itself
     assert choose_step(replace(members(), listeners={2: recorded}), here) == DONE
     assert choose_step(replace(members(), listeners={2: {"CONTROLLER": ("10.0.0.2", 9093)}}), here) == MOVE
 

@@ -21,9 +21,9 @@ def test_unknown(fleet: Any) -> None:
         "other-1": {"voters": [1], "brokers": [1]},
     }
     assert unknown_lines(fleet.model, views) == [
-        "cluster orders: broker 14 is not in the inventory; to remove it, run remove.yml with kafka_remove=14",
-        "cluster orders: broker 15 is not in the inventory; to remove it, run remove.yml with kafka_remove=15",
-        "cluster orders: voter 4 is not in the inventory; to remove it, run remove.yml with kafka_remove=4",
+        "cluster orders: broker 14 is not in the inventory; to remove it, run kraftops.kafka.remove with kafka_remove=14",
+        "cluster orders: broker 15 is not in the inventory; to remove it, run kraftops.kafka.remove with kafka_remove=15",
+        "cluster orders: voter 4 is not in the inventory; to remove it, run kraftops.kafka.remove with kafka_remove=4",
     ]
 
 
