@@ -8,10 +8,11 @@ with the tasks.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any
+from typing import Any, Generic, TypeVar
 
 from .._base.untag import untag_value
 
+Result = TypeVar("Result")
 PREFIX = "__kafka_"
 # How Ansible reaches a host, without passwords.
 CONNECTION = (
@@ -27,98 +28,99 @@ CONNECTION = (
 )
 
 
-class Registered:
+class Registered(Generic[Result]):
     """A result that a task registers, or a fact that it sets, as `__kafka_<name>`. Empty on a host where the task did not run."""
 
     def __set_name__(self, owner: type, name: str) -> None:
         """Remember the name."""
         self._name = name
 
-    def __get__(self, results: HostResults, owner: type) -> dict[str, Any]:
+    def __get__(self, results: HostResults, owner: type) -> Result:
         """Copy the result on first access: some are large, and most callers need only two or three."""
-        return results.read(self._name)
+        result: Result = results.read(self._name)
+        return result
 
 
 class HostResults:
     """The results of one host."""
 
-    check = Registered()
+    check = Registered[dict[str, Any]]()
     # Preflight and plan: what the host and its process report.
-    report = Registered()
-    other_reports = Registered()
-    monitoring_report = Registered()
-    components_report = Registered()
-    requested = Registered()
-    loaded = Registered()
-    compared = Registered()
-    compared_again = Registered()
-    data = Registered()
-    health = Registered()
-    guard = Registered()
+    report = Registered[dict[str, Any]]()
+    other_reports = Registered[dict[str, Any]]()
+    monitoring_report = Registered[dict[str, Any]]()
+    components_report = Registered[dict[str, Any]]()
+    requested = Registered[dict[str, Any]]()
+    loaded = Registered[dict[str, Any]]()
+    compared = Registered[dict[str, Any]]()
+    compared_again = Registered[dict[str, Any]]()
+    data = Registered[dict[str, Any]]()
+    health = Registered[dict[str, Any]]()
+    guard = Registered[dict[str, Any]]()
     # The starts of brokers.
-    exposed = Registered()
-    recorded = Registered()
-    copies = Registered()
-    starts = Registered()
-    hold = Registered()
-    features = Registered()
-    clients = Registered()
-    replication = Registered()
+    exposed = Registered[dict[str, Any]]()
+    recorded = Registered[dict[str, Any]]()
+    copies = Registered[dict[str, Any]]()
+    starts = Registered[dict[str, Any]]()
+    hold = Registered[dict[str, Any]]()
+    features = Registered[dict[str, Any]]()
+    clients = Registered[dict[str, Any]]()
+    replication = Registered[dict[str, Any]]()
     # Decisions, the same on all hosts.
-    preflight = Registered()
-    plan = Registered()
-    turns = Registered()
+    preflight = Registered[dict[str, Any]]()
+    plan = Registered[dict[str, Any]]()
+    turns = Registered[dict[str, Any]]()
     # Set-up and live changes.
-    exporters_started = Registered()
-    configured = Registered()
-    started = Registered()
-    ready = Registered()
-    live_claimed = Registered()
-    live_set = Registered()
-    live_noted = Registered()
-    live_written = Registered()
-    users_done = Registered()
-    users_loaded = Registered()
-    topics_created = Registered()
+    exporters_started = Registered[dict[str, Any]]()
+    configured = Registered[dict[str, Any]]()
+    started = Registered[dict[str, Any]]()
+    ready = Registered[dict[str, Any]]()
+    live_claimed = Registered[dict[str, Any]]()
+    live_set = Registered[dict[str, Any]]()
+    live_noted = Registered[dict[str, Any]]()
+    live_written = Registered[dict[str, Any]]()
+    users_done = Registered[dict[str, Any]]()
+    users_loaded = Registered[dict[str, Any]]()
+    topics_created = Registered[dict[str, Any]]()
     # A node's turn.
-    progress = Registered()
-    drained = Registered()
-    gate_before = Registered()
-    start_files = Registered()
-    turn = Registered()
-    restart = Registered()
-    rebooted = Registered()
-    turn_ready = Registered()
-    gate_after = Registered()
-    leaders = Registered()
-    turn_failed = Registered()
+    progress = Registered[dict[str, Any]]()
+    drained = Registered[dict[str, Any]]()
+    gate_before = Registered[dict[str, Any]]()
+    start_files = Registered[dict[str, Any]]()
+    turn = Registered[dict[str, Any]]()
+    restart = Registered[dict[str, Any]]()
+    rebooted = Registered[dict[str, Any]]()
+    turn_ready = Registered[dict[str, Any]]()
+    gate_after = Registered[dict[str, Any]]()
+    leaders = Registered[dict[str, Any]]()
+    turn_failed = Registered[dict[str, Any]]()
     # Recovery of the quorum, and of partitions.
-    metadata = Registered()
-    offline = Registered()
-    replicas = Registered()
+    metadata = Registered[dict[str, Any]]()
+    offline = Registered[dict[str, Any]]()
+    replicas = Registered[dict[str, Any]]()
     # Adoption of a running cluster.
-    installations = Registered()
+    installations = Registered[dict[str, Any]]()
     # Log levels, logs and status.
-    levels_read = Registered()
-    levels = Registered()
-    levels_verified = Registered()
-    logs_fetched = Registered()
-    status_node = Registered()
-    status_cluster = Registered()
-    status_waiting = Registered()
+    levels_read = Registered[dict[str, Any]]()
+    levels = Registered[dict[str, Any]]()
+    levels_verified = Registered[dict[str, Any]]()
+    logs_fetched = Registered[dict[str, Any]]()
+    status_node = Registered[dict[str, Any]]()
+    status_cluster = Registered[dict[str, Any]]()
+    status_waiting = Registered[dict[str, Any]]()
     # The doctor, and what-if.
-    symptoms = Registered()
-    state = Registered()
-    waiting = Registered()
-    waiting_copies = Registered()
-    bundle = Registered()
+    symptoms = Registered[dict[str, Any]]()
+    state = Registered[dict[str, Any]]()
+    waiting = Registered[dict[str, Any]]()
+    waiting_copies = Registered[dict[str, Any]]()
+    bundle = Registered[dict[str, Any]]()
 
     def __init__(self, variables: Mapping[str, Any]) -> None:
         """Remember where to look; nothing is copied yet."""
         self._variables = variables
         self._read: dict[str, dict[str, Any]] = {}
 
-    def read(self, name: str) -> dict[str, Any]:
+    def read(self, name: str) -> Any:
         """Return the result of a name, as plain data."""
         if name not in self._read:
             result = self._variables.get(PREFIX + name) or {}

@@ -10,6 +10,7 @@ import pytest
 
 UTILS = Path(__file__).resolve().parents[3] / "plugins" / "module_utils"
 FLOORS = (
+    ("_results",),
     ("_base",),
     ("_admin", "_files", "_model"),
     ("_canary", "_guard"),
