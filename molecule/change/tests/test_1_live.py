@@ -91,7 +91,7 @@ def test_a_second_run_is_refused_and_hears_whose_the_lock_is(live: Live) -> None
     assert run.play.code != 0, run.play.output
     assert run.play.total("changed") == 0, run.play.output
     said = words(run.play.output)
-    assert f"Cluster {live.cluster} is being changed by ben@ops-2 (kraftops.kafka.site, process 12) since " in said, (
+    assert f"Cluster {live.cluster} is being changed by ben@ops-2 (site.yml, process 12) since " in said, (
         run.play.output
     )
     assert " UTC unless it is renewed " in said, run.play.output
@@ -110,7 +110,7 @@ def test_a_lock_that_nobody_renews_expires(live: Live) -> None:
     play = playbook("playbooks/log_levels.yml")
     assert play.code == 0, play.output
     said = words(play.output)
-    assert "Replaced the lock of ben@ops-2 (kraftops.kafka.site, process 12) since " in said, play.output
+    assert "Replaced the lock of ben@ops-2 (site.yml, process 12) since " in said, play.output
     assert "expired because it was not renewed: that run has ended without releasing it." in said, play.output
     assert not any(locks(live).values())
 
@@ -123,7 +123,7 @@ def test_the_status_shows_every_node_who_leads_who_has_the_lock_and_what_waits_f
     assert [name for name in live.nodes if name not in play.output] == [], play.output
     said = words(play.output)
     assert f"quorum: {active_controller(live)} leads epoch" in said, play.output
-    assert "locked by ben@ops-2 (kraftops.kafka.site, process 12) since " in said, play.output
+    assert "locked by ben@ops-2 (site.yml, process 12) since " in said, play.output
     waiting = re.findall(r"([\w-]+): queued\.max\.requests", said.partition("waiting for a restart")[2])
     assert waiting == brokers(live), play.output
     assert said.count(" pending:1 ") == len(live.brokers), play.output
@@ -138,7 +138,7 @@ def test_a_longer_retention_is_set_live_and_written_and_no_process_is_touched(li
     run = told(*SITE, *RAISE, "-e", "kafka_break_lock=true")
     assert run.play.code == 0, run.play.output
     said = words(run.play.output)
-    assert "Replaced the lock of ben@ops-2 (kraftops.kafka.site, process 12) since " in said, run.play.output
+    assert "Replaced the lock of ben@ops-2 (site.yml, process 12) since " in said, run.play.output
     assert ": kafka_break_lock is true." in said, run.play.output
     assert not any(locks(live).values())
     agree(check, run)

@@ -315,7 +315,7 @@ def test_a_run_beside_another_one_is_refused(live: Live) -> None:
         live.run(broker.name, "systemctl kill --signal=CONT kafka")
         assert second.code != 0, second.output
         said = words(second.output)
-        assert f"(kraftops.kafka.site, process {first.process.pid}) since " in said, second.output
+        assert f"(site.yml, process {first.process.pid}) since " in said, second.output
         assert "Nothing was changed. Run again when the other run has ended or its lock has expired." in said, (
             second.output
         )

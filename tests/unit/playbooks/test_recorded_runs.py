@@ -18,7 +18,7 @@ HOST, EXPORTERS, SERVERS = "Set up the host", "Exporters | Set them up", "Monito
 UNTOUCHED = "Nothing was changed."
 BEN = {"run": "b", "who": "ben", "host": "ops-2", "what": "site.yml", "pid": 12}
 LOCK = {**BEN, "since": 1.8e9, "until": 1.8e9 + 400, "age_seconds": 100, "left_seconds": 300}
-LOCKED_BY = "ben@ops-2 (kraftops.kafka.site, process 12) since 2027-01-15 08:00:00 UTC"
+LOCKED_BY = "ben@ops-2 (site.yml, process 12) since 2027-01-15 08:00:00 UTC"
 TAKEN = {"port": 9090, "pid": 7, "command": "python3", "user": "root", "unit": "taken.service"}
 ROOT = {"uid": 0, "gid": 0, "group": "shared", "home": "/srv", "shell": "/bin/bash"}
 

@@ -296,7 +296,7 @@ def test_a_majority_or_nothing(run: Any, tmp_path: Path) -> None:
     output = run(play(WAITING)).output
     said = " ".join(output.split())
     assert re.search(
-        r"Cluster orders is being changed by ben@ops-2 \(kraftops.kafka.site, process 12\) since \S+ \S+ UTC, \d+ [\w ]+ old, "
+        r"Cluster orders is being changed by ben@ops-2 \(site.yml, process 12\) since \S+ \S+ UTC, \d+ [\w ]+ old, "
         r"until \S+ \S+ UTC unless it is renewed \(controller-1, controller-3\)\. Nothing was changed\.",
         said,
     ), output
@@ -319,7 +319,7 @@ def test_on_one_of_three_a_lock_is_in_nobodys_way_and_one_that_is_broken_is_name
     assert "orders: locked on 2 of 3 controllers, not on ben@ops-2" in output, output
     wait_until(lambda: locks(tmp_path) == ["controller-2"])
     output = run(play(), "--extra-vars", "kafka_break_lock=true").output
-    assert "Replaced the lock of ben@ops-2 (kraftops.kafka.site, process 12) since" in output, output
+    assert "Replaced the lock of ben@ops-2 (site.yml, process 12) since" in output, output
     assert ": kafka_break_lock is true." in output, output
 
 

@@ -88,7 +88,7 @@ def test_any_other_lock_stands(call: Any, other: dict[str, Any]) -> None:
     result, asked = call(other)
     assert len(asked) == 1
     assert result["refused"] == other
-    assert result["text"].startswith(f"{HERE['who']}@{HERE['host']} (kraftops.kafka.site, process ")
+    assert result["text"].startswith(f"{HERE['who']}@{HERE['host']} (site.yml, process ")
 
 
 def test_it_is_replaced_on_request(call: Any) -> None:

@@ -160,10 +160,7 @@ def test_a_lock_is_seen_once(inventory: Any, hostvars: Any) -> None:
         hostvars[name]["__kafka_status_node"]["status"]["lock"] = dict(lock)
     said = " ".join(line.strip() for line in screen(inventory, hostvars)["lines"])
     assert said.count("locked by") == 1
-    assert (
-        "locked by anna@ops-1 (kraftops.kafka.site, process 7) since 1970-01-01 00:00:00 UTC, 12 minutes 34 seconds old"
-        in said
-    )
+    assert "locked by anna@ops-1 (site.yml, process 7) since 1970-01-01 00:00:00 UTC, 12 minutes 34 seconds old" in said
 
 
 def test_trouble_of_nodes_is_seen(inventory: Any, hostvars: Any, health: Any) -> None:

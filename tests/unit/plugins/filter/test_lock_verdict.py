@@ -16,7 +16,7 @@ BROKEN: dict[str, Any] = {
     "failed": False,
     "msg": "/var/lib/kraftops/lock.json: [Errno 28] No space left on device\nmore",
 }
-BEN = "ben@ops-2 (kraftops.kafka.site, process 12) since 2026-12-01 10:00:00 UTC, 3 min old, until 2026-12-01 10:08:00 UTC unless it is renewed"
+BEN = "ben@ops-2 (site.yml, process 12) since 2026-12-01 10:00:00 UTC, 3 min old, until 2026-12-01 10:08:00 UTC unless it is renewed"
 THEIRS: dict[str, Any] = {"held": False, "refused": {"run": "b"}, "replaced": None, "text": BEN}
 
 

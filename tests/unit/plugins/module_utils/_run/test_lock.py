@@ -62,7 +62,7 @@ def test_another_run_is_refused_and_hears_whose_it_is(path: str, monkeypatch: py
     until = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(result["refused"]["until"]))
     assert result["refused"]["until"] == time.time() + _cluster_lock.LEASE_SECONDS
     assert _cluster_lock.describe_lock(result["refused"]) == (
-        f"anna@ops-1 (kraftops.kafka.site, process 4711) since {since}, 12 minutes 34 seconds old, until {until} unless it is renewed"
+        f"anna@ops-1 (site.yml, process 4711) since {since}, 12 minutes 34 seconds old, until {until} unless it is renewed"
     )
 
 
