@@ -1,6 +1,6 @@
 # The targets that people type; CI runs `make test`, then `make more`. `make` alone lists them.
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-down preview status image artifacts lint unit playbooks package molecule more long soak test clean
+.PHONY: help demo demo-down preview status image artifacts docs lint unit checks playbooks package molecule more long soak test clean
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -25,11 +25,17 @@ image: ## the Debian images of the containers
 artifacts: ## stage Kafka and all the rest in the cache, from the official addresses or package registries
 	@"$$(tools/venv)/bin/python" packaging/stage.py
 
-lint: ## style, types, ansible-lint
+docs: ## the manual as a site with search
+	@"$$(tools/venv)/bin/python" -m tools.generate.site
+
+lint: ## style and types
 	@tools/test lint
 
-unit: ## unit tests and promtool, without the tests of whole playbooks
+unit: ## unit tests, without the tests of whole playbooks
 	@tools/test unit
+
+checks: ## ansible-lint, promtool's tests of the alerts, and the dashboards in Grafana's libraries
+	@tools/test checks
 
 playbooks: ## the tests that run whole playbooks, with recorded answers in place of hosts
 	@tools/test playbooks
@@ -40,14 +46,14 @@ package: ## documentation, changelog, the built tarball, ansible-test sanity
 molecule: ## the main job on one real cluster; one scenario alone: tools/molecule test -s <scenario>
 	@tools/test molecule
 
-test: ## lint, types, unit tests, the tarball, and the main job on one real cluster
+test: ## lint, types, unit tests, and the main job on one small real cluster
 	@tools/test
 
-more: ## the playbook tests, ansible-test sanity, and the other scenarios that fit into 75 minutes, the affected ones first
-	@tools/test playbooks sanity more
+more: ## the slower checks, the main tests on seven hosts, and the other scenarios that fit into 75 minutes
+	@bash -ec 'tools/test checks package main; tools/test playbooks sanity more --spent $$SECONDS'
 
 long: ## all that `make test` leaves out, also the oldest and newest ansible-core; takes hours, and continues where it stopped
-	@KRAFTOPS_MATRIX=full tools/test playbooks sanity long $(if $(MINUTES),--minutes $(MINUTES))
+	@KRAFTOPS_MATRIX=full tools/test checks package main playbooks sanity long $(if $(MINUTES),--minutes $(MINUTES))
 
 soak: ## random operations and accidents on a real cluster; SEED=7 STEPS=12 replays some
 	@KRAFTOPS_SOAK_SEED=$(or $(SEED),$$(date +%s)) KRAFTOPS_SOAK_STEPS=$(or $(STEPS),40) PYTEST_ADDOPTS='-s -k soak' tools/molecule test -s accidents

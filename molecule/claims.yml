@@ -1,9 +1,10 @@
 ---
-# The Molecule scenarios. `tools/test` plans its runs from this file, and `tools/test table` writes the table of README.md from it.
+# The Molecule scenarios. `tools/test` plans its runs from this file, and `tools/test table` lists them in README.md.
 # Minutes are those of two cores with nothing else to do.
 #
 #   cluster       where it runs; scenarios with the same cluster share its containers, and run in the order of this file
-#   main          the tests that `make test` runs, as pytest's -k matches them; main_minutes is what they take
+#   main          the tests that every CI run includes, as pytest's -k matches them; main_minutes is what they take.
+#                 `make test` runs those that do not need the shared cluster
 #   minutes       what the other tests take, except those marked `long`; long_minutes is what those take
 #   limit         minutes after which the scenario is stopped
 #   affected_by   patterns of files; if one of them or a file of the scenario has changed, CI runs the scenario before the others
@@ -46,10 +47,21 @@ clusters:
   K30: {hosts: "`molecule/first_release/inventory`, Debian 13"}
   K31: {hosts: "`molecule/second_release/inventory`, Debian 13, with TLS, logins and ACLs"}
   K32: {hosts: "`molecule/full/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
+  K33: {hosts: "`molecule/smoke/inventory`, Debian 13, with TLS, logins and ACLs"}
   K40: {hosts: "`inventories/one_host`, Debian 13, with TLS, logins and ACLs"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
 claims:
+  smoke:
+    cluster: K33
+    main: [test_smoke]
+    main_minutes: 4.5
+    minutes: 0
+    limit: 20
+    affected_by: []
+    shows: >-
+      three nodes and a monitoring host are set up; a second run changes nothing; a log level changes without a restart; the five graphs show a
+      known load
   cluster:
     cluster: K1
     main: [test_a_second_run_changes_nothing, test_4_monitoring]
@@ -93,7 +105,7 @@ claims:
       a roll of 3 + 3 in order, under traffic, loses nothing and shows no secret; runs killed at three points are finished by the next;
       a crashed broker recovers its logs; *long:* plan, check mode and report agree; a second run is refused, a lock that nobody renews
       expires, a long turn renews it; a dynamic change touches no process; shortened retention is refused until confirmed; a node that
-      cannot start gets its files back; maintenance, and a gate that says no; ill nodes go first
+      cannot start gets its files back; maintenance, and a gate that refuses a restart; unhealthy nodes restart first
   monitoring:
     cluster: K1
     minutes: 11
@@ -182,7 +194,7 @@ claims:
       broker knows moves or leaves only after that broker's restart, and the broker finds the next active one
   one_host:
     cluster: K40
-    minutes: 5
+    minutes: 3
     limit: 25
     affected_by: [inventories/one_host/*, plugins/module_utils/_logging/*, plugins/module_utils/_inventory/components.py]
     shows: >-
@@ -451,8 +463,8 @@ claims:
     limit: 60
     fresh: true
     affected_by:
-      [playbooks/stages/change.yml, playbooks/stages/tasks/*, roles/kafka_roll/*, plugins/module_utils/_rolling/*, plugins/filter/*batch*.py,
-       plugins/modules/internal/kafka_restart_batches.py]
+      [playbooks/stages/change.yml, playbooks/stages/tasks/*, roles/kafka_roll/*, plugins/module_utils/_rolling/*,
+       plugins/filter/internal/*batch*.py, plugins/modules/internal/kafka_restart_batches.py]
     shows: >-
       nine brokers in three racks restart in four turns while messages flow, and none is lost; a topic inside a rack splits the batch, even if
       it is created after the plan; a broker that cannot start is rolled back alone, on the oldest and the newest ansible-core; an unreachable

@@ -25,6 +25,7 @@ jobs:
       matrix:
         include:
           - {name: make test, image: "", command: make test}
+          - {name: slower checks and seven hosts, image: "", command: tools/test checks package main}
           - {name: default scenario on Ubuntu, image: "ubuntu:24.04", command: tools/molecule test}
           - {name: default scenario on Rocky Linux, image: "rockylinux/rockylinux:9", command: tools/molecule test}
     env:

@@ -16,16 +16,27 @@ from pathlib import Path
 
 from tools.checks.newer_core import compare_with_index
 from tools.runner import claims, repeat
-from tools.runner.claims import README, ROOT, Part, Plan, read_plan, render_table, replace_table
+from tools.runner.claims import README, ROOT, Part, Plan, read_plan, render_list, replace_list
 from tools.runner.execute import OUTPUT, execute, say, stop_on_signals
 from tools.runner.record import Record
 from tools.runner.schedule import PASSED, POSTPONED, Execute, Result, Step, measure_slowness, run_all
-from tools.runner.steps import DELAYS, GROUPS, LONG, MORE, PLAYBOOKS, SANITY, plan_steps
+from tools.runner.steps import (
+    CHECKS,
+    DELAYS,
+    GROUPS,
+    LONG,
+    MORE,
+    PACKAGE,
+    PLAYBOOKS,
+    SANITY,
+    find_main_parts,
+    plan_steps,
+)
 from tools.runner.summary import summarize
 from tools.runner.turns import Turn, choose_turn, find_changed
 
 AT_ONCE = 2
-ALL_GROUPS = (*GROUPS, PLAYBOOKS, SANITY, MORE, LONG)
+ALL_GROUPS = (*GROUPS, CHECKS, PACKAGE, claims.MAIN, PLAYBOOKS, SANITY, MORE, LONG)
 # How slow this machine was in the last run of the main job.
 SLOWNESS = OUTPUT / "slowness"
 RECORD = OUTPUT / "long.json"
@@ -37,13 +48,14 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
         prog="tools/test",
         description=(__doc__ or "").splitlines()[0],
         epilog="Two more commands: `tools/test repeat SCENARIO N` runs one N times on a kept cluster; `tools/test table` writes the "
-        "table of molecule/README.md from molecule/claims.yml.",
+        "list in molecule/README.md from molecule/claims.yml.",
     )
     parser.add_argument(
         "groups",
         nargs="*",
         metavar="GROUP",
-        help=f"default: {', '.join(GROUPS)}. {PLAYBOOKS}: tests of whole playbooks; {SANITY}: ansible-test; "
+        help=f"default: {', '.join(GROUPS)}. {CHECKS}: ansible-lint, promtool and Grafana; {PACKAGE}: the tarball and the manual; "
+        f"{claims.MAIN}: the main tests on seven hosts; {PLAYBOOKS}: tests of whole playbooks; {SANITY}: ansible-test; "
         f"{MORE}: the other scenarios that fit into the time; {LONG}: all that have not passed on this code",
     )
     parser.add_argument("--turn", type=int, help=f"where the rotation of {MORE} begins; default: the number of commits")
@@ -76,7 +88,7 @@ def run_groups(options: argparse.Namespace) -> int:
     groups = options.groups or GROUPS
     budget = (options.minutes or (math.inf if LONG in groups else plan.budget)) - options.spent / 60
     turn = choose_turn(ROOT) if options.turn is None else Turn(options.turn, "as asked for")
-    parts, slowness = plan.find_parts(claims.MAIN) if "molecule" in groups else [], 1.0
+    parts, slowness = find_main_parts(plan, groups), 1.0
     not_run: list[Result] = []
     if MORE in groups and LONG not in groups:
         slowness = float(SLOWNESS.read_text(encoding="utf-8")) if SLOWNESS.exists() else 1.0
@@ -89,7 +101,7 @@ def run_groups(options: argparse.Namespace) -> int:
     if LONG in groups:
         steps, run, not_run = continue_long(plan, groups, [*parts, *plan.find_parts(claims.REST, claims.LONG)], RECORD)
     results = run_all(steps, AT_ONCE, run, lambda: budget - (time.monotonic() - started) / 60, plan.grace, slowness)
-    if "molecule" in groups:
+    if find_main_parts(plan, groups):
         SLOWNESS.write_text(f"{measure_slowness(results):.2f}\n", encoding="utf-8")
     results += not_run
     *details, total = summarize(results, time.monotonic() - started)
@@ -119,10 +131,10 @@ def continue_long(
     return steps, record.watch(execute, {step.name for step in checks}), list(passed.values())
 
 
-def write_table() -> int:
-    """Write the table of the claims into molecule/README.md."""
+def write_list() -> int:
+    """Write the list of the scenarios into molecule/README.md."""
     page = README.read_text(encoding="utf-8")
-    README.write_text(replace_table(page, render_table(read_plan())), encoding="utf-8")
+    README.write_text(replace_list(page, render_list(read_plan())), encoding="utf-8")
     return 0
 
 
@@ -130,7 +142,7 @@ def main(arguments: Sequence[str]) -> int:
     """Run one command."""
     stop_on_signals()
     if arguments[:1] == ["table"]:
-        return write_table()
+        return write_list()
     if arguments[:1] == ["repeat"]:
         return repeat.main(arguments[1:])
     return run_groups(parse(arguments))

@@ -1,4 +1,4 @@
-"""The scenarios of molecule/claims.yml: read them, choose those of a run, and write the table of molecule/README.md."""
+"""The scenarios of molecule/claims.yml: read them, choose those of a run, and list them in molecule/README.md."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ import yaml
 ROOT = Path(__file__).resolve().parents[2]
 FILE = ROOT / "molecule/claims.yml"
 README = ROOT / "molecule/README.md"
-HEADINGS = "| cluster | scenario | shows | minutes |\n| --- | --- | --- | --- |\n"
-TABLE = re.compile(re.escape(HEADINGS) + r"(?:\|.*\n)*")
-# The parts of a scenario: the tests of `make test`, those marked `long`, and all others.
+HEADING = "## The scenarios\n"
+LIST = re.compile(re.escape(HEADING) + r"(?:\n### .*\n\n.*\n\n(?:- .*\n)+)*")
+# The parts of a scenario: the tests of every CI run, those marked `long`, and all others.
 KINDS = MAIN, REST, LONG = "main", "rest", "long"
 
 
@@ -120,7 +120,7 @@ def read_plan(path: Path = FILE) -> Plan:
 
 
 def rank_parts(plan: Plan, changed: Collection[str], turn: int) -> list[Part]:
-    """Return all that `make test` leaves out: first what the changed files affect. Each turn begins at another part."""
+    """Return the parts that run in rotation: first what the changed files affect. Each turn begins at another part."""
     parts = plan.find_parts(REST, LONG)
     first = turn % len(parts)
     return sorted([*parts[first:], *parts[:first]], key=lambda part: not part.claim.is_affected(changed))
@@ -143,24 +143,24 @@ def find_forgotten(plan: Plan, folder: Path = ROOT / "molecule") -> list[str]:
     return sorted(scenarios - {claim.name for claim in plan.claims})
 
 
-def render_table(plan: Plan) -> str:
-    """Return the table of the scenarios in Markdown."""
-    rows, known = [], ""
+def render_list(plan: Plan) -> str:
+    """Return a section in Markdown for each scenario, with one item for each thing that it shows."""
+    lines = []
     for claim in plan.claims:
-        cluster = claim.cluster.name
-        place = cluster if cluster == known else f"{cluster}: {claim.cluster.hosts}"
-        known = cluster
-        rows.append(f"| {place} | `{claim.name}` | {claim.shows} | {_describe_minutes(claim)} |\n")
-    return HEADINGS + "".join(rows)
+        shared = " (shared)" if claim.cluster.shared else ""
+        facts = f"Hosts{shared}: {claim.cluster.hosts}. Minutes: {_describe_minutes(claim)}."
+        lines += ["", f"### `{claim.name}`", "", facts, ""]
+        lines += [f"- {statement}" for statement in claim.shows.split("; ")]
+    return HEADING + "\n".join(lines) + "\n"
 
 
 def _describe_minutes(claim: Claim) -> str:
     parts = [f"*main:* {claim.main_minutes:g}"] if claim.main_minutes else []
-    parts += [f"{claim.minutes:g}"]
+    parts += [f"{claim.minutes:g}"] if claim.minutes else []
     parts += [f"*long:* {claim.long_minutes:g}"] if claim.long_minutes else []
     return ", ".join(parts)
 
 
-def replace_table(text: str, table: str) -> str:
-    """Return a page with its table of scenarios replaced."""
-    return TABLE.sub(lambda _match: table, text)
+def replace_list(text: str, scenarios: str) -> str:
+    """Return a page with its list of scenarios replaced."""
+    return LIST.sub(lambda _match: scenarios, text)

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 import os
 import re
+import shlex
 import signal
 import subprocess
 import threading
 import time
+from pathlib import Path
 from types import FrameType
 
 from tools.hosts.docker_cli import CACHE
 from tools.runner.claims import ROOT
+from tools.runner.failures import MARK
 from tools.runner.schedule import FAILED, NO_TIME, PASSED, POSTPONED, Result, Step
 
 OUTPUT = CACHE / "run" / "test"  # one file a step
@@ -38,7 +41,7 @@ def execute(step: Step, limit: float) -> Result:
             command, cwd=ROOT, env=WIDE, stdin=subprocess.DEVNULL, stdout=file, stderr=subprocess.STDOUT
         ) as process:
             _PROCESSES.add(process)
-            code = process.wait()
+            code = _follow(process, path)
             _PROCESSES.discard(process)
         file.seek(0)
         lines = tuple(DECORATION.sub("", line).rstrip() for line in file)
@@ -48,7 +51,23 @@ def execute(step: Step, limit: float) -> Result:
     result = Result(step, unfinished if cut_off else FAILED if code else PASSED, time.monotonic() - started, lines)
     shown = [line for line in lines if result.word in (FAILED, NO_TIME) or FIGURE.match(line)]
     say(*shown, f"=== {step.name}: {result.word} after {result.seconds:.0f} s{_explain(code, limit)} ({path})")
+    if result.word == FAILED:
+        say(f"=== To repeat {step.name}: {shlex.join(step.again or step.command)}")
     return result
+
+
+def _follow(process: subprocess.Popen[bytes], path: Path) -> int:
+    """Wait for a step, and meanwhile print each test that fails; return the exit code."""
+    unfinished = ""
+    with path.open(encoding="utf-8", errors="replace") as file:
+        while True:
+            try:
+                return process.wait(timeout=1)
+            except subprocess.TimeoutExpired:
+                *lines, unfinished = (unfinished + file.read()).split("\n")
+            for line in lines:
+                if (text := DECORATION.sub("", line)).startswith(MARK):
+                    say(text)
 
 
 def _explain(code: int, limit: float) -> str:

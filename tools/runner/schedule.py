@@ -23,6 +23,7 @@ class Step:
     expected: float = 0  # as molecule/claims.yml says; 0 where nothing is known
     can_wait: bool = False  # not part of the main job: without time for it, it waits for another run
     always: bool = False  # cleans up, so it runs also when there is no time left
+    again: Sequence[str] = ()  # how to repeat it, if the command needs a cluster that the run removes
 
 
 @dataclass(frozen=True)

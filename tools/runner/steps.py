@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from tools.runner.claims import KINDS, Part, Plan
+from tools.runner.claims import KINDS, MAIN, Part, Plan
 from tools.runner.schedule import Step
 
-GROUPS = ("lint", "unit", "package", "molecule")  # those of `make test`
+GROUPS = ("lint", "unit", "molecule")  # those of `make test`
+CHECKS, PACKAGE = "checks", "package"
 PLAYBOOKS, SANITY, MORE, LONG = "playbooks", "sanity", "more", "long"
 SHARED = os.environ.get("KRAFTOPS_CLUSTER", "molecule")  # the name of the shared cluster's containers
 # The turns at which the unit tests also run on the newest or the oldest ansible-core. Every run has them on the version in between.
@@ -44,19 +46,24 @@ BASH_SCRIPTS = (
 )
 
 
+def find_main_parts(plan: Plan, groups: Collection[str]) -> list[Part]:
+    """Return the main tests that the groups ask for. The shared cluster takes too long for `make test`, so it has its own group."""
+    return [part for part in plan.find_parts(MAIN) if (MAIN if part.claim.cluster.shared else "molecule") in groups]
+
+
 def plan_steps(plan: Plan, groups: Collection[str], parts: Sequence[Part], turn: int) -> list[Step]:
     """Return the steps of the groups and the parts, in the order in which they begin when nothing holds them."""
     checks = [*_cheap_steps(), *_sanity_steps(turn, every_core=LONG in groups)]
     first = [*_set_up(groups, parts), *(step for step in checks if step.group in groups)]
     slow = [step for step in _slow_steps(_name_set_up(plan)) if step.group in groups]
     claims = _claim_steps(plan, parts, needs=tuple(step.name for step in first))
-    waiting = (SANITY, "molecule") if MORE in groups and "molecule" not in groups else ()
+    waiting = (SANITY, "molecule") if MORE in groups and not find_main_parts(plan, groups) else ()
     return [replace(step, can_wait=step.group in waiting) for step in (*first, *slow, *claims)]
 
 
 def venv_command(tool: str, *arguments: str) -> list[str]:
-    """Return the call of a tool of the Python environment; tools/venv prints where that is."""
-    return ["bash", "-c", 'exec "$(tools/venv)/bin/$0" "$@"', tool, *arguments]
+    """Return the call of a tool of the Python environment, in which this program runs too."""
+    return [os.path.join(sys.prefix, "bin", tool), *arguments]
 
 
 def mypy_command(cache: str, *arguments: str) -> list[str]:
@@ -82,7 +89,9 @@ def _set_up(groups: Collection[str], parts: Sequence[Part]) -> list[Step]:
     if any(part.claim.cluster.shared for part in parts):
         start = ["tools/containers", "up", "--inventory=inventories/example", f"--name={SHARED}", "--hardened"]
         steps.append(Step("containers", "set-up", start, needs=("old containers", "Debian 13"), lane=DOCKER))
-    return [*steps, Step("Debian 12", "set-up", ["tools/image", "debian12"], needs=("engine",), lane=DOCKER)]
+    if any(part.kind != MAIN for part in parts):
+        steps.append(Step("Debian 12", "set-up", ["tools/image", "debian12"], needs=("engine",), lane=DOCKER))
+    return steps
 
 
 def _cheap_steps() -> list[Step]:
@@ -97,10 +106,11 @@ def _cheap_steps() -> list[Step]:
         Step("yamllint", "lint", venv_command("yamllint", "--strict", ".")),
         _pytest_step("unit tests", "unit", "tests/unit", f"--ignore={PLAYBOOK_TESTS}"),
         _pytest_step("playbook tests", PLAYBOOKS, PLAYBOOK_TESTS),
-        Step("dashboards in Grafana", "unit", venv_command("pytest", "tests/grafana")),
-        Step("antsibull-docs", "package", ["bash", "-c", LINT_DOCS]),
-        Step("changelog", "package", venv_command("antsibull-changelog", "lint")),
-        Step("tarball", "package", venv_command("python", "tools/checks/tarball.py")),
+        Step("dashboards in Grafana", CHECKS, venv_command("pytest", "tests/grafana")),
+        Step("antsibull-docs", PACKAGE, ["bash", "-c", LINT_DOCS]),
+        Step("manual", PACKAGE, venv_command("python", "-m", "tools.generate.site")),
+        Step("changelog", PACKAGE, venv_command("antsibull-changelog", "lint")),
+        Step("tarball", PACKAGE, venv_command("python", "tools/checks/tarball.py")),
     ]
 
 
@@ -122,8 +132,8 @@ def _sanity_steps(turn: int, every_core: bool) -> list[Step]:
 def _slow_steps(set_up: str) -> list[Step]:
     """Return the checks that run while the cluster is being set up, and while its tests wait for Kafka."""
     steps = [
-        Step("ansible-lint", "lint", venv_command("ansible-lint", "--profile", "production", "--strict")),
-        Step("promtool", "unit", venv_command("python", "tools/promtool-check"), needs=("artifacts",)),
+        Step("ansible-lint", CHECKS, venv_command("ansible-lint", "--profile", "production", "--strict")),
+        Step("promtool", CHECKS, venv_command("python", "tools/promtool-check"), needs=("artifacts",)),
     ]
     return [replace(step, command=[*NICE, *step.command], limit=30, lane=BESIDE, beside=set_up) for step in steps]
 
@@ -163,4 +173,5 @@ def _claim_step(part: Part, needs: tuple[str, ...]) -> Step:
     variables = [f"KRAFTOPS_CLUSTER={SHARED if claim.cluster.shared else claim.containers}"]
     variables += [f"PYTEST_ADDOPTS={part.selection}"] if part.selection else []
     command = ["env", *variables, *claim.molecule, *action, "-s", claim.name, *keep]
-    return Step(part.name, "molecule", command, claim.limit, needs, CLAIMS, expected=part.minutes)
+    again = ["env", *variables, *claim.molecule, "test", "-s", claim.name, "--destroy=never"]
+    return Step(part.name, "molecule", command, claim.limit, needs, CLAIMS, expected=part.minutes, again=again)

@@ -25,8 +25,8 @@ from tools.runner.claims import (
     find_forgotten,
     rank_parts,
     read_plan,
-    render_table,
-    replace_table,
+    render_list,
+    replace_list,
 )
 
 PLAN = read_plan()
@@ -54,21 +54,21 @@ def test_a_forgotten_scenario_is_named(tmp_path: Path) -> None:
     assert find_forgotten(PLAN, tmp_path) == ["new"]
 
 
-def test_the_page_has_the_table_of_the_file() -> None:
+def test_the_page_has_the_list_of_the_file() -> None:
     """`tools/test table` writes it."""
-    assert render_table(PLAN) in README.read_text(encoding="utf-8")
+    assert render_list(PLAN) in README.read_text(encoding="utf-8")
 
 
-def test_only_the_table_of_a_page_is_replaced() -> None:
-    table = render_table(replace(PLAN, claims=(SHORT, MIXED)))
-    assert "| K9: one host | `short` | a | 3 |\n| K1: seven hosts | `mixed` | b | *main:* 1, 3, *long:* 5 |\n" in table
-    page = f"before\n\n{render_table(PLAN)}\nafter\n"
-    assert replace_table(page, table) == f"before\n\n{table}\nafter\n"
+def test_only_the_list_of_a_page_is_replaced() -> None:
+    table = render_list(replace(PLAN, claims=(SHORT, MIXED)))
+    assert "- a\n\n### `mixed`\n\nHosts (shared): seven hosts. Minutes: *main:* 1, 3, *long:* 5.\n\n- b\n" in table
+    page = f"before\n\n{render_list(PLAN)}\nafter\n"
+    assert replace_list(page, table) == f"before\n\n{table}\nafter\n"
 
 
 def test_a_run_fits_its_time():
-    """`make test` has 30 minutes, half of them for lint and unit tests. CI kills a run at 90, and any part must fit after it."""
-    assert PLAN.shared.minutes + sum(part.minutes for part in PLAN.find_parts(MAIN)) <= 15
+    """CI kills a run at 90 minutes, and any part must fit after the tests that always run."""
+    assert PLAN.shared.minutes + sum(part.minutes for part in PLAN.find_parts(MAIN) if part.claim.cluster.shared) <= 15
     assert max(part.minutes for part in PLAN.find_parts(*KINDS)) + PLAN.shared.minutes < PLAN.budget - 40
     assert PLAN.budget + PLAN.grace < 90
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -38,6 +40,7 @@ def test_of_a_step_that_fails_everything_is_shown(capsys: pytest.CaptureFixture[
     told = capsys.readouterr().out
     assert "\nwhy\n" in told
     assert "failed after 0 s with exit code 3" in told
+    assert told.endswith("=== To repeat a: sh -c 'echo why; exit 3'\n")
 
 
 def test_a_step_is_stopped_at_its_limit(capsys: pytest.CaptureFixture[str]) -> None:
@@ -76,3 +79,21 @@ def test_repetitions_are_summed_up() -> None:
         "x 2 of 2: failed after 0.0 min",
         "1 passed, 1 failed",
     ]
+
+
+def test_a_failed_test_is_shown_while_the_step_runs_with_a_command_that_repeats_it(tmp_path, monkeypatch):
+    """The step cannot end before the command has been printed."""
+    shown = tmp_path / "shown"
+    (tmp_path / "test_it.py").write_text("def test_bad(): assert 1 == 2\ndef test_good(): pass\n")
+
+    def keep_command(*lines):
+        if lines[0].startswith("failure: to repeat it, run "):
+            shown.write_text(lines[0].partition(" run ")[2])
+
+    monkeypatch.setattr(module, "say", keep_command)
+    script = (
+        'cd "$1"; PYTHONPATH=$OLDPWD "$0" -m pytest -p tools.runner.failures; until [ -s shown ]; do sleep 0.1; done'
+    )
+    assert execute(Step("a", "test", ["sh", "-c", script, sys.executable, str(tmp_path)]), HANG / 60).word == PASSED
+    repeated = subprocess.run(["sh", shown], cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert "= 1 failed in " in repeated.stdout

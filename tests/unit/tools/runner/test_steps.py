@@ -7,9 +7,11 @@ import re
 import pytest
 
 from tools.runner import claims
+from tools.runner.__main__ import ALL_GROUPS
 from tools.runner.claims import KINDS, MAIN, REST, ROOT, read_plan
 from tools.runner.schedule import is_held
 from tools.runner.steps import (
+    CHECKS,
     CLAIMS,
     CORE_TURNS,
     CORES,
@@ -17,16 +19,18 @@ from tools.runner.steps import (
     GROUPS,
     LONG,
     MORE,
+    PACKAGE,
     PLAYBOOKS,
     SANITY,
     SHARED,
+    find_main_parts,
     plan_steps,
 )
 
 PLAN = read_plan()
 SET_UP = "set up K1"
 PARTS = {part.name: part for part in PLAN.find_parts(*KINDS)}
-MAIN_JOB, OTHERS = PLAN.find_parts(MAIN), PLAN.find_parts(REST, claims.LONG)
+MAIN_JOB, OTHERS = find_main_parts(PLAN, [MAIN]), PLAN.find_parts(REST, claims.LONG)
 
 
 def steps_of(*groups, parts=(), turn=1):
@@ -47,7 +51,7 @@ def test_a_group_alone_has_its_own_steps_and_what_they_need(group, first):
 
 
 def test_the_main_job_has_one_cluster_which_is_set_up_once_all_cheap_steps_have_passed():
-    steps = steps_of(*GROUPS, parts=MAIN_JOB)
+    steps = steps_of(*GROUPS, PACKAGE, parts=MAIN_JOB)
     assert {"ruff", "mypy", "unit tests", "tarball", "containers", "artifacts"} <= set(steps[SET_UP].needs)
     timed = {name: step.needs for name, step in steps.items() if step.expected and name != SET_UP}
     assert timed == dict.fromkeys(["cluster main", "log_levels main", "change main"], (SET_UP,))
@@ -56,7 +60,7 @@ def test_the_main_job_has_one_cluster_which_is_set_up_once_all_cheap_steps_have_
 
 
 def test_what_computes_runs_one_after_the_other_while_the_cluster_waits():
-    beside = {name: step for name, step in steps_of(*GROUPS, parts=MAIN_JOB).items() if step.beside}
+    beside = {name: step for name, step in steps_of(CHECKS, parts=MAIN_JOB).items() if step.beside}
     assert {name: step.beside for name, step in beside.items()} == {"ansible-lint": SET_UP, "promtool": SET_UP}
     assert len({step.lane for step in beside.values()} - {CLAIMS}) == 1
 
@@ -85,9 +89,19 @@ def test_both_ends_of_ansible_core_have_their_turn():
         ]
 
 
-def test_ci_always_runs_the_playbook_tests():
-    [groups] = re.findall(r"tools/test ([a-z ]+) --", (ROOT / ".ci/run").read_text())
-    assert not steps_of(*groups.split(), parts=OTHERS)["playbook tests"].can_wait
+def test_make_test_has_one_small_cluster_and_no_slow_check():
+    steps = steps_of(*GROUPS, parts=find_main_parts(PLAN, GROUPS))
+    assert [name for name, step in steps.items() if step.expected] == ["smoke main"]
+    assert not {"ansible-lint", "promtool", "dashboards in Grafana", "Debian 12"} & set(steps)
+
+
+def test_ci_always_runs_the_checks_that_make_test_leaves_out():
+    calls = re.findall(r"tools/test ([a-z ]+) --", (ROOT / ".ci/run").read_text())
+    always = set()
+    for groups in (GROUPS, *map(str.split, calls)):
+        steps = steps_of(*groups, parts=find_main_parts(PLAN, groups))
+        always |= {name for name, step in steps.items() if not step.can_wait}
+    assert always == set(steps_of(*set(ALL_GROUPS) - {SANITY}, parts=PLAN.find_parts(MAIN)))
 
 
 def test_the_time_of_every_check_before_the_other_scenarios_is_planned():
