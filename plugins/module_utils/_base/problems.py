@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from dataclasses import asdict, dataclass
 from typing import Any
 
+from .._results.inventory import PlainFindings
 from .next_step import CORRECT, NextStep
 from .secrets import SECRET_NAME
 
@@ -68,7 +69,7 @@ class Findings:
         hidden = value is not None and self.is_hidden(*where)
         return Problem(where[0], where[1], HIDDEN if hidden else show_value(value), why, fix)
 
-    def plain(self) -> dict[str, Any]:
+    def plain(self) -> PlainFindings:
         """Return both lists as plain data."""
         return {
             "problems": [asdict(problem) for problem in self.problems],
@@ -86,7 +87,7 @@ def show_value(value: Any) -> str:
     if value is None:
         return ""
     text = value if isinstance(value, str) else json.dumps(hidden_inside(value), default=str, ensure_ascii=False)
-    text = _UNSEEN.sub(lambda found: f"<U+{ord(found.group()):04X}>", text.replace('"', "'").replace("\\", "/"))
+    text = _UNSEEN.sub(lambda match: f"<U+{ord(match.group()):04X}>", text.replace('"', "'").replace("\\", "/"))
     text = " ".join(text.split())
     return text if len(text) <= LONGEST_VALUE else text[: LONGEST_VALUE - 3] + "..."
 

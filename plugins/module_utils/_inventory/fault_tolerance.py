@@ -3,73 +3,87 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from .._base.majority import count_majority
-from .._model.model import Cluster, Model, Node
-from .placement import racks_of, worst_share
+from .._model.model import Model
+from .placement import Placement, read_placement, worst_share
 
 
 def describe_tolerance(model: Model, name: str) -> list[str]:
     """Return sentences about one cluster."""
-    cluster = model.clusters[name]
-    controllers, brokers = model.controllers_of(name), model.brokers_of(name)
-    if not controllers or not brokers:
+    cluster = read_placement(model, name)
+    if not cluster.controllers or not cluster.brokers:
         return [f"{name}: incomplete, because controllers or brokers are missing."]
-    lines = [
-        _controllers_alone(controllers),
-        _brokers_alone(cluster, brokers),
-        f"survives the loss of any one rack, controllers: {_controller_rack(controllers, 0)}",
-        f"survives the loss of any one rack, acks=all writes: {_write_rack(cluster, brokers, 0)}",
-        f"with one node down for a restart: {_restart(cluster, len(controllers))}",
-        f"with one node down for a restart, survives the loss of a rack, controllers: {_controller_rack(controllers, 1)}",
-        f"with one node down for a restart, survives the loss of a rack, acks=all writes: {_write_rack(cluster, brokers, 1)}",
-    ]
-    return [f"{name}: {sentence}" for sentence in lines]
+    return [f"{name}: {sentence}" for sentence in list_answers(cluster)]
 
 
-def _controllers_alone(controllers: list[Node]) -> str:
+def list_answers(cluster: Placement) -> list[str]:
+    """Return sentences about the roles that have hosts."""
+    lines = []
+    if cluster.controllers:
+        lines.append(_controllers_alone(cluster.controllers))
+    if cluster.brokers:
+        lines.append(_brokers_alone(cluster))
+    lines += _describe_rack_loss(cluster, "survives the loss of any one rack", down=0)
+    if cluster.controllers and cluster.brokers:
+        lines.append(f"with one node down for a restart: {_restart(cluster, len(cluster.controllers))}")
+    lines += _describe_rack_loss(cluster, "with one node down for a restart, survives the loss of a rack", down=1)
+    return lines
+
+
+def _describe_rack_loss(cluster: Placement, question: str, down: int) -> Iterator[str]:
+    if cluster.controllers:
+        yield f"{question}, controllers: {_controller_rack(cluster, down)}"
+    if cluster.brokers:
+        yield f"{question}, acks=all writes: {_write_rack(cluster, down)}"
+
+
+def _controllers_alone(controllers: list[str]) -> str:
     voters = len(controllers)
     tolerated = voters - count_majority(voters)
     return f"tolerates the loss of {tolerated} of {voters} controllers (majority {count_majority(voters)})."
 
 
-def _brokers_alone(cluster: Cluster, brokers: list[Node]) -> str:
+def _brokers_alone(cluster: Placement) -> str:
     factor, min_isr = cluster.replication_factor, cluster.min_insync_replicas
-    spare = max(min(factor, len(brokers)) - min_isr, 0)
+    spare = max(min(factor, len(cluster.brokers)) - min_isr, 0)
     rule = f"({_replicas(factor)}, {min_isr} must be in sync)"
-    return f"acks=all writes continue with {spare} of {len(brokers)} brokers lost {rule}."
+    return f"acks=all writes continue with {spare} of {len(cluster.brokers)} brokers lost {rule}."
 
 
 def _replicas(number: int) -> str:
     return "1 replica" if number == 1 else f"{number} replicas"
 
 
-def _without_racks(nodes: list[Node]) -> bool:
-    return any(not node.rack for node in nodes)
+def _without_racks(cluster: Placement, hosts: list[str]) -> bool:
+    return any(not cluster.racks[host] for host in hosts)
 
 
-def _controller_rack(controllers: list[Node], down: int) -> str:
-    if _without_racks(controllers):
+def _controller_rack(cluster: Placement, down: int) -> str:
+    controllers = cluster.controllers
+    if _without_racks(cluster, controllers):
         return "unknown, because not every controller has a rack."
     voters, needed = len(controllers), count_majority(len(controllers))
-    rack, held = max(racks_of(controllers).items(), key=lambda item: item[1])
+    rack, held = max(cluster.count_racks(controllers).items(), key=lambda item: item[1])
     # The worst case: the node that is down is in another rack, if there is one.
     left = max(voters - held - down, 0)
     answer = "yes" if left >= needed else "no"
     return f"{answer}, because the loss of rack {rack} leaves {left} of {voters}, and {needed} are needed."
 
 
-def _write_rack(cluster: Cluster, brokers: list[Node], down: int) -> str:
-    if _without_racks(brokers):
+def _write_rack(cluster: Placement, down: int) -> str:
+    if _without_racks(cluster, cluster.brokers):
         return "unknown, because not every broker has a rack."
     factor, needed = cluster.replication_factor, cluster.min_insync_replicas
-    if len(brokers) < factor:
+    if len(cluster.brokers) < factor:
         return f"no, because there are fewer brokers than replicas ({factor})."
-    left = max(factor - worst_share(racks_of(brokers), factor) - down, 0)
+    left = max(factor - worst_share(cluster.count_racks(cluster.brokers), factor) - down, 0)
     answer = "yes" if left >= needed else "no"
     return f"{answer}, because at worst {left} of {factor} replicas are left, and {needed} must be in sync."
 
 
-def _restart(cluster: Cluster, voters: int) -> str:
+def _restart(cluster: Placement, voters: int) -> str:
     left, needed = voters - 1, count_majority(voters)
     in_sync = cluster.replication_factor - 1
     return f"{_further('controller', left, needed)}; {_further('broker', in_sync, cluster.min_insync_replicas)}."

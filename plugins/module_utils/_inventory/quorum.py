@@ -3,6 +3,8 @@
 
 from __future__ import annotations
 
+from typing import TypedDict
+
 from .._base.endpoint import Endpoint
 from .._base.majority import count_majority
 from .._base.problems import Findings, list_hosts
@@ -11,19 +13,32 @@ from .._config.listeners import CONTROLLER
 from .._model.model import Cluster, Model
 
 
-def check_quorum(model: Model) -> tuple[dict[str, dict[str, int]], Findings]:
+class QuorumSize(TypedDict):
+    """How many controllers vote, how many of them must agree, and how many may fail."""
+
+    voters: int
+    majority: int
+    tolerated: int
+
+
+def measure_quorum(voters: int) -> QuorumSize:
+    """Return the majority of a quorum, and the losses that it tolerates."""
+    majority = count_majority(voters)
+    return {"voters": voters, "majority": majority, "tolerated": max(voters - majority, 0)}
+
+
+def check_quorum(model: Model) -> tuple[dict[str, QuorumSize], Findings]:
     """Return voters, majority and tolerated losses of each cluster, and problems with their number."""
     findings = Findings()
     sizes = {}
     for cluster in model.clusters.values():
         voters = len(cluster.controllers)
-        _check(cluster, voters, findings)
+        if is_between_steps(cluster):
+            _check_migration(cluster, voters, findings)
+        else:
+            check_size(voters, cluster.quorum_sizes, findings, cluster.name, prefix="kafka_")
         _check_static(model, cluster, findings)
-        sizes[cluster.name] = {
-            "voters": voters,
-            "majority": count_majority(voters),
-            "tolerated": max(voters - count_majority(voters), 0),
-        }
+        sizes[cluster.name] = measure_quorum(voters)
     return sizes, findings
 
 
@@ -40,25 +55,31 @@ def _check_static(model: Model, cluster: Cluster, findings: Findings) -> None:
         findings.problem((cluster.name, "kafka_quorum_voters"), cluster.quorum_voters, why, fix)
 
 
-def _check(cluster: Cluster, voters: int, findings: Findings) -> None:
+def _check_migration(cluster: Cluster, voters: int, findings: Findings) -> None:
     where = (cluster.name, "kafka_controllers")
-    wanted = " or ".join(str(size) for size in cluster.quorum_sizes)
-    if voters == 0:
-        findings.problem(where, None, "no controllers", f"Add {wanted} hosts of this cluster to kafka_controllers")
-    elif is_between_steps(cluster) and cluster.quorum_voters:
+    if cluster.quorum_voters:
         why = f"{voters} controllers, but a static quorum cannot replace its combined nodes with dedicated controllers"
         findings.problem(where, None, why, "From Kafka 4.1 on, make the quorum dynamic first (docs/kafka_upgrade.md)")
-    elif is_between_steps(cluster):
+    else:
         why = f"{voters} controllers are allowed only while migrating from combined nodes to dedicated controllers"
-        fix = f"Run kraftops.kafka.site to add the new ones, remove {list_hosts(find_combined(cluster))} from kafka_controllers, and run it again"
+        combined = list_hosts(find_combined(cluster))
+        fix = f"Run kraftops.kafka.site to add the new ones, remove {combined} from kafka_controllers, and run it again"
         findings.warning(where, None, why, f"{fix} (docs/nodes.md)")
+
+
+def check_size(voters: int, allowed: list[int], findings: Findings, cluster: str = "", prefix: str = "") -> None:
+    """Report an unsuitable number of controllers. In the findings, the name of each setting begins with `prefix`."""
+    where = (cluster, f"{prefix}controllers")
+    wanted = " or ".join(str(size) for size in allowed)
+    if voters == 0:
+        findings.problem(where, None, "no controllers", f"Add {wanted} hosts of this cluster to {prefix}controllers")
     elif voters % 2 == 0:
         why = f"{voters} controllers tolerate no more losses than {voters - 1}"
         findings.problem(where, None, why, f"Use an odd number: {wanted}")
-    elif voters not in cluster.quorum_sizes:
+    elif voters not in allowed:
         count = "1 controller" if voters == 1 else f"{voters} controllers"
-        why = f"{count}, but kafka_quorum_sizes allows {wanted}"
-        findings.problem(where, None, why, f"Use {wanted} controllers, or add {voters} to kafka_quorum_sizes")
+        why = f"{count}, but {prefix}quorum_sizes allows {wanted}"
+        findings.problem(where, None, why, f"Use {wanted} controllers, or add {voters} to {prefix}quorum_sizes")
     elif voters == 1:
         why = "only 1 controller: if it is lost, so is the cluster's metadata"
         findings.warning(where, None, why, "Use 3 controllers for anything but testing")

@@ -255,7 +255,7 @@ def test_inputs_from_the_field(validate: Any, tmp_path: Path) -> None:
 def test_filters_in_a_playbook_of_the_readers_own(validate: Any, tmp_path: Path) -> None:
     """The example of docs/kraft.md, as it stands there."""
     text = (ROOT / "docs/kraft.md").read_text(encoding="utf-8")
-    example = next(part for part in text.split("```yaml\n")[1:] if "kraftops.kafka.quorum" in part).partition("```")[0]
+    example = next(part for part in text.split("```yaml\n")[1:] if "import_playbook" in part).partition("```")[0]
     (tmp_path / "own.yml").write_text(example)
     done = validate(ROOT / "inventories" / "five_controllers", playbook=str(tmp_path / "own.yml"))
     assert done.code == 0

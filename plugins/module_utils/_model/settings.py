@@ -1,0 +1,64 @@
+# Copyright: The kraftops.kafka maintainers
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+"""The variables of the inventory that stay mappings in the model, as their parsers complete them."""
+
+from __future__ import annotations
+
+from typing import Any, TypedDict
+
+
+class OAuthSettings(TypedDict, total=False):
+    """The value of kafka_oauth. A `_file` is on the control node, and a `_path` is its copy on the hosts."""
+
+    issuer: str
+    audience: list[str]
+    verify_audience: bool
+    user_claim: str
+    jwks_url: str
+    jwks_file: str
+    jwks_path: str
+    ca_file: str
+    ca_path: str
+
+
+class ListenerSettings(TypedDict, total=False):
+    """An entry of kafka_listeners."""
+
+    port: int
+    address: str
+    advertised_port: int
+    bind_address: str
+    protocol: str
+    mechanisms: list[str]
+    oauth: OAuthSettings
+    certificate: str
+    key: str
+
+
+class LocalLogin(TypedDict):
+    """A listener on which a broker's own host can try SCRAM passwords."""
+
+    mechanism: str
+    address: str
+    tls: bool
+
+
+class Plugin(TypedDict):
+    """An entry of kafka_plugins, with what is needed to install it."""
+
+    file: str
+    source: str
+    tiered_storage: bool
+    version: str
+    folder: str
+    catalogue: dict[str, Any]
+
+
+class ConsumerPolicy(TypedDict, total=False):
+    """An entry of kafka_consumer_policies, with its pause in seconds."""
+
+    group: str
+    topic: str
+    max_pause: int
+    severity: str
+    ignore: bool
