@@ -50,7 +50,7 @@ class Made:
 
 def build(wanted: Wanted, work: Path, tools: Tools) -> Made:
     """Assemble one artifact in a temporary folder."""
-    recipe = wanted.entry["recipe"]
+    recipe = wanted.recipe
     builders: dict[str, Callable[[Wanted, Path, Tools], Made]] = {
         "maven": _maven,
         "go": _go,
@@ -63,7 +63,7 @@ def build(wanted: Wanted, work: Path, tools: Tools) -> Made:
 
 
 def _maven(wanted: Wanted, work: Path, tools: Tools) -> Made:
-    recipe = wanted.entry["recipe"]
+    recipe = wanted.recipe
     coordinates: list[str] = recipe["coordinates"] + recipe.get("extra_coordinates", [])
     libs = work / "libs"
     (work / "pom.xml").write_text(_POM.format(dependencies="".join(map(_dependency, coordinates))), encoding="utf-8")
@@ -83,7 +83,7 @@ def _dependency(coordinate: str) -> str:
 
 
 def _go(wanted: Wanted, work: Path, tools: Tools) -> Made:
-    recipe = wanted.entry["recipe"]
+    recipe = wanted.recipe
     module = f"{recipe['module']}@{recipe['module_version']}"
     # One binary must run on every supported release, so it must not link the C library of this one.
     cache = work.parent / GO_CACHE
@@ -115,7 +115,7 @@ def _go_source(module: str, recipe: dict[str, Any], work: Path, tools: Tools, en
 
 
 def _cargo(wanted: Wanted, work: Path, tools: Tools) -> Made:
-    recipe = wanted.entry["recipe"]
+    recipe = wanted.recipe
     env = {"CARGO_TARGET_DIR": str(work / "target"), **_QUICK_CARGO}
     command = ["cargo", "install", "--locked", "--jobs", "2", "--root", str(work / "root"), "--no-track"]
     tools.run([*command, "--version", wanted.version, recipe["crate"]], work, env)
@@ -126,7 +126,7 @@ def _cargo(wanted: Wanted, work: Path, tools: Tools) -> Made:
 
 
 def _pip(wanted: Wanted, work: Path, tools: Tools) -> Made:
-    package = f"{wanted.entry['recipe']['package']}=={wanted.version}"
+    package = f"{wanted.recipe['package']}=={wanted.version}"
     tools.run(
         [tools.python, "-m", "pip", "download", "--no-deps", "--only-binary=:all:", "-d", str(work), package], work
     )

@@ -108,7 +108,7 @@ def make(folder: Path, wanted: store.Wanted) -> dict[str, Any]:
             made = download.official(wanted, work, say)
         else:
             tools.ensure(wanted, say)
-            say(f"{wanted.label}: assembling ({wanted.entry['recipe']['type']})")
+            say(f"{wanted.label}: assembling ({wanted.recipe['type']})")
             log = folder / "logs" / f"{wanted.folder}.log"
             made = recipes.build(wanted, work, tools.Tools(log))
         download.check(wanted, made)
@@ -121,7 +121,7 @@ def obtainable(wanted: store.Wanted) -> str:
     """Return why an artifact cannot be had from its source, or nothing."""
     if wanted.official:
         return ""
-    if wanted.entry["recipe"]:
+    if wanted.recipe:
         return ""
     return str(wanted.entry.get("no_recipe") or "the catalogue has no recipe for it")
 
@@ -130,7 +130,7 @@ def find_missing_packages(folder: Path, wanted: list[store.Wanted], *, with_test
     """Return Debian's packages that this machine lacks for the artifacts that are still to be built."""
     packages: set[str] = set()
     for item in wanted:
-        is_built = not item.official and not item.on_request and item.entry["recipe"]
+        is_built = not item.official and not item.on_request and item.recipe
         if is_built and (with_tests or not item.for_tests) and not store.staged(folder, item):
             packages.update(tools.missing_tools(item))
     return sorted(packages)
@@ -198,7 +198,7 @@ def attempt(folder: Path, wanted: store.Wanted) -> dict[str, Any] | None:
 
 def effort(wanted: store.Wanted) -> int:
     """Return the place of an artifact among others: what is compiled takes longest."""
-    return 0 if wanted.official else _EFFORT.get(wanted.entry["recipe"]["type"], len(_EFFORT))
+    return 0 if wanted.official else _EFFORT.get(wanted.recipe["type"], len(_EFFORT))
 
 
 def describe_progress(futures: dict[str, Future[Any]], seconds: float) -> str:

@@ -17,6 +17,8 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
+    from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.catalogue import FilledEntry
+
 # Raise it when the code of the recipes changes what they make; everything is then made anew.
 RECIPES = 1
 RECORD = "artifact.json"
@@ -32,7 +34,7 @@ class Wanted:
     version: str
     arch: str
     source: str
-    entry: dict[str, Any]
+    entry: FilledEntry
     for_tests: bool = False
     on_request: bool = False
 
@@ -40,6 +42,11 @@ class Wanted:
     def label(self) -> str:
         """Name and version, as people say it."""
         return f"{self.component} {self.version}"
+
+    @property
+    def recipe(self) -> dict[str, Any]:
+        """How it is assembled; empty if it cannot be."""
+        return self.entry["recipe"] or {}
 
     @property
     def official(self) -> bool:

@@ -77,7 +77,7 @@ class Tools:
 
 def missing_tools(wanted: Wanted) -> list[str]:
     """Return Debian's packages that this recipe needs and that are not there."""
-    recipe = wanted.entry["recipe"]
+    recipe = wanted.recipe
     absent = [package for program, package in NEEDS.get(recipe["type"], {}).items() if not shutil.which(program)]
     build = recipe.get("build_packages", [])
     if build and shutil.which("dpkg-query"):
@@ -98,7 +98,7 @@ def ensure(wanted: Wanted, say: Say) -> None:
         raise ArtifactError(
             f"the build needs these packages: {' '.join(absent)}. Install them, or give the artifact another way."
         )
-    if wanted.entry["recipe"]["type"] == "go":
+    if wanted.recipe["type"] == "go":
         _allow_newer_go()
 
 

@@ -12,6 +12,7 @@ from ansible.plugins.action import ActionBase
 
 from ...module_utils._artifact.catalogue import ArtifactError
 from ...module_utils._artifact.wheel import get_wheel
+from ...module_utils._steps.artifact_install import InstallOptions, InstallResult
 from ...plugin_utils._artifact_plan import plan_artifact
 
 MODULE = "kraftops.kafka.artifact_install"
@@ -29,18 +30,18 @@ ARGUMENTS = {
 class ActionModule(ActionBase):
     """Find the source of the artifact on the control node; the module does the rest."""
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> InstallResult:
         """Return the module's result."""
         super().run(tmp, task_vars)
         _result, given = self.validate_argument_spec(argument_spec=ARGUMENTS)
         # Plain copies, because templated values may be lazy or tagged.
-        arguments: dict[str, Any] = json.loads(json.dumps(given, default=str))
+        arguments: InstallOptions = json.loads(json.dumps(given, default=str))
         proxy = arguments.pop("proxy") or (task_vars or {}).get("host_download_proxy")
         if proxy:
             arguments["proxy"] = str(given["proxy"] or self._templar.template(proxy))
         try:
             arguments["plan"], warnings = plan_artifact(arguments)
-            result: dict[str, Any] = self._execute_module(MODULE, module_args=arguments, task_vars=task_vars)
+            result: InstallResult = self._execute_module(MODULE, module_args=arguments, task_vars=task_vars)
             if result.get("upload_for"):
                 result = self._with_upload(arguments, result["upload_for"], task_vars)
             if warnings and result.get("changed"):
@@ -49,9 +50,9 @@ class ActionModule(ActionBase):
             raise AnsibleActionFail(str(error)) from error
         return result
 
-    def _with_upload(self, arguments: dict[str, Any], arch: str, task_vars: dict[str, Any] | None) -> dict[str, Any]:
-        step = arguments["plan"][arch]
-        local = step.get("local") or get_wheel(step["package"], step["file"], step["digest"])
+    def _with_upload(self, arguments: InstallOptions, arch: str, task_vars: dict[str, Any] | None) -> InstallResult:
+        plan = arguments["plan"][arch]
+        local = plan.get("local") or get_wheel(plan["package"], plan["file"], plan["digest"])
         # The folder of the earlier calls, which would otherwise be left on the host.
         folder = self._connection._shell.tmpdir or self._make_tmp_path()
         try:
@@ -59,7 +60,7 @@ class ActionModule(ActionBase):
             self._transfer_file(local, remote)
             self._fixup_perms2((folder, remote))
             arguments["upload"] = remote
-            result: dict[str, Any] = self._execute_module(MODULE, module_args=arguments, task_vars=task_vars)
+            result: InstallResult = self._execute_module(MODULE, module_args=arguments, task_vars=task_vars)
             return result
         finally:
             self._remove_tmp_path(folder)

@@ -9,9 +9,10 @@ import shutil
 import tarfile
 import zipfile
 from collections.abc import Iterator
-from typing import IO, Any
+from typing import IO
 
 from .._files.directories import make_directory
+from .catalogue import Layout
 
 EXECUTABLE = 0o755
 PLAIN = 0o644
@@ -21,7 +22,7 @@ class ArchiveError(Exception):
     """An archive that is damaged or has forbidden content."""
 
 
-def unpack_archive(archive: str, target: str, layout: dict[str, Any]) -> None:
+def unpack_archive(archive: str, target: str, layout: Layout) -> None:
     """Unpack a downloaded file into an empty directory, according to its kind."""
     try:
         if layout["kind"] == "file":

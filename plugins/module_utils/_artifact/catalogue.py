@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from typing import Any
+from typing import Any, Optional, TypedDict
 
 ARCHITECTURES = {"amd64": "x86_64", "arm64": "aarch64"}
 VARIABLE = "kafka_artifacts_catalogue"
@@ -38,6 +38,57 @@ class ArtifactError(Exception):
         self.fix = fix
 
 
+class Layout(TypedDict, total=False):
+    """What a host needs to know to unpack and to check an artifact."""
+
+    kind: str
+    strip: int
+    install_as: str
+    key_files: list[str]
+    verify: list[str]
+    file: str
+
+
+class _Fields(Layout, total=False):
+    """The fields that an entry keeps when it is filled in. The keys of a `recipe` depend on its type."""
+
+    recipe: Optional[dict[str, Any]]
+    no_recipe: str
+    published: str
+    faster: dict[str, str]
+
+
+class CatalogueEntry(_Fields, total=False):
+    """One version of a component, with placeholders. packaging/catalogue.yml explains the fields."""
+
+    address: Optional[str]
+    digests: dict[str, str]
+
+
+class FilledEntry(_Fields):
+    """An entry for one architecture. `address` and `digest` are empty if none is known."""
+
+    address: str
+    digest: str
+    arch: str
+
+
+class SourcePlan(Layout, total=False):
+    """Where the hosts of one architecture get an artifact: from a `url`, a `local` file or a Python `package`."""
+
+    url: str
+    faster: str
+    local: str
+    package: str
+    origin: str
+    digest: str
+    published: str
+    """The address of the digest, if the catalogue has none."""
+    reason: str
+    """Why the source does not have the artifact. An optional one is then skipped."""
+    error: str
+
+
 def merge_entries(base: Any, extra: Any) -> Any:
     """Return `base` with `extra` merged into it: mappings are merged, everything else is replaced."""
     if not isinstance(base, dict) or not isinstance(extra, dict):
@@ -56,7 +107,7 @@ def suggest_entry(component: str, version: str, arch: str, algorithm: str = "sha
     )
 
 
-def find_entry(components: dict[str, Any], component: str, version: str) -> dict[str, Any]:
+def find_entry(components: dict[str, Any], component: str, version: str) -> CatalogueEntry:
     """Return the fields of a component and version, with placeholders."""
     if component not in components:
         raise ArtifactError(f"{component}: unknown component. Known: {', '.join(sorted(components))}.")
@@ -70,16 +121,16 @@ def find_entry(components: dict[str, Any], component: str, version: str) -> dict
         )
     if not _VERSION.match(version):
         raise ArtifactError(f"{component} {version!r}: not a version.")
-    merged: dict[str, Any] = merge_entries(entry, versions[version] or {})
+    merged: CatalogueEntry = merge_entries(entry, versions[version] or {})
     _check(component, version, merged)
     return merged
 
 
-def fill_placeholders(entry: dict[str, Any], version: str, arch: str) -> dict[str, Any]:
+def fill_placeholders(entry: CatalogueEntry, version: str, arch: str) -> FilledEntry:
     """Fill the placeholders of an entry for one architecture; `digest` is empty if none is known for that architecture."""
     digests = entry.get("digests") or {}
     values = {"version": version, "arch": arch, "machine": ARCHITECTURES[arch]}
-    filled: dict[str, Any] = _format({key: value for key, value in entry.items() if key != "digests"}, values)
+    filled: FilledEntry = _format({key: value for key, value in entry.items() if key != "digests"}, values)
     filled["address"] = filled.get("address") or ""
     filled["digest"] = str(digests.get(arch) or digests.get("any") or "").lower()
     everywhere = "any" in digests or not _is_per_architecture(entry)
@@ -90,16 +141,16 @@ def fill_placeholders(entry: dict[str, Any], version: str, arch: str) -> dict[st
     return filled
 
 
-def find_faster(entry: dict[str, Any]) -> str:
+def find_faster(entry: FilledEntry) -> str:
     """Return the URL of the file on a faster server, or an empty string if there is none. The entry's placeholders must be filled."""
     address = entry["address"] + entry["file"]
-    found = (
-        other + address[len(start) :] for start, other in entry.get("faster", {}).items() if address.startswith(start)
-    )
-    return next(found, "")
+    for start, other in entry.get("faster", {}).items():
+        if address.startswith(start):
+            return other + address[len(start) :]
+    return ""
 
 
-def no_digest(component: str, version: str, arch: str, entry: dict[str, Any]) -> ArtifactError:
+def no_digest(component: str, version: str, arch: str, entry: CatalogueEntry) -> ArtifactError:
     """Return the error for an architecture without a digest, with the solution."""
     known = ", ".join(sorted(entry.get("digests") or {})) or "none"
     arches = arch if _is_per_architecture(entry) else "any"
@@ -112,12 +163,12 @@ def no_digest(component: str, version: str, arch: str, entry: dict[str, Any]) ->
     return ArtifactError(why, f"{fix}, with the digest published at {published}")
 
 
-def _is_per_architecture(entry: dict[str, Any]) -> bool:
+def _is_per_architecture(entry: CatalogueEntry) -> bool:
     digests = entry.get("digests") or {}
     return bool(re.search("{arch}|{machine}", str(entry["file"])) or set(ARCHITECTURES) & set(digests))
 
 
-def _check(component: str, version: str, entry: dict[str, Any]) -> None:
+def _check(component: str, version: str, entry: CatalogueEntry) -> None:
     where = f"{component} {version}"
     for key, value in entry.items():
         if key not in FIELDS:
@@ -125,7 +176,8 @@ def _check(component: str, version: str, entry: dict[str, Any]) -> None:
         if not isinstance(value, FIELDS[key]):
             raise _incorrect(f"{where}: {key} in the catalogue has the wrong type: {value!r}")
     # The names of the jars in a plug-in's archive are not known in advance.
-    for key in ("file", "kind", "verify" if entry.get("kind") == "jars" else "key_files"):
+    by_kind = {"jars": ["verify"], "file": ["key_files", "install_as"]}
+    for key in ("file", "kind", *by_kind.get(entry.get("kind", ""), ["key_files"])):
         if not entry.get(key):
             raise _incorrect(f"{where}: the catalogue has no field {key}")
     if entry["kind"] not in KINDS:

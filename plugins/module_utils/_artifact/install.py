@@ -13,10 +13,11 @@ import stat
 import tempfile
 import time
 from dataclasses import dataclass
-from typing import Any, Callable, Optional
+from typing import Callable, Optional, TypedDict
 
 from .._files.directories import make_directory
 from .archive import PLAIN, ArchiveError, unpack_archive
+from .catalogue import SourcePlan
 
 MARKER = ".artifact.json"
 _CHUNK = 1 << 20
@@ -37,7 +38,7 @@ class Target:
     component: str
     version: str
     arch: str
-    step: dict[str, Any]
+    plan: SourcePlan
 
     @property
     def home(self) -> str:
@@ -50,57 +51,77 @@ class Target:
         return os.path.join(self.home, f"{self.component}-{self.version}")
 
 
-def read_marker(path: str) -> Optional[dict[str, Any]]:
+class FileState(TypedDict):
+    """What is checked of an installed file."""
+
+    sha256: str
+    mode: str
+    owner: int
+
+
+class Marker(TypedDict, total=False):
+    """The record of an installation. `read_marker` guarantees only `archive`, the digests by algorithm, and `files`."""
+
+    component: str
+    version: str
+    arch: str
+    origin: str
+    archive: dict[str, str]
+    verify: list[str]
+    files: dict[str, FileState]
+
+
+def read_marker(path: str) -> Optional[Marker]:
     """Return the record of the last installation, or None."""
     try:
         with open(os.path.join(path, MARKER), encoding="utf-8") as file:
-            marker = json.load(file)
+            marker: Marker = json.load(file)
         return marker if isinstance(marker.get("files"), dict) and isinstance(marker.get("archive"), dict) else None
     except (OSError, ValueError, AttributeError):
         return None
 
 
-def find_faults(target: Target, marker: Optional[dict[str, Any]]) -> list[str]:
+def find_faults(target: Target, marker: Optional[Marker]) -> list[str]:
     """Return why the artifact must be installed; empty if the existing one is correct."""
     if not os.path.isdir(target.path):
         return ["absent"]
     if marker is None:
         return [f"{target.path} has no record of its installation"]
-    algorithm, _colon, wanted = target.step["digest"].partition(":")
+    algorithm, _colon, wanted = target.plan["digest"].partition(":")
     if marker["archive"].get(algorithm) != wanted:
         return [f"installed from another file: {algorithm}:{marker['archive'].get(algorithm)}"]
     # Use the patterns of that installation: a newer collection may check more files, which these need not match.
-    found = digest_files(target.path, marker.get("verify") or target.step["verify"])
+    present = digest_files(target.path, marker.get("verify") or target.plan["verify"])
     return [
-        f"{name} {_difference(marker['files'].get(name), found.get(name))}"
-        for name in sorted({*found, *marker["files"]})
-        if found.get(name) != marker["files"].get(name)
+        f"{name} {_describe_difference(marker['files'].get(name), present.get(name))}"
+        for name in sorted({*present, *marker["files"]})
+        if present.get(name) != marker["files"].get(name)
     ]
 
 
-def _difference(recorded: Optional[dict[str, Any]], found: Optional[dict[str, Any]]) -> str:
-    if found is None:
+def _describe_difference(recorded: Optional[FileState], present: Optional[FileState]) -> str:
+    if present is None:
         return "is missing"
     if recorded is None:
         return "does not belong there"
-    if found["sha256"] != recorded["sha256"]:
+    if present["sha256"] != recorded["sha256"]:
         return "has changed"
-    return f"has owner {found['owner']} and mode {found['mode']}"
+    return f"has owner {present['owner']} and mode {present['mode']}"
 
 
-def digest_files(path: str, patterns: list[str]) -> dict[str, dict[str, Any]]:
+def digest_files(path: str, patterns: list[str]) -> dict[str, FileState]:
     """Return digest, owner and mode of every file that matches."""
-    found = {}
+    files: dict[str, FileState] = {}
     for pattern in patterns:
         for name in glob.glob(os.path.join(glob.escape(path), pattern), recursive=True):
             if os.path.isfile(name):
                 status = os.stat(name)
-                found[os.path.relpath(name, path)] = {
+                files[os.path.relpath(name, path)] = {
                     "sha256": file_digests(name)["sha256"],
                     "mode": f"{stat.S_IMODE(status.st_mode):04o}",
                     "owner": status.st_uid,
                 }
-    return found
+    return files
 
 
 def file_digests(path: str) -> dict[str, str]:
@@ -113,7 +134,7 @@ def file_digests(path: str) -> dict[str, str]:
     return {name: digest.hexdigest() for name, digest in digests.items()}
 
 
-def install_artifact(target: Target, upload: Optional[str], fetch: Fetch) -> dict[str, Any]:
+def install_artifact(target: Target, upload: Optional[str], fetch: Fetch) -> Marker:
     """Install the artifact and return its record. The existing installation is unchanged until the last step."""
     make_directory(target.home)
     _sweep(target)
@@ -122,50 +143,50 @@ def install_artifact(target: Target, upload: Optional[str], fetch: Fetch) -> dic
         archive = upload
         if archive is None:
             archive = os.path.join(work, "archive")
-            fetch(target.step["url"], archive)
-        digests = _checked(target, archive)
+            fetch(target.plan["url"], archive)
+        digests = _check_digest(target, archive)
         tree = os.path.join(work, "tree")
         make_directory(tree)
-        _unpacked(target, archive, tree)
-        marker = _record(target, tree, digests)
+        _unpack_and_check(target, archive, tree)
+        marker = _write_marker(target, tree, digests)
         _swap(target, tree, work)
         return marker
     finally:
         shutil.rmtree(work, ignore_errors=True)
 
 
-def _checked(target: Target, archive: str) -> dict[str, str]:
+def _check_digest(target: Target, archive: str) -> dict[str, str]:
     digests = file_digests(archive)
-    algorithm, _colon, expected = target.step["digest"].partition(":")
+    algorithm, _colon, expected = target.plan["digest"].partition(":")
     if digests[algorithm] != expected:
         raise InstallError(
-            f"{target.step['origin']}: wrong digest: expected {algorithm}:{expected}, "
+            f"{target.plan['origin']}: wrong digest: expected {algorithm}:{expected}, "
             f"found {algorithm}:{digests[algorithm]}. Nothing was installed."
         )
     return digests
 
 
-def _unpacked(target: Target, archive: str, tree: str) -> None:
+def _unpack_and_check(target: Target, archive: str, tree: str) -> None:
     try:
-        unpack_archive(archive, tree, target.step)
+        unpack_archive(archive, tree, target.plan)
     except ArchiveError as error:
-        raise InstallError(f"{target.step['origin']}: {error}. Nothing was installed.") from error
-    missing = [name for name in target.step["key_files"] if not os.path.isfile(os.path.join(tree, name))]
+        raise InstallError(f"{target.plan['origin']}: {error}. Nothing was installed.") from error
+    missing = [name for name in target.plan["key_files"] if not os.path.isfile(os.path.join(tree, name))]
     if missing:
         raise InstallError(
-            f"{target.step['origin']}: the archive does not contain {', '.join(missing)}. Nothing was installed."
+            f"{target.plan['origin']}: the archive does not contain {', '.join(missing)}. Nothing was installed."
         )
 
 
-def _record(target: Target, tree: str, digests: dict[str, str]) -> dict[str, Any]:
-    marker = {
+def _write_marker(target: Target, tree: str, digests: dict[str, str]) -> Marker:
+    marker: Marker = {
         "component": target.component,
         "version": target.version,
         "arch": target.arch,
-        "origin": target.step["origin"],
+        "origin": target.plan["origin"],
         "archive": digests,
-        "verify": target.step["verify"],
-        "files": digest_files(tree, target.step["verify"]),
+        "verify": target.plan["verify"],
+        "files": digest_files(tree, target.plan["verify"]),
     }
     path = os.path.join(tree, MARKER)
     with open(path, "w", encoding="utf-8") as file:

@@ -7,22 +7,48 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Sequence
-from typing import Any, Optional
+from typing import Any, Final, Optional, TypedDict
 
 from .._base.addresses import AddressError, parse_mirror
 from . import catalogue
-from .catalogue import ArtifactError
+from .catalogue import ArtifactError, CatalogueEntry, FilledEntry, SourcePlan
 
 MANIFEST = "manifest.json"
 # What the module needs to know to unpack and to check an artifact.
-LAYOUT = ("kind", "strip", "install_as", "key_files", "verify", "file")
+LAYOUT: Final = ("kind", "strip", "install_as", "key_files", "verify", "file")
 
 
 class DeclaredMissingError(ArtifactError):
     """A folder's manifest says that an artifact cannot be had; an optional one is then skipped."""
 
 
-def plan_sources(known: dict[str, Any], component: str, version: str, source: str) -> dict[str, dict[str, Any]]:
+class StagedFile(TypedDict):
+    """An artifact in the manifest of a folder."""
+
+    name: str
+    version: str
+    arch: str
+    file: str
+    origin: str
+    digest: str
+
+
+class MissingFile(TypedDict, total=False):
+    """An artifact that could not be staged. Without a version, it stands for all versions."""
+
+    name: str
+    version: str
+    reason: str
+
+
+class FolderManifest(TypedDict):
+    """What a run reads of the manifest that `make artifacts` writes."""
+
+    artifacts: list[StagedFile]
+    missing: list[MissingFile]
+
+
+def plan_sources(known: dict[str, Any], component: str, version: str, source: str) -> dict[str, SourcePlan]:
     """Return the plan for each architecture: `error`, `reason` (it is unavailable), or `digest` with `url` or `local`.
 
     `published`, the address of the digest, may replace the digest itself.
@@ -31,12 +57,15 @@ def plan_sources(known: dict[str, Any], component: str, version: str, source: st
     plans = {}
     for arch in catalogue.ARCHITECTURES:
         filled = catalogue.fill_placeholders(entry, version, arch)
-        step: dict[str, Any] = {key: filled[key] for key in LAYOUT if key in filled}
+        plan: SourcePlan = {}
+        for key in LAYOUT:
+            if key in filled:
+                plan[key] = filled[key]
         try:
-            step.update(_where(entry, component, version, arch, source))
+            plan.update(_plan_source(entry, component, version, arch, source))
         except ArtifactError as error:
-            step["error"] = str(error)
-        plans[arch] = step
+            plan["error"] = str(error)
+        plans[arch] = plan
     return plans
 
 
@@ -55,41 +84,42 @@ def find_refusal(
     refused: list[ArtifactError] = []
     for arch in architectures:
         try:
-            step = _where(entry, component, version, arch, source)
+            plan = _plan_source(entry, component, version, arch, source)
         except ArtifactError as error:
             refused.append(error)
         else:
-            refused += [DeclaredMissingError(step["reason"])] if "reason" in step else []
+            refused += [DeclaredMissingError(plan["reason"])] if "reason" in plan else []
     return refused[0] if len(refused) == len(architectures) else None
 
 
-def _where(entry: dict[str, Any], component: str, version: str, arch: str, source: str) -> dict[str, str]:
+def _plan_source(entry: CatalogueEntry, component: str, version: str, arch: str, source: str) -> SourcePlan:
     filled = catalogue.fill_placeholders(entry, version, arch)
-    filled["no_digest"] = catalogue.no_digest(component, version, arch, entry)
+    no_digest = catalogue.no_digest(component, version, arch, entry)
     if source.startswith(("https://", "http://", "file://")):
         _check_address(source)
-        return _url(filled, source.rstrip("/") + "/" + filled["file"])
+        address = source.rstrip("/") + "/" + filled["file"]
+        return {"url": address, **_require_digest(filled, address, no_digest)}
     if source.startswith(("/", "~")):
-        return _folder(filled, component, version, os.path.expanduser(source))
+        return _search_folder(filled, component, version, os.path.expanduser(source), no_digest)
     if source != "official":
         raise ArtifactError(
             f"kafka_artifacts is {source!r}; it must be official, the address of a mirror (https://…), "
             "a directory on the hosts (file:///…) or an absolute directory on the control node (/…)."
         )
-    return _official(filled, component, version)
+    return _plan_official(filled, component, version, no_digest)
 
 
-def _official(entry: dict[str, Any], component: str, version: str) -> dict[str, str]:
+def _plan_official(entry: FilledEntry, component: str, version: str, no_digest: ArtifactError) -> SourcePlan:
     if entry["address"]:
         address = entry["address"] + entry["file"]
-        faster = {"faster": first} if (first := catalogue.find_faster(entry)) else {}
+        faster: SourcePlan = {"faster": first} if (first := catalogue.find_faster(entry)) else {}
         if entry.get("published") and not entry["digest"]:
             return {"url": address, "origin": address, "digest": "", "published": entry["published"], **faster}
-        return {**_url(entry, address), **faster}
+        return {"url": address, **_require_digest(entry, address, no_digest), **faster}
     recipe = entry.get("recipe") or {}
     if recipe.get("type") == "pip":
         package = f"{recipe['package']}=={version}"
-        return {**_url(entry, f"Python package {package}", key="origin"), "package": package}
+        return {**_require_digest(entry, f"Python package {package}", no_digest), "package": package}
     raise ArtifactError(
         f"{component} {version} has no official address. Point kafka_artifacts to a mirror or directory that has {entry['file']}."
     )
@@ -103,27 +133,29 @@ def _check_address(source: str) -> None:
         raise ArtifactError(f"kafka_artifacts is {bad.why}. {bad.fix}.") from bad
 
 
-def _url(entry: dict[str, Any], address: str, key: str = "url") -> dict[str, str]:
+def _require_digest(entry: FilledEntry, origin: str, no_digest: ArtifactError) -> SourcePlan:
     if not entry["digest"]:
-        missing: ArtifactError = entry["no_digest"]
-        raise ArtifactError(f"{missing.why} ({address})", missing.fix)
-    return {key: address, "origin": address, "digest": entry["digest"]}
+        raise ArtifactError(f"{no_digest.why} ({origin})", no_digest.fix)
+    return {"origin": origin, "digest": entry["digest"]}
 
 
-def _folder(entry: dict[str, Any], component: str, version: str, folder: str) -> dict[str, str]:
+def _search_folder(
+    entry: FilledEntry, component: str, version: str, folder: str, no_digest: ArtifactError
+) -> SourcePlan:
     """Search a directory: first for an artifact in its manifest, then for the official file."""
-    manifest = _manifest(folder)
-    wanted = {"name": component, "version": version}
+    manifest = _read_manifest(folder)
     for item in manifest["artifacts"]:
-        if {key: item.get(key) for key in wanted} == wanted and _fits(item, entry):
-            found = {"local": os.path.join(folder, item["file"]), "origin": item["origin"], "digest": item["digest"]}
-            return _existing(found, component, version)
+        if item.get("name") == component and item.get("version") == version and _fits(item, entry):
+            local = os.path.join(folder, item["file"])
+            if not os.path.isfile(local):
+                raise ArtifactError(f"{component} {version}: the manifest lists {local}, but there is no such file.")
+            return {"local": local, "origin": item["origin"], "digest": item["digest"]}
     local = os.path.join(folder, entry["file"])
     if os.path.isfile(local):
-        return _url(entry, local, key="local")
-    for item in manifest["missing"]:
-        if item.get("name") == component and item.get("version") in (version, None):
-            return {"reason": f"{component} {version} is not in {folder}: {item.get('reason', 'no reason given')}"}
+        return {"local": local, **_require_digest(entry, local, no_digest)}
+    for missing in manifest["missing"]:
+        if missing.get("name") == component and missing.get("version") in (version, None):
+            return {"reason": f"{component} {version} is not in {folder}: {missing.get('reason', 'no reason given')}"}
     listed = sorted(
         f"{item['version']} ({item['arch']})" for item in manifest["artifacts"] if item["name"] == component
     )
@@ -133,17 +165,11 @@ def _folder(entry: dict[str, Any], component: str, version: str, folder: str) ->
     )
 
 
-def _fits(item: dict[str, Any], entry: dict[str, Any]) -> bool:
+def _fits(item: StagedFile, entry: FilledEntry) -> bool:
     return entry["arch"] == "any" or item.get("arch") in ("any", entry["arch"])
 
 
-def _existing(found: dict[str, str], component: str, version: str) -> dict[str, str]:
-    if not os.path.isfile(found["local"]):
-        raise ArtifactError(f"{component} {version}: the manifest lists {found['local']}, but there is no such file.")
-    return found
-
-
-def _manifest(folder: str) -> dict[str, list[dict[str, Any]]]:
+def _read_manifest(folder: str) -> FolderManifest:
     path = os.path.join(folder, MANIFEST)
     if not os.path.isdir(folder):
         raise ArtifactError(f"{folder}: no such directory on the control node.")

@@ -6,10 +6,12 @@ from __future__ import annotations
 import os
 import platform
 from functools import partial
-from typing import Any
+from typing import Any, Optional, TypedDict
 
+from .._artifact.catalogue import SourcePlan
 from .._artifact.fetch import fetch_file
-from .._artifact.install import InstallError, Target, find_faults, install_artifact, read_marker
+from .._artifact.install import InstallError, Marker, Target, find_faults, install_artifact, read_marker
+from .._results.task import TaskResult
 
 ARGUMENTS: dict[str, dict[str, Any]] = {
     "component": {"type": "str", "required": True},
@@ -25,6 +27,34 @@ ARGUMENTS: dict[str, dict[str, Any]] = {
 MACHINES = {"x86_64": "amd64", "amd64": "amd64", "aarch64": "arm64", "arm64": "arm64"}
 
 
+class InstallOptions(TypedDict, total=False):
+    """The options of artifact_install. The action adds `plan`, by architecture, and `upload`."""
+
+    component: str
+    version: str
+    source: str
+    catalogue: dict[str, Any]
+    optional: bool
+    root: str
+    proxy: Optional[str]
+    plan: dict[str, SourcePlan]
+    upload: Optional[str]
+
+
+class InstallResult(TaskResult, total=False):
+    """The result of artifact_install."""
+
+    path: str
+    available: bool
+    reason: str
+    origin: str
+    digest: dict[str, str]
+    diff: dict[str, str]
+    warnings: list[str]
+    upload_for: str
+    """The architecture whose file the action has to copy to the host."""
+
+
 def find_architecture(machine: str) -> str:
     """Return the catalogue's name of this host's architecture."""
     if machine not in MACHINES:
@@ -32,34 +62,34 @@ def find_architecture(machine: str) -> str:
     return MACHINES[machine]
 
 
-def install_component(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
+def install_component(params: InstallOptions, check_mode: bool) -> InstallResult:
     """Check the installation and repair it."""
     arch = find_architecture(platform.machine())
-    step = params["plan"][arch]
-    target = Target(params["root"], params["component"], params["version"], arch, step)
-    if step.get("error"):
-        raise InstallError(step["error"])
-    result: dict[str, Any] = {"changed": False, "path": target.path, "available": True, "reason": ""}
-    result.update(origin=step.get("origin", ""), digest={})
-    if step.get("reason"):
+    plan = params["plan"][arch]
+    target = Target(params["root"], params["component"], params["version"], arch, plan)
+    if plan.get("error"):
+        raise InstallError(plan["error"])
+    result: InstallResult = {"changed": False, "path": target.path, "available": True, "reason": ""}
+    result |= {"origin": plan.get("origin", ""), "digest": {}}
+    if plan.get("reason"):
         if not params["optional"]:
-            raise InstallError(step["reason"])
-        return {**result, "available": False, "reason": step["reason"]}
+            raise InstallError(plan["reason"])
+        return {**result, "available": False, "reason": plan["reason"]}
     marker = read_marker(target.path)
     reasons = find_faults(target, marker)
     if reasons:
-        result.update(changed=True, reason="; ".join(reasons[:5]), diff=_diff(target, marker, reasons))
+        result |= {"changed": True, "reason": "; ".join(reasons[:5]), "diff": _diff(target, marker, reasons)}
         if not check_mode:
-            if not step.get("url") and not params["upload"]:
+            if not plan.get("url") and not params["upload"]:
                 return {**result, "changed": False, "upload_for": arch}
-            marker = install_artifact(target, params["upload"], partial(fetch_file, faster=step.get("faster", "")))
+            marker = install_artifact(target, params["upload"], partial(fetch_file, faster=plan.get("faster", "")))
     if marker and not (reasons and check_mode):
         result["digest"] = {name: file["sha256"] for name, file in marker["files"].items()}
     return result
 
 
-def _diff(target: Target, marker: Any, reasons: list[str]) -> dict[str, str]:
-    algorithm = target.step["digest"].partition(":")[0]
+def _diff(target: Target, marker: Optional[Marker], reasons: list[str]) -> dict[str, str]:
+    algorithm = target.plan["digest"].partition(":")[0]
     before = "absent\n"
     if marker:
         before = f"{target.version} {algorithm}:{marker['archive'].get(algorithm)}\n"
@@ -69,5 +99,5 @@ def _diff(target: Target, marker: Any, reasons: list[str]) -> dict[str, str]:
         "before_header": target.path,
         "after_header": target.path,
         "before": before,
-        "after": f"{target.version} {target.step['digest']}\n",
+        "after": f"{target.version} {target.plan['digest']}\n",
     }

@@ -96,6 +96,7 @@ def test_no_digest() -> None:
         ),
         ({"strip": "one"}, "tool", "1.2.0", "tool 1.2.0: strip in the catalogue has the wrong type: 'one'."),
         ({"file": ""}, "tool", "1.2.0", "tool 1.2.0: the catalogue has no field file."),
+        ({"kind": "file"}, "tool", "1.2.0", "tool 1.2.0: the catalogue has no field install_as."),
         ({"kind": "rpm"}, "tool", "1.2.0", "tool 1.2.0: kind is rpm; known: tar, wheel, file, jars."),
         (
             {"versions": {"1": {"digests": {"mips": SHA256}}}},

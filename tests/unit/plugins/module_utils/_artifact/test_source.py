@@ -25,6 +25,7 @@ COMPONENTS: dict[str, Any] = {
         "address": None,
         "file": "x-{version}.jar",
         "kind": "file",
+        "install_as": "x",
         "key_files": ["x"],
         "versions": {"1": {"digests": {"any": SHA256}}},
     },
