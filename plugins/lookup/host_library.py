@@ -43,21 +43,30 @@ _raw:
 """
 
 from pathlib import PurePosixPath
-from typing import Any
+from typing import Any, TypedDict
 
 from ansible.plugins.lookup import LookupBase
 
 from ..plugin_utils._host_library import find_library
 
 
+class LibraryFiles(TypedDict):
+    """The options of config_files that install the library."""
+
+    directories: list[dict[str, str]]
+    files: list[dict[str, str]]
+
+
 class LookupModule(LookupBase):
     """The lookup, as Ansible looks for it."""
 
-    def run(self, terms: list[Any], _variables: Any = None, *, directory: str, **_options: Any) -> list[dict[str, Any]]:
+    def run(self, terms: list[Any], _variables: Any = None, *, directory: str, **_options: Any) -> list[LibraryFiles]:
         """Return directories and files."""
         home = PurePosixPath(str(directory))
         library = {home / path: text for path, text in find_library(map(str, terms)).items()}
-        folders = {folder for path in library for folder in path.parents if folder.is_relative_to(home)}
+        folders: set[PurePosixPath] = set()
+        for path in library:
+            folders.update(folder for folder in path.parents if folder.is_relative_to(home))
         return [
             {
                 "directories": [{"path": str(folder)} for folder in sorted(folders)],

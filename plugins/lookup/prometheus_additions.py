@@ -42,7 +42,14 @@ from ansible.plugins.lookup import LookupBase
 from ..module_utils._base.problems import Findings, format_finding
 from ..module_utils._inventory.prometheus_additions import read_additions
 from ..module_utils._inventory.reader import HostReader
-from ..module_utils._monitoring.additions import JOBS, REMOTE_WRITE, RULE_FILES, RULES, render_additions
+from ..module_utils._monitoring.additions import (
+    JOBS,
+    REMOTE_WRITE,
+    RULE_FILES,
+    RULES,
+    RenderedAdditions,
+    render_additions,
+)
 
 
 class LookupModule(LookupBase):
@@ -50,7 +57,7 @@ class LookupModule(LookupBase):
 
     def run(
         self, _terms: list[Any], variables: Any = None, existing: bool = False, **_options: Any
-    ) -> list[dict[str, Any]]:
+    ) -> list[RenderedAdditions]:
         """Return the texts."""
         host, findings = str(variables["inventory_hostname"]), Findings()
         reader = HostReader(host, variables["hostvars"][host], {}, findings)

@@ -11,6 +11,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from ..module_utils._base.subjects import format_part
+from ..module_utils._results.host_report import CertificateFacts, InstalledCertificate
 
 # Ansible itself needs it, so that only ansible-test imports this file without it.
 with contextlib.suppress(ImportError):
@@ -37,7 +38,7 @@ def format_pem(certificate: x509.Certificate) -> str:
     return str(certificate.public_bytes(serialization.Encoding.PEM).decode())
 
 
-def describe_certificate(certificate: x509.Certificate) -> dict[str, Any]:
+def describe_certificate(certificate: x509.Certificate) -> CertificateFacts:
     """Return its `id`, `subject`, `issuer`, and when it `begins` and `ends`, in seconds since 1970."""
     begins, ends = find_dates(certificate)
     return {
@@ -127,10 +128,10 @@ def _format_part(part: x509.NameAttribute[Any]) -> str:
     return format_part(part.oid.dotted_string, str(part.value), data[2 + data[1] :])
 
 
-def describe_installed(certificate: str, trusted: str) -> dict[str, Any]:
+def describe_installed(certificate: str, trusted: str) -> InstalledCertificate:
     """Return what a host has: its `installed` certificate with the `root` that it belongs to, and the ids of those that it trusts."""
     chain, authorities = parse_chain(certificate), parse_chain(trusted)
-    installed = {}
+    installed: CertificateFacts = {}
     if chain:
         root = find_path(chain[0], chain[1:], authorities)[-1]
         installed = {**describe_certificate(chain[0]), "root": describe_certificate(root)["id"]}

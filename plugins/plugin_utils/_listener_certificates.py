@@ -12,7 +12,7 @@ from pathlib import Path
 from ..module_utils._host.certificate import find_uncovered
 from ._chain import find_extension, format_pem, format_public, is_authority
 from ._supplied import (
-    Finding,
+    FileFault,
     Read,
     UnusableError,
     check_access,
@@ -40,7 +40,7 @@ def read_listener(files: Files, read: Read) -> str:
     return str(key) + "".join(map(format_pem, sort_chain(load_chain(Path(files["certificate"]), read), [])))
 
 
-def inspect_listener(files: Files, read: Read, now: datetime.datetime) -> list[Finding]:
+def inspect_listener(files: Files, read: Read, now: datetime.datetime) -> list[FileFault]:
     """Return why Kafka or its clients would reject a certificate."""
     path, key = Path(files["certificate"]), Path(files["key"])
     try:

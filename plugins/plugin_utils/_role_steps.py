@@ -19,6 +19,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.loader import lookup_loader
 from ansible.release import __version__ as ansible_core
 
+from ..module_utils._results.components import StepAnswers
 from ._role_specs import ROLES
 from ._step_format import KEYWORDS, LABELS, find_mistakes
 
@@ -34,7 +35,7 @@ Variables = Mapping[str, Any]
 
 
 @dataclass(frozen=True)
-class Step:
+class RoleStep:
     """One step for one host, as plain data."""
 
     name: str
@@ -108,11 +109,11 @@ class RoleSteps:
             known = ", ".join(sorted(path.parent.name for path in ROLES.glob("*/steps.yml")))
             raise AnsibleError(f"{role} is not a component. The components are {known}.")
         self._role, self._loader, self._templar = role, loader, templar
-        self.registered: dict[str, Any] = {}
+        self.registered: dict[str, StepAnswers] = {}
         folder = str(ROLES / role)
         self._variables = {**load_variables(role), **variables, "role_path": folder, "ansible_search_path": [folder]}
 
-    def read(self, stages: Sequence[str] = (), only: str = "", files: Collection[str] = ()) -> Iterator[Step]:
+    def read(self, stages: Sequence[str] = (), only: str = "", files: Collection[str] = ()) -> Iterator[RoleStep]:
         """Yield the steps that apply to the host: all, those of some stages, `only` those of one kind, or those of some `files`."""
         listed = [step for step in load_steps(self._role) if not stages or step.get("stage") in stages]
         if unknown := set(stages) - {step.get("stage") for step in listed}:
@@ -124,9 +125,9 @@ class RoleSteps:
             given = {option: self._evaluate(value, names) for option, value in shared.items() if value is not None}
             filled = [self._evaluate(step["name"], names), {**given, **self._fill(step[kind], names)}]
             name, arguments = json.loads(json.dumps(filled, default=str))
-            yield Step(name, str(kind), arguments, str(step.get("register", "")))
+            yield RoleStep(name, str(kind), arguments, str(step.get("register", "")))
 
-    def register(self, step: Step, result: Variables) -> None:
+    def register(self, step: RoleStep, result: StepAnswers) -> None:
         """Let the following steps see the result of this one, if it asks for that."""
         if step.register:
             self.registered[step.register] = result

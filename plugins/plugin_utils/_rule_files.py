@@ -15,7 +15,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, TypedDict
 
 import yaml
 
@@ -25,7 +25,7 @@ from ..module_utils._model.model import Model, Node
 from ..module_utils._monitoring import rule_policies
 from ..module_utils._monitoring import rule_text as text
 from ..module_utils._monitoring.rule_first_step import find_first_step
-from ..module_utils._monitoring.rule_settings import Settings
+from ..module_utils._monitoring.rule_settings import Settings, Threshold
 from ..module_utils._monitoring.runbook_links import link_runbook
 from ._yaml import load_yaml
 
@@ -33,13 +33,37 @@ CORE, FULL = "core", "full"
 OURS = ("profile", "severity", "since", "dashboard", "summary", "description", "each", "needs", "inline")
 
 
+class SourceRule(TypedDict, total=False):
+    """The keys that are read of a rule in a source. Prometheus' other keys are passed on."""
+
+    alert: str
+    record: str
+    expr: str
+    profile: str
+    severity: str
+    dashboard: str
+    summary: str
+    description: str
+    each: str
+    needs: str
+    inline: bool
+
+
+class SourceGroup(TypedDict, total=False):
+    """A group of rules in a source."""
+
+    name: str
+    interval: str
+    rules: list[SourceRule]
+
+
 @dataclass(frozen=True)
 class Source:
     """One file of the rules folder."""
 
     name: str
-    thresholds: dict[str, dict[str, Any]]
-    groups: list[dict[str, Any]]
+    thresholds: dict[str, Threshold]
+    groups: list[SourceGroup]
 
 
 def parse(sources: Mapping[str, str]) -> list[Source]:
@@ -51,9 +75,12 @@ def parse(sources: Mapping[str, str]) -> list[Source]:
     return parsed
 
 
-def thresholds(sources: list[Source]) -> dict[str, dict[str, Any]]:
+def thresholds(sources: list[Source]) -> dict[str, Threshold]:
     """Return the thresholds of all sources, each with the keys `default`, `unit` and `says`."""
-    return {key: entry for source in sources for key, entry in source.thresholds.items()}
+    declared: dict[str, Threshold] = {}
+    for source in sources:
+        declared |= source.thresholds
+    return declared
 
 
 def build_groups(sources: list[Source], model: Model, settings: Settings, findings: Findings) -> dict[str, list[Any]]:
@@ -65,7 +92,9 @@ def build_groups(sources: list[Source], model: Model, settings: Settings, findin
         groups = []
         for group in _expand_inline(source.groups, settings.used_records):
             rules = [
-                written for rule in group.get("rules", []) for written in _made(source, rule, model, settings, findings)
+                written
+                for rule in group.get("rules", [])
+                for written in _expand_rule(source, rule, model, settings, findings)
             ]
             if rules:
                 groups.append({**_scaled_group(group, settings), "rules": rules})
@@ -82,11 +111,11 @@ def format_files(files: Mapping[str, list[Any]]) -> dict[str, str]:
     }
 
 
-def _expand_inline(groups: list[dict[str, Any]], used_records: frozenset[str]) -> Iterator[dict[str, Any]]:
+def _expand_inline(groups: list[SourceGroup], used_records: frozenset[str]) -> Iterator[SourceGroup]:
     """Yield the groups of one file, with the expressions of its inline records in place of their names."""
     expressions: dict[str, str] = {}
     for group in groups:
-        rules = []
+        rules: list[SourceRule] = []
         for rule in group.get("rules", []):
             expression = text.RECORD.sub(lambda name: expressions.get(name[0], name[0]), rule["expr"])
             if rule.get("inline"):
@@ -96,18 +125,18 @@ def _expand_inline(groups: list[dict[str, Any]], used_records: frozenset[str]) -
         yield {**group, "rules": rules}
 
 
-def _scaled_group(group: Mapping[str, Any], settings: Settings) -> dict[str, Any]:
+def _scaled_group(group: SourceGroup, settings: Settings) -> dict[str, Any]:
     """Return a group's keys other than `rules`, with its interval scaled like any other duration."""
     own = {key: value for key, value in group.items() if key != "rules"}
     if "interval" in own:
         own["interval"] = text.scale_duration(
-            text.fill_placeholders(own["interval"], settings.values, 1), settings.scale
+            text.fill_placeholders(group["interval"], settings.values, 1), settings.scale
         )
     return own
 
 
-def _made(
-    source: Source, rule: dict[str, Any], model: Model, settings: Settings, findings: Findings
+def _expand_rule(
+    source: Source, rule: SourceRule, model: Model, settings: Settings, findings: Findings
 ) -> Iterator[dict[str, Any]]:
     """Yield the rules that a source rule expands to: none if the profile or a setting excludes it, several for `each`."""
     if rule.get("profile", CORE) == FULL and settings.profile != FULL:
@@ -116,13 +145,13 @@ def _made(
         return
     try:
         for labels, values in _each(rule, model):
-            yield _one(rule, labels, {**settings.values, **values}, settings)
+            yield _write_rule(rule, labels, {**settings.values, **values}, settings)
     except text.UnknownNameError as name:
         where = ("", f"{source.name}: {rule.get('alert') or rule.get('record')}")
         findings.problem(where, None, f"[[ {name} ]] is undefined", "Declare it under `thresholds` of a rule file")
 
 
-def _each(rule: Mapping[str, Any], model: Model) -> Iterator[tuple[dict[str, str], dict[str, Any]]]:
+def _each(rule: SourceRule, model: Model) -> Iterator[tuple[dict[str, str], Mapping[str, float | str]]]:
     """Yield the labels and values of each rule that a source rule expands to. An ordinary rule yields one empty pair."""
     kind = rule.get("each", "")
     if not kind:
@@ -139,7 +168,7 @@ def _each(rule: Mapping[str, Any], model: Model) -> Iterator[tuple[dict[str, str
         yield from _each_in_inventory(kind, model)
 
 
-def _each_in_inventory(kind: str, model: Model) -> Iterator[tuple[dict[str, str], dict[str, Any]]]:
+def _each_in_inventory(kind: str, model: Model) -> Iterator[tuple[dict[str, str], Mapping[str, float | str]]]:
     """Yield labels and values of every cluster or node."""
     nodes = model.monitored_nodes
     for name, cluster in model.monitored_clusters.items():
@@ -162,8 +191,8 @@ def _node_labels(node: Node | ExternalNode) -> dict[str, str]:
     return {**labels, "rack": node.rack} if node.rack else labels
 
 
-def _one(
-    rule: Mapping[str, Any], labels: Mapping[str, str], values: Mapping[str, Any], settings: Settings
+def _write_rule(
+    rule: SourceRule, labels: Mapping[str, str], values: Mapping[str, float | str], settings: Settings
 ) -> dict[str, Any]:
     """Return one rule in Prometheus' format."""
     fields = {key: value for key, value in rule.items() if key not in OURS}
@@ -178,7 +207,7 @@ def _one(
     return {**fields, **({"labels": joined} if joined else {}), **({"annotations": notes} if notes else {})}
 
 
-def _annotations(rule: Mapping[str, Any], values: Mapping[str, Any], settings: Settings) -> dict[str, str]:
+def _annotations(rule: SourceRule, values: Mapping[str, float | str], settings: Settings) -> dict[str, str]:
     """Return what an alert says, its first step, where its runbook is, and which dashboard shows it."""
     if "summary" not in rule:
         return {}

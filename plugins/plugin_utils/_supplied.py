@@ -10,9 +10,9 @@ from __future__ import annotations
 
 import contextlib
 import datetime
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any, TypedDict
 
 from ansible.errors import AnsibleError
 
@@ -20,6 +20,7 @@ from ..module_utils._base.addresses import ip_of, normalize_host
 from ..module_utils._base.units import format_duration
 from ..module_utils._files.atomic import replace_file
 from ..module_utils._host.certificate import find_uncovered
+from ..module_utils._results.host_report import CertificateFacts, CertificateQuestion, SuppliedCertificate
 from ._authority import CERTIFICATE, KEY, NEXT_KEY, is_key_of, read_authority
 from ._chain import (
     describe_certificate,
@@ -36,13 +37,16 @@ from ._chain import (
 from ._chain_faults import check_issuers, check_leaf
 from ._pem import VAULT, read_pem
 
+if TYPE_CHECKING:
+    from ..module_utils._steps.certificates import CertificatesOptions
+
 # Ansible itself needs it, so that only ansible-test imports this file without it.
 with contextlib.suppress(ImportError):
     from cryptography import x509
     from cryptography.exceptions import UnsupportedAlgorithm
     from cryptography.hazmat.primitives import serialization
 
-Finding = tuple[str, str, str]
+FileFault = tuple[str, str, str]
 Read = Callable[[str], str]
 """Returns the text of a file, decrypted if Ansible Vault encrypted it, or raises ValueError."""
 
@@ -67,7 +71,15 @@ class UnusableError(AnsibleError):
         self.finding = (str(path), why, fix)
 
 
-def find_files(owner: Mapping[str, Any]) -> tuple[Path, Path]:
+class OwnerFiles(TypedDict):
+    """Where the files of a certificate's owner are on the control node; `file` has no extension."""
+
+    folder: str
+    file: str
+    mode: str
+
+
+def find_files(owner: OwnerFiles) -> tuple[Path, Path]:
     """Return the files with the certificate and with its private key or, in mode csr, its request."""
     folder, name = Path(owner["folder"]), owner["file"]
     if owner["mode"] == "csr":
@@ -79,15 +91,20 @@ def find_files(owner: Mapping[str, Any]) -> tuple[Path, Path]:
     return both, key if key.exists() and "PRIVATE KEY" not in text and not text.startswith(VAULT) else both
 
 
-def read_public(arguments: Mapping[str, Any], read: Read) -> dict[str, str]:
+def locate_owner(arguments: CertificatesOptions) -> OwnerFiles:
+    """Return where the supplied files for a call of kafka_certificates are."""
+    return {"folder": arguments["folder"], "file": arguments["owner"], "mode": arguments["mode"]}
+
+
+def read_public(arguments: CertificatesOptions, read: Read) -> CertificatesOptions:
     """Return the arguments of kafka_certificates that only the control node knows, without any private key."""
-    found = {"authority": read_authority(arguments["folder"])}
+    public: CertificatesOptions = {"authority": read_authority(arguments["folder"])}
     if arguments.get("mode", "own") == "own":
-        return found
-    return {**found, "supplied": read_chain({**arguments, "file": arguments["owner"]}, read)}
+        return public
+    return {**public, "supplied": read_chain(locate_owner(arguments), read)}
 
 
-def read_chain(owner: Mapping[str, Any], read: Read) -> str:
+def read_chain(owner: OwnerFiles, read: Read) -> str:
     """Return the certificate and its issuers, in the order that Java requires, without unrelated ones; empty if there is none yet."""
     path = find_files(owner)[0]
     if not path.exists():
@@ -106,13 +123,13 @@ def sort_chain(given: list[x509.Certificate], trusted: list[x509.Certificate]) -
     return find_path(leaf, given, trusted)
 
 
-def read_key(owner: Mapping[str, Any], read: Read) -> str:
+def read_key(owner: OwnerFiles, read: Read) -> str:
     """Return the private key in the only format that Kafka reads (PKCS#8)."""
     options = serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
     return str(load_key(find_files(owner)[1], read).private_bytes(*options).decode())
 
 
-def store_request(owner: Mapping[str, Any], request: str) -> None:
+def store_request(owner: OwnerFiles, request: str) -> None:
     """Write a request, and rename the certificate of an older one. Keep an identical request, which may already have been submitted."""
     certificate, path = find_files(owner)
     if path.exists() and _describe_request(path.read_text(encoding="utf-8")) == _describe_request(request):
@@ -129,52 +146,54 @@ def _describe_request(text: str) -> tuple[str, str, Any]:
     return format_public(request.public_key()), format_subject(request.subject), list(request.extensions)
 
 
-def inspect_certificate(owner: Mapping[str, Any], read: Read, now: datetime.datetime) -> dict[str, Any]:
+def inspect_certificate(owner: CertificateQuestion, read: Read, now: datetime.datetime) -> SuppliedCertificate:
     """Return the `findings` about the files of an owner, and what its next certificate has.
 
     That is its `subject`, its public `key`, which must be unique, and the id of the `root` that it chains to; each is empty if there is
     none yet. `authorities` are the certificates in ca.crt.
     """
-    found: dict[str, Any] = {"findings": [], "key": "", "subject": "", "root": "", "authorities": []}
+    supplied: SuppliedCertificate = {"findings": [], "key": "", "subject": "", "root": "", "authorities": []}
     try:
         if owner["mode"] == "own":
-            return {**found, **_inspect_authority(Path(owner["folder"]), owner.get("names", ()), read, now)}
+            return _inspect_authority(Path(owner["folder"]), owner.get("names", ()), read, now)
         trusted = _load_trusted(Path(owner["folder"]))
-        found["authorities"] = [describe_certificate(item) for item in trusted]
+        supplied["authorities"] = [describe_certificate(item) for item in trusted]
         path, beside = find_files(owner)
         if path.exists() or owner["mode"] != "csr":
             chain = sort_chain(load_chain(path, read), trusted)
             root = describe_certificate(chain[-1])["id"]
-            found |= {"key": format_public(chain[0].public_key()), "subject": format_subject(chain[0].subject)}
-            found |= {"root": root}
-            found["findings"] = [
-                *_check_key(owner, beside, found["key"], read),
+            supplied |= {"key": format_public(chain[0].public_key()), "subject": format_subject(chain[0].subject)}
+            supplied |= {"root": root}
+            supplied["findings"] = [
+                *_check_key(owner, beside, supplied["key"], read),
                 *_check_ignored(path, chain[0], read),
                 *((str(path), why, fix) for why, fix in _check_certificate(owner, chain, trusted, now)),
             ]
     except UnusableError as problem:
-        found["findings"] = [problem.finding]
+        supplied["findings"] = [problem.finding]
     except (
         ValueError,
         UnsupportedAlgorithm,
         x509.DuplicateExtension,
     ) as problem:  # parts are parsed only when they are read
-        found["findings"] = [(owner["folder"], f"has a certificate that is not valid: {problem}", "Have it reissued")]
-    return found
+        supplied["findings"] = [
+            (owner["folder"], f"has a certificate that is not valid: {problem}", "Have it reissued")
+        ]
+    return supplied
 
 
-def _inspect_authority(folder: Path, names: Iterable[str], read: Read, now: datetime.datetime) -> dict[str, Any]:
+def _inspect_authority(folder: Path, names: Iterable[str], read: Read, now: datetime.datetime) -> SuppliedCertificate:
     """Inspect the cluster's own CA, as inspect_certificate does. An authority with `waits` is trusted, but does not sign yet."""
     path = folder / CERTIFICATE
     chain = _load_trusted(folder) if path.exists() else []
     signers = find_path(chain[0], (), chain) if chain else []
     root = describe_certificate(signers[-1])["id"] if chain else ""
     next_key = _read(folder / NEXT_KEY, read) if (folder / NEXT_KEY).exists() else ""
-    authorities = [
+    authorities: list[CertificateFacts] = [
         {**describe_certificate(item), "waits": bool(next_key) and is_key_of(next_key, format_pem(item))}
         for item in chain
     ]
-    findings = [finding for name in (KEY, NEXT_KEY) for finding in check_access(folder / name)]
+    findings = [*check_access(folder / KEY), *check_access(folder / NEXT_KEY)]
     faults = [*_check_signers(signers, now), *check_issuers(signers, names)]
     if chain:
         faults += [
@@ -182,7 +201,7 @@ def _inspect_authority(folder: Path, names: Iterable[str], read: Read, now: date
             *_check_signing_key(folder, chain[0], authorities[0]["waits"], read),
         ]
     findings += [(str(path), why, fix) for why, fix in faults]
-    return {"findings": findings, "root": root, "authorities": authorities}
+    return {"findings": findings, "key": "", "subject": "", "root": root, "authorities": authorities}
 
 
 def _check_signing_key(folder: Path, signer: x509.Certificate, is_next: bool, read: Read) -> Iterator[tuple[str, str]]:
@@ -198,14 +217,14 @@ def _check_signing_key(folder: Path, signer: x509.Certificate, is_next: bool, re
         )
 
 
-def _check_ignored(path: Path, leaf: x509.Certificate, read: Read) -> Iterator[Finding]:
+def _check_ignored(path: Path, leaf: x509.Certificate, read: Read) -> Iterator[FileFault]:
     """Report a newer .crt file that is ignored because the .pem file takes precedence."""
     other = path.with_suffix(".crt")
     if other != path and other.exists() and find_dates(sort_chain(load_chain(other, read), [])[0]) > find_dates(leaf):
         yield str(other), f"is newer than {path.name}, but is ignored in favour of that file", "Remove one of them"
 
 
-def check_access(path: Path) -> Iterator[Finding]:
+def check_access(path: Path) -> Iterator[FileFault]:
     """Report a private key that other users of the control node can read."""
     if path.exists() and path.stat().st_mode & 0o077 and not path.read_text(errors="replace").startswith(VAULT):
         yield str(path), "other users of this machine can read this private key", f"Run `chmod 600 {path}`"
@@ -265,7 +284,7 @@ def load_key(path: Path, read: Read) -> Any:
         raise UnusableError(path, "has no readable private key in PEM format", "Export it again") from problem
 
 
-def _check_key(owner: Mapping[str, Any], path: Path, public: str, read: Read) -> Iterator[Finding]:
+def _check_key(owner: OwnerFiles, path: Path, public: str, read: Read) -> Iterator[FileFault]:
     """Report a certificate that does not match the private key or, in mode csr, the request."""
     if owner["mode"] == "csr":
         if path.exists() and public != format_public(x509.load_pem_x509_csr(_read(path, read).encode()).public_key()):
@@ -277,7 +296,7 @@ def _check_key(owner: Mapping[str, Any], path: Path, public: str, read: Read) ->
 
 
 def _check_certificate(
-    owner: Mapping[str, Any], chain: list[x509.Certificate], trusted: list[x509.Certificate], now: datetime.datetime
+    owner: CertificateQuestion, chain: list[x509.Certificate], trusted: list[x509.Certificate], now: datetime.datetime
 ) -> Iterator[tuple[str, str]]:
     """Yield why other nodes would not accept a certificate, and what to do."""
     leaf, again = chain[0], "Delete it, run again, and sign the new request" if owner["mode"] == "csr" else "Replace it"
@@ -303,7 +322,7 @@ def _check_certificate(
         yield f"has the subject {principal}, which Kafka would not accept", _name_variable(owner, principal)
 
 
-def _name_variable(owner: Mapping[str, Any], principal: str) -> str:
+def _name_variable(owner: CertificateQuestion, principal: str) -> str:
     if owner["file"] == "kafka_exporter":
         return f'Set kafka_monitor_principal: "{principal}", or issue it for {owner["principals"][0]}'
     return f'Add "{principal}" to kafka_super_users, or issue it for {owner["principals"][0]}'

@@ -5,14 +5,16 @@
 from __future__ import annotations
 
 import copy
+from collections.abc import Mapping
 from typing import Any
 
 from ansible import constants
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
+from ...module_utils._results.components import ComponentResult, StepAnswers, StepResult
 from ...module_utils._steps.compare import KINDS
-from ...plugin_utils._role_steps import RoleSteps, Step
+from ...plugin_utils._role_steps import RoleStep, RoleSteps
 from ...plugin_utils._yaml import load_yaml
 
 OPTIONS = {
@@ -20,24 +22,20 @@ OPTIONS = {
     "stage": {"type": "list", "elements": "str", "default": []},
 }
 SHORT_OUTPUT = "kraftops.kafka.short"
-# What the task returns of its steps, all in one list each.
-COLLECTED = ("diff", "written", "warnings", "deprecations")
 # These steps only lead to warnings in the plan. Skipping them saves calls to the host.
 ONLY_COMPARED = ("leftovers", "prometheus_usage")
 DAY = 86400
-
-Result = dict[str, Any]
 
 
 class ActionModule(ActionBase):
     """Documented with the module of the same name."""
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Result:
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Mapping[str, object]:
         """Carry the steps out until one fails, or says that the others must wait."""
         super().run(tmp, task_vars)
         _checked, options = self.validate_argument_spec(OPTIONS)
         self._variables = task_vars or {}
-        total: Result = {"changed": False, "changed_steps": [], "written": [], "registered": {}}
+        total: ComponentResult = {"changed": False, "changed_steps": [], "written": [], "registered": {}}
         for role in map(str, options["role"]):
             steps = RoleSteps(role, self._loader, self._templar, self._variables)
             for step in steps.read(options["stage"]):
@@ -50,13 +48,13 @@ class ActionModule(ActionBase):
                     del total["written"], total["registered"]
                     return {**result, **total, "msg": f"{step.name}: {result.get('msg', 'failed')}"}
                 self._show(step, result)
-                steps.register(step, {key: result[key] for key in KINDS[step.kind].answers if key in result})
+                steps.register(step, KINDS[step.kind].pick_answers(result))
                 if KINDS[step.kind].halts(result):
                     break
             total["registered"] |= steps.registered
         return total
 
-    def _carry_out(self, role: str, step: Step) -> Result:
+    def _carry_out(self, role: str, step: RoleStep) -> StepResult:
         """Run the module of a step. Ansible's own run only for what is missing: an existing user may own files, so it is not changed."""
         if step.kind == "fail":
             return {"failed": True, "msg": step.arguments["msg"]}
@@ -69,19 +67,19 @@ class ActionModule(ActionBase):
         if "components" not in result:
             return result
         compared = result["components"][role]
-        found = compared.get("registered", {})
-        total = {**result, **found, "changed": compared["changed"]}
-        if compared["changed"] and not found:
+        answers = compared.get("registered", {})
+        total: StepResult = {**result, **answers, "changed": compared["changed"]}
+        if compared["changed"] and not answers:
             return {"failed": True, "msg": "; ".join(compared["lines"])}
         if compared["changed"]:
             total["diff"] = {"prepared": "\n".join(compared["lines"])}
-        for action, arguments in [] if self._task.check_mode else find_calls(step, found):
+        for action, arguments in [] if self._task.check_mode else find_calls(step, answers):
             result = self._call(action, arguments)
             if result.get("failed") or result.get("unreachable"):
                 return result
         return total
 
-    def _call(self, action: str, arguments: dict[str, Any]) -> Result:
+    def _call(self, action: str, arguments: dict[str, Any]) -> StepResult:
         """Run a module as a task would: through its action plugin, if it has one."""
         task = copy.copy(self._task)
         task.action, task.args = action, arguments
@@ -96,42 +94,51 @@ class ActionModule(ActionBase):
             shared_loader_obj=self._shared_loader_obj,
         )
         try:
-            result: Result = plugin.run(task_vars=self._variables)
+            result: StepResult = plugin.run(task_vars=self._variables)
         except AnsibleActionFail as problem:
             return {"failed": True, "msg": str(problem)}
         finally:
             plugin.cleanup()
         # Without `invocation`, because the arguments have whole files.
-        return {key: value for key, value in result.items() if key != "invocation"}
+        result.pop("invocation", None)
+        return result
 
-    def _show(self, step: Step, result: Result) -> None:
+    def _show(self, step: RoleStep, result: StepResult) -> None:
         """Print a line for the step, as Ansible does for an item of a loop. The short output names the changed steps itself."""
         if constants.DEFAULT_STDOUT_CALLBACK != SHORT_OUTPUT or self._display.verbosity:
             word, color = ("changed", constants.COLOR_CHANGED) if result.get("changed") else ("ok", constants.COLOR_OK)
             self._display.display(f"{word}: [{self._variables['inventory_hostname']}] => (step={step.name})", color)
 
 
-def add_result(total: Result, step: Step, result: Result) -> None:
+def add_result(total: ComponentResult, step: RoleStep, result: StepResult) -> None:
     """Add the result of a step to that of the task."""
     if result.get("changed"):
         total["changed"] = True
         total["changed_steps"].append(step.name)
-    for key in COLLECTED:
-        if result.get(key) and (key != "diff" or result.get("changed")):
-            total[key] = total.get(key, []) + (result[key] if isinstance(result[key], list) else [result[key]])
+        if diff := result.get("diff"):
+            total.setdefault("diff", []).extend(diff if isinstance(diff, list) else [diff])
+    if result.get("written"):
+        total["written"] += result["written"]
+    if result.get("warnings"):
+        total.setdefault("warnings", []).extend(result["warnings"])
+    if result.get("deprecations"):
+        total.setdefault("deprecations", []).extend(result["deprecations"])
     if "ansible_facts" in result:  # the Python that Ansible has discovered
         total["ansible_facts"] = result["ansible_facts"]
 
 
-def find_calls(step: Step, found: Result) -> list[tuple[str, dict[str, Any]]]:
+def find_calls(step: RoleStep, answers: StepAnswers) -> list[tuple[str, dict[str, Any]]]:
     """Return the modules, with their arguments, that make what a step has found missing."""
-    given, missing = step.arguments, found.get("missing")
+    given, missing = step.arguments, answers.get("missing")
     if not missing:
         return []
     if step.kind == "packages":
         return [
-            *(("ansible.legacy.systemd_service", {"name": unit, "masked": True}) for unit in found["mask"]),
-            ("kraftops.kafka.system_packages", {"name": missing, "manager": found["manager"], "cache_valid_time": DAY}),
+            *(("ansible.legacy.systemd_service", {"name": unit, "masked": True}) for unit in answers["mask"]),
+            (
+                "kraftops.kafka.system_packages",
+                {"name": missing, "manager": answers["manager"], "cache_valid_time": DAY},
+            ),
         ]
     if step.kind == "sysctl":
         return [("ansible.legacy.command", {"argv": ["sysctl", "--load", given["file"]]})]

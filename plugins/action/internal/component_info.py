@@ -6,17 +6,18 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, TypedDict
 
 from ansible.module_utils.common.validation import check_type_list
 from ansible.plugins.action import ActionBase
 
-from ...module_utils._artifact.catalogue import ArtifactError
-from ...module_utils._steps.artifact_install import ARGUMENTS
+from ...module_utils._artifact.catalogue import ArtifactError, SourcePlan
+from ...module_utils._results.components import ComparedComponent, ComponentInfoResult
+from ...module_utils._steps.artifact_install import ARGUMENTS, InstallOptions
 from ...module_utils._steps.compare import add_details
 from ...plugin_utils._artifact_plan import plan_artifact
 from ...plugin_utils._preload import preload_steps
-from ...plugin_utils._role_steps import RoleSteps, Step
+from ...plugin_utils._role_steps import RoleStep, RoleSteps
 from ...plugin_utils._supplied import Read, read_public
 from ...plugin_utils._vault import make_reader
 from ...plugin_utils._yaml import load_yaml
@@ -26,24 +27,38 @@ DEFAULTS = {name: option["default"] for name, option in ARGUMENTS.items() if "de
 preload_steps()
 
 
+class ComparisonOptions(TypedDict, total=False):
+    """The options of component_info. In `components`, each step has its options under the name of its kind."""
+
+    components: dict[str, list[dict[str, Any]]]
+    roles: list[str]
+    stage: list[str]
+    files: list[str]
+    digest_key: str
+
+
 class ActionModule(ActionBase):
     """Complete the steps; the module does the rest."""
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> ComponentInfoResult:
         """Return the module's result. It is called once, and again after each step whose result the next ones need."""
         super().run(tmp, task_vars)
         # Plain copies, because templated values may be lazy or tagged.
-        arguments: dict[str, Any] = json.loads(json.dumps(self._task.args, default=str))
-        names, stages, files = (check_type_list(arguments.pop(option, [])) for option in ("roles", "stage", "files"))
+        arguments: ComparisonOptions = json.loads(json.dumps(self._task.args, default=str))
+        names = check_type_list(arguments.pop("roles", []))
+        stages = check_type_list(arguments.pop("stage", []))
+        files = check_type_list(arguments.pop("files", []))
         roles = {role: RoleSteps(role, self._loader, self._templar, task_vars or {}) for role in names}
         unread = {role: steps.read(stages, files=files) for role, steps in roles.items()}
         batches = {role: take_batch(steps) for role, steps in unread.items()}
         total = result = self._compare(arguments, batches, task_vars)
         while "components" in result:
-            asked = {role: batch[-1] for role, batch in batches.items() if batch and batch[-1].register}
-            answered = {role: found for role in asked if (found := result["components"][role].get("registered"))}
-            for role, found in answered.items():
-                roles[role].register(asked[role], found)
+            registering = {role: batch[-1] for role, batch in batches.items() if batch and batch[-1].register}
+            answered = {
+                role: answers for role in registering if (answers := result["components"][role].get("registered"))
+            }
+            for role, answers in answered.items():
+                roles[role].register(registering[role], answers)
             batches = {role: take_batch(unread[role]) for role in answered}
             if not any(batches.values()):
                 return total
@@ -53,20 +68,20 @@ class ActionModule(ActionBase):
         return result
 
     def _compare(
-        self, arguments: dict[str, Any], batches: dict[str, list[Step]], task_vars: dict[str, Any] | None
-    ) -> dict[str, Any]:
+        self, arguments: ComparisonOptions, batches: dict[str, list[RoleStep]], task_vars: dict[str, Any] | None
+    ) -> ComponentInfoResult:
         listed = {role: [step.as_question() for step in batch] for role, batch in batches.items()}
         components, read = {**arguments.get("components", {}), **listed}, make_reader(self, task_vars)
         for steps in components.values():
             for step in steps:
                 complete_step(step, read)
-        result: dict[str, Any] = self._execute_module(
+        result: ComponentInfoResult = self._execute_module(
             module_args={**arguments, "components": components}, task_vars=task_vars
         )
         return result
 
 
-def take_batch(steps: Iterator[Step]) -> list[Step]:
+def take_batch(steps: Iterator[RoleStep]) -> list[RoleStep]:
     """Return the next steps, up to the first that registers its result."""
     batch = []
     for step in steps:
@@ -76,7 +91,7 @@ def take_batch(steps: Iterator[Step]) -> list[Step]:
     return batch
 
 
-def add_differences(total: dict[str, Any], more: dict[str, Any]) -> None:
+def add_differences(total: ComparedComponent, more: ComparedComponent) -> None:
     """Add what a further call has found of a component."""
     total["changed"] = total["changed"] or more["changed"]
     total["lines"] = [*total["lines"], *more["lines"]]
@@ -84,17 +99,17 @@ def add_differences(total: dict[str, Any], more: dict[str, Any]) -> None:
         add_details(total["steps"].setdefault(kind, {}), details)
 
 
-def complete_step(step: dict[str, dict[str, Any]], read: Read) -> None:
+def complete_step(step: dict[str, Any], read: Read) -> None:
     """Add the plan of an artifact, certificates, and the parsed rules of the JMX exporter."""
     if "artifact_install" in step:
-        step["artifact_install"]["plan"] = find_plan({**DEFAULTS, **step["artifact_install"]})
+        step["artifact_install"]["plan"] = find_plan(DEFAULTS | step["artifact_install"])
     if "kafka_certificates" in step:
         step["kafka_certificates"].update(read_public(step["kafka_certificates"], read))
     if "jmx_rules" in step:
         step["jmx_rules"]["rules"] = load_yaml(step["jmx_rules"]["content"])
 
 
-def find_plan(artifact: dict[str, Any]) -> dict[str, Any]:
+def find_plan(artifact: InstallOptions) -> dict[str, SourcePlan]:
     """Return the plan for all architectures; an artifact without a source is reported by the host's comparison."""
     try:
         return plan_artifact(artifact)[0]

@@ -9,6 +9,9 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
+from ...module_utils._results.certificate_requests import RequestResult
+from ...module_utils._results.host_report import CertificateQuestion
+from ...module_utils._steps.certificate_request import RequestOptions
 from ...plugin_utils._supplied import find_files, read_chain, store_request
 from ...plugin_utils._vault import make_reader
 
@@ -18,18 +21,18 @@ class ActionModule(ActionBase):
 
     _requires_connection = True
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> RequestResult:
         """Return the module's result, with the file that waits for a signature."""
         super().run(tmp, task_vars)
-        owner: dict[str, Any] = json.loads(json.dumps(self._task.args["owner"], default=str))
-        arguments = {
+        owner: CertificateQuestion = json.loads(json.dumps(self._task.args["owner"], default=str))
+        arguments: RequestOptions = {
             "path": owner["path"],
             "trust": owner["trust"],
             "subject": f"/O={owner['cluster']}/CN={owner['name']}",
             "names": owner["names"],
             "supplied": read_chain(owner, make_reader(self, task_vars)),
         }
-        result: dict[str, Any] = self._execute_module(module_args=arguments, task_vars=task_vars)
+        result: RequestResult = self._execute_module(module_args=arguments, task_vars=task_vars)
         request = result.pop("request", "")
         if request:
             store_request(owner, request)

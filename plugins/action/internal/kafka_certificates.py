@@ -12,8 +12,9 @@ from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
 from ...module_utils._base.identity import DAYS
+from ...module_utils._steps.certificates import CertificatesOptions, CertificatesResult
 from ...plugin_utils._authority import KEY, NEXT_KEY, create_authority, read_authority, require_lasting, sign_request
-from ...plugin_utils._supplied import find_files, read_key, read_public
+from ...plugin_utils._supplied import find_files, locate_owner, read_key, read_public
 from ...plugin_utils._vault import make_reader
 
 MODULE = "kraftops.kafka.kafka_certificates"
@@ -21,7 +22,6 @@ CREATED = (
     "Created a certificate authority in {folder}. Back up this folder, and keep it out of version control, or encrypt ca.key "
     "with Ansible Vault."
 )
-Arguments = dict[str, Any]
 
 
 class ActionModule(ActionBase):
@@ -29,15 +29,15 @@ class ActionModule(ActionBase):
 
     _requires_connection = True
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> CertificatesResult:
         """Return the module's result."""
         super().run(tmp, task_vars)
         # Plain copies, because templated values may be lazy or tagged.
-        arguments: Arguments = json.loads(json.dumps(self._task.args, default=str))
+        arguments: CertificatesOptions = json.loads(json.dumps(self._task.args, default=str))
         keep = self._keep_own if arguments.get("mode", "own") == "own" else self._keep_supplied
         return keep(arguments, task_vars)
 
-    def _keep_own(self, arguments: Arguments, task_vars: dict[str, Any] | None) -> dict[str, Any]:
+    def _keep_own(self, arguments: CertificatesOptions, task_vars: dict[str, Any] | None) -> CertificatesResult:
         """Sign what the host requests."""
         folder, days = arguments["folder"], int(arguments.get("days", DAYS))
         missing = not self._task.check_mode and not read_authority(folder)
@@ -61,21 +61,22 @@ class ActionModule(ActionBase):
             result["warnings"] = [*result.get("warnings", []), CREATED.format(folder=folder)]
         return result
 
-    def _keep_supplied(self, arguments: Arguments, task_vars: dict[str, Any] | None) -> dict[str, Any]:
+    def _keep_supplied(self, arguments: CertificatesOptions, task_vars: dict[str, Any] | None) -> CertificatesResult:
         """Hand over the certificate from the folder, and its private key only if the host needs it."""
-        owner, read = {**arguments, "file": arguments["owner"]}, make_reader(self, task_vars)
+        owner, read = locate_owner(arguments), make_reader(self, task_vars)
         arguments |= read_public(arguments, read)
         result = self._module(arguments, task_vars)
         if result.get("reasons") and owner["mode"] == "files" and not self._task.check_mode:
             result = self._module({**arguments, "private_key": read_key(owner, read)}, task_vars)
         if result.get("reasons") and not self._task.check_mode:
             raise AnsibleActionFail(
-                f"{find_files(owner)[0]} is missing, or does not match the key on this host. Run kraftops.kafka.site, which requests a certificate."
+                f"{find_files(owner)[0]} is missing, or does not match the key on this host. "
+                "Run kraftops.kafka.site, which requests a certificate."
             )
         return result
 
-    def _module(self, arguments: Arguments, task_vars: dict[str, Any] | None) -> dict[str, Any]:
-        result: dict[str, Any] = self._execute_module(MODULE, module_args=arguments, task_vars=task_vars)
+    def _module(self, arguments: CertificatesOptions, task_vars: dict[str, Any] | None) -> CertificatesResult:
+        result: CertificatesResult = self._execute_module(MODULE, module_args=arguments, task_vars=task_vars)
         return result
 
     def _read_keys(self, folder: str, task_vars: dict[str, Any] | None) -> list[str]:

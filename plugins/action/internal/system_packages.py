@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from typing import Any
+from typing import Any, TypedDict
 
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
@@ -13,6 +13,7 @@ from ansible.utils.display import Display
 from ...module_utils._base.waiting import Wait
 from ...module_utils._host.operating_systems import APT, DNF
 from ...module_utils._host.packages import spell_for_dnf
+from ...module_utils._results.task import TaskResult
 
 OPTIONS = {
     "manager": {"type": "str", "choices": [APT, DNF], "default": APT},
@@ -28,7 +29,24 @@ LOCKED = re.compile("Could not get lock|Failed to lock|Unable to lock|Unable to 
 PAUSE = 5
 
 
-def ask_dnf(options: dict[str, Any]) -> dict[str, Any]:
+class PackageOptions(TypedDict):
+    """The options of system_packages. `name` is not set, and not read, for an upgrade."""
+
+    manager: str
+    release: str
+    name: list[str]
+    upgrade: bool
+    cache_valid_time: int
+    timeout: int
+
+
+class PackagesResult(TaskResult, total=False):
+    """What the action reads of the result of apt or dnf."""
+
+    stderr: str
+
+
+def ask_dnf(options: PackageOptions) -> dict[str, Any]:
     """Return the arguments of the module dnf, which waits for a lock by itself."""
     common = {"install_weak_deps": False, "lock_timeout": options["timeout"]}
     if not options["upgrade"]:
@@ -37,7 +55,7 @@ def ask_dnf(options: dict[str, Any]) -> dict[str, Any]:
     return {**common, **release, "name": ["*"], "state": "latest", "update_cache": True}
 
 
-def is_locked(answer: dict[str, Any]) -> bool:
+def is_locked(answer: PackagesResult) -> bool:
     """Return whether the module apt failed because another package manager holds the lock."""
     return bool(answer.get("failed") and LOCKED.search(f"{answer.get('msg')} {answer.get('stderr')}"))
 
@@ -48,6 +66,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Repeat while a lock is held: before ansible-core 2.19, apt's own lock_timeout does not reach apt-get."""
         result: dict[str, Any] = super().run(tmp, task_vars)
+        options: PackageOptions
         _checked, options = self.validate_argument_spec(OPTIONS, mutually_exclusive=[("name", "upgrade")])
         if options["manager"] == DNF:
             return {**result, **self._execute_module("ansible.legacy.dnf", ask_dnf(options), task_vars=task_vars)}

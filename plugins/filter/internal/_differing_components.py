@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: _differing_components
 short_description: Find the components of a host that differ from their desired state
-version_added: 0.1.0
+version_added: 0.2.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
@@ -30,11 +30,13 @@ _value: {description: "The components, in their order.", type: list, elements: s
 
 from typing import Any
 
+from ...module_utils._results.components import ComponentInfoResult
 
-def differing_components(names: Any, compared: Any) -> list[str]:
+
+def differing_components(names: Any, compared: ComponentInfoResult) -> list[str]:
     """Return those that differ; see DOCUMENTATION."""
-    found = compared.get("components", {})
-    return [name for name in names if name not in found or found[name]["changed"]]
+    components = compared.get("components", {})
+    return [name for name in names if name not in components or components[name]["changed"]]
 
 
 class FilterModule:

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: _firewall_ports
 short_description: Compute the options of M(kraftops.kafka.firewall_rules) for a host
-version_added: 0.1.0
+version_added: 0.2.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
@@ -29,14 +29,17 @@ RETURN = r"""
 _value: {description: C(ports) and C(users)., type: dict}
 """
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from ...module_utils._base.untag import untag_value
 from ...module_utils._firewall.openings import find_openings, list_services
 from ...module_utils._model.model import from_plain
 
+if TYPE_CHECKING:
+    from ...module_utils._steps.firewall_rules import WantedPorts
 
-def firewall_ports(model: Any, host: str, leaving: Any = ()) -> dict[str, Any]:
+
+def firewall_ports(model: Any, host: str, leaving: Any = ()) -> WantedPorts:
     """Return the options; see DOCUMENTATION."""
     where = (from_plain(model), str(host), untag_value(leaving))
     return {

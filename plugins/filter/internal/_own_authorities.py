@@ -34,16 +34,19 @@ from typing import Any
 from ...module_utils._base.identity import DAYS
 from ...module_utils._config.listeners import target_step
 from ...module_utils._model.model import from_plain
+from ...module_utils._results.preflight import AuthorityOptions
 
 
-def own_authorities(model: Any) -> list[dict[str, Any]]:
+def own_authorities(model: Any) -> list[AuthorityOptions]:
     """Return the CAs; see DOCUMENTATION."""
     typed = from_plain(model)
     own = [cluster for cluster in typed.clusters.values() if target_step(cluster) and cluster.tls_mode == "own"]
-    found = [{"folder": cluster.tls_dir, "cluster": cluster.name, "days": cluster.tls_days} for cluster in own]
+    authorities: list[AuthorityOptions] = [
+        {"folder": cluster.tls_dir, "cluster": cluster.name, "days": cluster.tls_days} for cluster in own
+    ]
     if typed.monitoring_tls:
-        found.append({"folder": typed.monitoring_tls.folder, "cluster": "monitoring", "days": DAYS})
-    return found
+        authorities.append({"folder": typed.monitoring_tls.folder, "cluster": "monitoring", "days": DAYS})
+    return authorities
 
 
 class FilterModule:

@@ -30,18 +30,24 @@ _value:
 """
 
 from pathlib import Path
-from typing import Any
+from typing import Any, TypedDict
 
 from ...module_utils._base.text import count_things
 from ...module_utils._model.results import read_results
 
 
-def unsigned_requests(hosts: Any, hostvars: Any) -> dict[str, Any]:
+class UnsignedRequests(TypedDict):
+    """What to print, and whether the run has to wait for the signatures."""
+
+    lines: list[str]
+    needed: bool
+
+
+def unsigned_requests(hosts: Any, hostvars: Any) -> UnsignedRequests:
     """Return the requests; see DOCUMENTATION."""
-    answers = [
-        answer for host in read_results(hostvars, hosts).values() for answer in host.requested.get("results", ())
-    ]
-    waiting = [answer for answer in answers if answer.get("reason")]
+    waiting = []
+    for results in read_results(hostvars, hosts).values():
+        waiting += [answer for answer in results.requested.get("results", ()) if answer.get("reason")]
     if not waiting:
         return {"lines": [], "needed": False}
     needed = not all(answer["usable"] for answer in waiting)

@@ -7,9 +7,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import asdict
 from ipaddress import IPv6Address, ip_network
-from typing import Any
 
 from .._host.info import parse_kernel_address, read_text, resolve_name
+from .._results.host_report import FirewallReport
 from . import firewalld, ufw
 from .rules import parse_network
 
@@ -47,7 +47,7 @@ def resolve_sources(sources: Iterable[str]) -> dict[str, list[str]]:
     return found
 
 
-def report_firewalls(sources: Iterable[str]) -> dict[str, Any]:
+def report_firewalls(sources: Iterable[str]) -> FirewallReport:
     """Return the firewalls that are `running`, with `routes` and `sources`; or the `error` of one. Nothing if none runs."""
     try:
         running = [asdict(kind.read_rules()) for kind in KINDS if kind.is_running()]

@@ -12,6 +12,7 @@ from .._config.listener import BROKERS, CONTROLLERS
 from .._config.listeners import list_listeners
 from .._model.model import Model
 from .._model.service import Service
+from .._results.health import ClusterSummary
 
 ROLE = "kafka_firewall"
 CLIENTS, VIEWERS, SCRAPERS, NODES = "clients", "viewers", "scrapers", "nodes"
@@ -96,7 +97,7 @@ def list_sources(model: Model, host: str) -> list[str]:
     return list(dict.fromkeys(source for opening in find_openings(model, host) for source in opening.sources))
 
 
-def explain_strangers(model: Model, host: str, summary: Mapping[str, Any], leaving: Collection[str] = ()) -> str:
+def explain_strangers(model: Model, host: str, summary: ClusterSummary, leaving: Collection[str] = ()) -> str:
     """Return why no rule of a node may be removed, given the summary of its cluster; or an empty string.
 
     A node that was only deleted from the inventory would be cut off while it still has replicas or a vote.
@@ -104,7 +105,8 @@ def explain_strangers(model: Model, host: str, summary: Mapping[str, Any], leavi
     if not summary:
         return "the cluster did not answer, so it is unknown which nodes it has. Run again when it runs"
     known = {node.node_id for node in model.nodes_of(model.nodes[host].cluster) if node.name not in leaving}
-    members = [*summary["brokers"], *(summary["quorum"] or {}).get("voters", ())]
-    strangers = ",".join(map(str, sorted({member["node_id"] for member in members} - known)))
+    members = {broker["node_id"] for broker in summary["brokers"]}
+    members |= {voter["node_id"] for voter in (summary["quorum"] or {}).get("voters", ())}
+    strangers = ",".join(map(str, sorted(members - known)))
     advice = f"Put it back into the inventory, or run kraftops.kafka.remove with kafka_remove={strangers}"
     return f"the cluster still has node {strangers}, which would be cut off. {advice}" if strangers else ""

@@ -6,8 +6,8 @@ from __future__ import annotations
 
 import os
 import ssl
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Iterable
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -19,6 +19,14 @@ from .._host.certificate import read_certificate
 # The only kind of key for which every supported Kafka and OpenSSL agree on a small, fast certificate.
 NEW_KEY = ("-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes")
 SECRET_UMASK, SECRET_MODE, GROUP_MODE = 0o077, 0o600, 0o640
+
+
+class CertificateEntry(TypedDict):
+    """An entry of the option `certificates`."""
+
+    path: str
+    name: str
+    group: str
 
 
 def find_fault(path: str, trust: str, host: str) -> str:
@@ -54,7 +62,7 @@ def _format_name(name: str) -> str:
     return f"{'DNS' if ip_of(name) is None else 'IP'}:{name}"
 
 
-def install_certificate(module: AnsibleModule, item: Mapping[str, Any], content: str) -> None:
+def install_certificate(module: AnsibleModule, item: CertificateEntry, content: str) -> None:
     """Replace a file by a private key and its certificate, after a test as a peer would do it."""
     path, new = item["path"], f"{item['path']}.new"
     replace_file(new, content, SECRET_MODE)
@@ -65,13 +73,13 @@ def install_certificate(module: AnsibleModule, item: Mapping[str, Any], content:
     os.unlink(new)
 
 
-def correct_access(module: AnsibleModule, item: Mapping[str, Any]) -> bool:
+def correct_access(module: AnsibleModule, item: CertificateEntry) -> bool:
     """Correct owner, group and mode of a certificate; return whether that was needed."""
     changed = module.set_owner_if_different(item["path"], "root", False)
     changed = module.set_group_if_different(item["path"], item["group"], changed)
     return bool(module.set_mode_if_different(item["path"], _mode_of(item), changed))
 
 
-def _mode_of(item: Mapping[str, Any]) -> int:
+def _mode_of(item: CertificateEntry) -> int:
     """Return the mode of a file with a private key: only root, and its group if it has one, may read it."""
     return SECRET_MODE if item["group"] == "root" else GROUP_MODE

@@ -6,8 +6,7 @@ from __future__ import annotations
 
 import os
 import time
-from collections.abc import Mapping
-from typing import Any
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -15,6 +14,7 @@ from .._base.identity import find_certificates
 from .._files.compare import read_text
 from .._files.directories import make_directory
 from .._host.certificate import find_flaw, read_certificate
+from .._results.certificate_requests import RequestResult
 from .certificate_files import find_fault, find_new_key, request_certificate
 
 ARGUMENTS = {
@@ -27,9 +27,19 @@ ARGUMENTS = {
 }
 
 
-def request_missing(module: AnsibleModule) -> dict[str, Any]:
+class RequestOptions(TypedDict):
+    """The options that the action passes to kafka_certificate_request."""
+
+    path: str
+    trust: str
+    subject: str
+    names: list[str]
+    supplied: str
+
+
+def request_missing(module: AnsibleModule) -> RequestResult:
     """Return a request if the host needs a certificate that is not signed yet, why, and whether peers accept the present one."""
-    params = module.params
+    params: RequestOptions = module.params
     fault = find_fault(params["path"], params["trust"], params["names"][0])
     reason = fault or _find_flaw(params)
     key = find_new_key(params["path"])
@@ -43,13 +53,13 @@ def request_missing(module: AnsibleModule) -> dict[str, Any]:
     return {"changed": not before, "reason": reason, "usable": not fault, "request": request}
 
 
-def _find_flaw(params: Mapping[str, Any]) -> str:
+def _find_flaw(params: RequestOptions) -> str:
     """Return why a valid certificate has to be renewed; the authority may have given it another subject."""
     certificate = read_certificate(params["path"], params["trust"], params["names"][0])
     return find_flaw(certificate, certificate.principal, params["names"], time.time())
 
 
-def _is_signed(params: Mapping[str, Any], has_key: bool) -> bool:
+def _is_signed(params: RequestOptions, has_key: bool) -> bool:
     """Return whether the supplied certificate is a new one, for the key that waits for it or for the one in use."""
     installed = find_certificates(read_text(params["path"]) or "")
     return bool(params["supplied"] and (has_key or installed)) and installed != find_certificates(params["supplied"])

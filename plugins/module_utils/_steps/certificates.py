@@ -6,8 +6,7 @@ from __future__ import annotations
 
 import os
 import time
-from collections.abc import Mapping
-from typing import Any
+from typing import Optional, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -17,7 +16,15 @@ from .._files.compare import read_text
 from .._files.directories import make_directory
 from .._files.textfile import Gauge, render_metrics
 from .._host.certificate import find_expiry, find_flaw, read_certificate, read_subject
-from .certificate_files import correct_access, find_fault, find_new_key, install_certificate, request_certificate
+from .._results.components import CertificateDetails
+from .certificate_files import (
+    CertificateEntry,
+    correct_access,
+    find_fault,
+    find_new_key,
+    install_certificate,
+    request_certificate,
+)
 
 CERTIFICATE = {
     "path": {"type": "path", "required": True},
@@ -42,20 +49,49 @@ ARGUMENTS = {
 }
 
 
-def keep_certificates(module: AnsibleModule) -> dict[str, Any]:
+class CertificatesOptions(TypedDict, total=False):
+    """The options of kafka_certificates. The action sees them before the defaults are added."""
+
+    folder: str
+    days: int
+    owner: str
+    mode: str
+    cluster: str
+    names: list[str]
+    certificates: list[CertificateEntry]
+    trust: str
+    metrics: Optional[str]
+    authority: str
+    signed: dict[str, str]
+    supplied: str
+    private_key: str
+
+
+class CertificatesResult(CertificateDetails, total=False):
+    """The result of kafka_certificates."""
+
+    installed: list[str]
+    requests: dict[str, str]
+    warnings: list[str]
+
+
+def keep_certificates(module: AnsibleModule) -> CertificatesResult:
     """Trust the authority, install signed certificates, and return why others are missing or have to be renewed."""
+    params: CertificatesOptions = module.params
     trusted = _trust_authority(module)
-    result = _keep_own(module) if module.params["mode"] == "own" else _keep_supplied(module)
+    result = _keep_own(module) if params["mode"] == "own" else _keep_supplied(module)
     outdated = {*result["reasons"], *result["installed"]}
-    valid = [item for item in module.params["certificates"] if item["path"] not in outdated]
+    valid = [item for item in params["certificates"] if item["path"] not in outdated]
     corrected = [correct_access(module, item) for item in valid]
-    measured = bool(module.params["metrics"]) and not result["reasons"] and _write_expiry(module)
+    measured = not result["reasons"] and _write_expiry(module)
     return {"changed": bool(trusted or outdated or any(corrected) or measured), "trusted": trusted, **result}
 
 
 def _write_expiry(module: AnsibleModule) -> bool:
     """Write when the certificates and the authority expire, for node_exporter; return whether that differed."""
-    params = module.params
+    params: CertificatesOptions = module.params
+    if not params["metrics"]:
+        return False
     gauge = Gauge("kafka_tls_certificate_expiry_timestamp_seconds", "When a certificate on this host expires.")
     for item in params["certificates"]:
         for path, ends in find_expiry(item["path"], params["trust"], params["names"][0]).items():
@@ -70,12 +106,13 @@ def _write_expiry(module: AnsibleModule) -> bool:
 
 def _trust_authority(module: AnsibleModule) -> bool:
     """Write the authority's certificates; return whether they differed. The preflight refuses to drop one that is still needed."""
-    path, authority = module.params["trust"], module.params["authority"]
+    params: CertificatesOptions = module.params
+    path, authority = params["trust"], params["authority"]
     text = read_text(path) or ""
     before, wanted = find_certificates(text), find_certificates(authority)
     if before and not before & wanted:
         module.fail_json(
-            msg=f"{path} trusts a certificate authority that the control node does not have. Copy {module.params['folder']} "
+            msg=f"{path} trusts a certificate authority that the control node does not have. Copy {params['folder']} "
             "from the control node that set up this host, and run again."
         )
     # In another order, they are the same for Kafka, which would otherwise be restarted.
@@ -87,9 +124,9 @@ def _trust_authority(module: AnsibleModule) -> bool:
     return True
 
 
-def _keep_own(module: AnsibleModule) -> dict[str, Any]:
+def _keep_own(module: AnsibleModule) -> CertificatesResult:
     """Install what the cluster's own authority has signed, and return requests for the rest."""
-    params = module.params
+    params: CertificatesOptions = module.params
     for path, text in params["signed"].items():
         item = next(item for item in params["certificates"] if item["path"] == path)
         install_certificate(module, item, (read_text(find_new_key(path)) or "") + text)
@@ -100,7 +137,7 @@ def _keep_own(module: AnsibleModule) -> dict[str, Any]:
     return {"reasons": reasons, "installed": list(params["signed"]), "requests": requests}
 
 
-def _find_reason(params: Mapping[str, Any], item: Mapping[str, Any]) -> str:
+def _find_reason(params: CertificatesOptions, item: CertificateEntry) -> str:
     """Return why a certificate has to be issued, or an empty string."""
     fault = find_fault(item["path"], params["trust"], params["names"][0])
     if fault:
@@ -111,9 +148,9 @@ def _find_reason(params: Mapping[str, Any], item: Mapping[str, Any]) -> str:
     return find_flaw(certificate, format_principal(item["name"], params["cluster"]), params["names"], time.time())
 
 
-def _keep_supplied(module: AnsibleModule) -> dict[str, Any]:
+def _keep_supplied(module: AnsibleModule) -> CertificatesResult:
     """Install the certificate from another authority in each file that does not have it."""
-    params = module.params
+    params: CertificatesOptions = module.params
     reasons = {item["path"]: reason for item in params["certificates"] if (reason := _find_new(params, item["path"]))}
     key = _find_key(params)
     if module.check_mode or not reasons or not (key and params["supplied"]):
@@ -126,7 +163,7 @@ def _keep_supplied(module: AnsibleModule) -> dict[str, Any]:
     return {"reasons": {}, "installed": list(reasons), "requests": {}}
 
 
-def _find_new(params: Mapping[str, Any], path: str) -> str:
+def _find_new(params: CertificatesOptions, path: str) -> str:
     """Return why a file has to be written, or an empty string. Until a request is signed, the previous certificate stays."""
     if not os.path.exists(path):
         return "missing"
@@ -134,7 +171,7 @@ def _find_new(params: Mapping[str, Any], path: str) -> str:
     return f"a different certificate is in {params['folder']}" if params["supplied"] and differs else ""
 
 
-def _find_key(params: Mapping[str, Any]) -> str:
+def _find_key(params: CertificatesOptions) -> str:
     """Return the private key of the supplied certificate: from the control node, of the request, or from a file that has it.
 
     A request may be signed again, for the key that is in use.

@@ -12,7 +12,7 @@ import shutil
 import stat
 import tempfile
 from dataclasses import replace
-from typing import Any
+from typing import Optional, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -26,6 +26,7 @@ from .._host.access import has_access
 from .._host.comments import rewrite_comments
 from .._host.info import group_name, user_name
 from .._host.old_files import CONFIG
+from .._results.config_files import ConfigFilesResult, KeptFile, PathAccess
 
 OCTAL = re.compile("[0-7]{3,5}")
 # Beside the backups: for which process they are, and how to restore them.
@@ -59,14 +60,32 @@ ARGUMENTS = {
 }
 
 
-def file_attributes(module: AnsibleModule, entry: dict[str, Any]) -> dict[str, Any]:
-    """Return owner, group and mode for Ansible's helpers."""
-    params = {"path": entry["path"], **{key: entry[key] for key in ("mode", "owner", "group")}}
-    arguments: dict[str, Any] = module.load_file_common_arguments(params)
-    return arguments
+class FileEntry(PathAccess):
+    """An entry of the option `files`."""
+
+    content: Optional[str]
+    copy_of: Optional[str]
+    hold: bool
+    sensitive: bool
+    secrets: list[str]
+    validate: Optional[str]
+    needs: list[str]
+    read_by: Optional[str]
 
 
-def set_attributes(module: AnsibleModule, entry: dict[str, Any]) -> bool:
+class FilesOptions(TypedDict):
+    """The options of config_files."""
+
+    directories: list[PathAccess]
+    files: list[FileEntry]
+    absent_globs: list[str]
+    absent_marked: dict[str, str]
+    keep: Optional[str]
+    keep_for: str
+    digest_key: Optional[str]
+
+
+def set_attributes(module: AnsibleModule, entry: PathAccess) -> bool:
     """Correct owner, group and mode of an existing path; in check mode, only report whether that is needed."""
     if not os.path.exists(entry["path"]):
         return True
@@ -74,10 +93,11 @@ def set_attributes(module: AnsibleModule, entry: dict[str, Any]) -> bool:
         owner_ids(entry["path"], entry["owner"], entry["group"])
     except OSError:  # only check mode gets this far, in which an earlier step has not created the user
         return True
-    return bool(module.set_fs_attributes_if_different(file_attributes(module, entry), False))
+    access = {"path": entry["path"], "mode": entry["mode"], "owner": entry["owner"], "group": entry["group"]}
+    return bool(module.set_fs_attributes_if_different(module.load_file_common_arguments(access), False))
 
 
-def make_directory(module: AnsibleModule, entry: dict[str, Any]) -> bool:
+def make_directory(module: AnsibleModule, entry: PathAccess) -> bool:
     """Create a missing directory; return whether anything changed."""
     path = entry["path"]
     if os.path.exists(path) and not os.path.isdir(path):
@@ -91,7 +111,7 @@ def make_directory(module: AnsibleModule, entry: dict[str, Any]) -> bool:
     return set_attributes(module, entry) or missing
 
 
-def desired_content(entry: dict[str, Any]) -> bytes:
+def desired_content(entry: FileEntry) -> bytes:
     """Return the desired content of a file."""
     if entry["copy_of"] is None:
         return str(entry["content"] or "").encode()
@@ -106,7 +126,7 @@ def write_temporary(module: AnsibleModule, content: bytes) -> str:
     return path
 
 
-def read_kept(folder: str, process: str) -> list[dict[str, Any]]:
+def read_kept(folder: str, process: str) -> list[KeptFile]:
     """Return the entries that restore what earlier calls have backed up for the same process."""
     try:
         record = json.loads(read_text(os.path.join(folder, KEPT)) or "")
@@ -115,7 +135,7 @@ def read_kept(folder: str, process: str) -> list[dict[str, Any]]:
     return list(record["previous"]) if record["process"] == process else []
 
 
-def keep_all(folder: str, process: str, entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def keep_all(folder: str, process: str, entries: list[FileEntry]) -> list[KeptFile]:
     """Back up files to a folder that only root can access; return the entries that restore them.
 
     The first backup for a process stays: a run that was killed before the restart has left files that no process has tried.
@@ -124,18 +144,16 @@ def keep_all(folder: str, process: str, entries: list[dict[str, Any]]) -> list[d
     new = [entry for entry in entries if entry["path"] not in {item["path"] for item in kept}]
     if new and not kept:
         shutil.rmtree(folder, ignore_errors=True)
-    kept += [
-        {**keep_file(folder, entry["path"]), "sensitive": entry["sensitive"], "secrets": entry["secrets"]}
-        for entry in new
-    ]
+    kept += [keep_file(folder, entry) for entry in new]
     if new and process:
         replace_file(os.path.join(folder, KEPT), json.dumps({"process": process, "previous": kept}), 0o600)
     return kept
 
 
-def keep_file(folder: str, path: str) -> dict[str, Any]:
+def keep_file(folder: str, entry: FileEntry) -> KeptFile:
     """Back up one file to its full path below a folder on the host, because it may contain secrets."""
-    copy, found = f"{folder}{path}", os.stat(path)
+    path = entry["path"]
+    copy, status = f"{folder}{path}", os.stat(path)
     directories.make_directory(folder, 0o700)
     directories.make_directory(os.path.dirname(copy))
     with open(os.open(copy, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as stream:
@@ -143,26 +161,28 @@ def keep_file(folder: str, path: str) -> dict[str, Any]:
     return {
         "path": path,
         "copy_of": copy,
-        "mode": f"{stat.S_IMODE(found.st_mode):04o}",
-        "owner": user_name(found.st_uid),
-        "group": group_name(found.st_gid),
+        "mode": f"{stat.S_IMODE(status.st_mode):04o}",
+        "owner": user_name(status.st_uid),
+        "group": group_name(status.st_gid),
+        "sensitive": entry["sensitive"],
+        "secrets": entry["secrets"],
     }
 
 
-def validate_file(module: AnsibleModule, entry: dict[str, Any]) -> None:
+def validate_file(module: AnsibleModule, entry: FileEntry, command: str) -> None:
     """Run the product's own checker on the new text, and fail if it reports an error."""
     path = write_temporary(module, desired_content(entry))
-    words = shlex.split(entry["validate"].replace("%s", path))
+    words = shlex.split(command.replace("%s", path))
     # As in the option `validate` of Ansible's own modules, ~ and environment variables are expanded.
     done = run_program(*(os.path.expanduser(os.path.expandvars(word)) for word in words))
     os.unlink(path)
     if done.code:
         message = hide_quoted(done.text.strip(), entry["content"] or "").replace(path, entry["path"])
-        refused = f"`{entry['validate']}` rejected the new text; nothing was written"
+        refused = f"`{command}` rejected the new text; nothing was written"
         module.fail_json(msg=f"{entry['path']}: {refused}. {message}")
 
 
-def check_needs(module: AnsibleModule, entry: dict[str, Any]) -> None:
+def check_needs(module: AnsibleModule, entry: FileEntry) -> None:
     """Fail unless the program can read the files that the new text names: its checker may accept what it cannot start with."""
     missing = [path for path in entry["needs"] if not can_read(entry["read_by"], path)]
     if missing:
@@ -177,9 +197,9 @@ def can_read(user: str | None, path: str) -> bool:
     return os.path.isfile(path) and has_access(user, "r", path)
 
 
-def checker_is_there(entry: dict[str, Any]) -> bool:
+def checker_is_there(command: str) -> bool:
     """Return whether the checker is installed; in check mode on a new host it may not be yet."""
-    return shutil.which(entry["validate"].split()[0]) is not None
+    return shutil.which(command.split()[0]) is not None
 
 
 def has_mark(path: str, mark: str) -> bool:
@@ -192,27 +212,28 @@ def is_private(path: str) -> bool:
     return os.path.isfile(path) and not os.stat(path).st_mode & stat.S_IROTH
 
 
-def find_strays(params: dict[str, Any]) -> list[Difference]:
+def find_strays(params: FilesOptions) -> list[Difference]:
     """Return the obsolete files with their text: those that match a pattern, contain its marker if any, and are not in `files`."""
     wanted = {entry["path"] for entry in params["files"]}
-    matches = sorted(
-        {path for pattern in params["absent_globs"] for path in glob.glob(pattern, recursive=True)} - wanted
-    )
+    globbed: set[str] = set()
+    for pattern in params["absent_globs"]:
+        globbed.update(glob.glob(pattern, recursive=True))
+    matches = sorted(globbed - wanted)
     for pattern, mark in params["absent_marked"].items():
         matches += [path for path in sorted(set(glob.glob(pattern)) - wanted) if has_mark(path, str(mark))]
     files = [path for path in matches if os.path.islink(path) or os.path.isfile(path)]
     return [Difference(path, read_text(path), "", sensitive=is_private(path)) for path in files]
 
 
-def write_file(module: AnsibleModule, entry: dict[str, Any], found: Difference) -> bool:
+def write_file(module: AnsibleModule, entry: FileEntry, difference: Difference) -> bool:
     """Write one file if its text or its attributes differ; return whether they did."""
-    if found.changed and not module.check_mode:
+    if difference.changed and not module.check_mode:
         replace_file(entry["path"], desired_content(entry), int(entry["mode"], 8), entry["owner"], entry["group"])
         return True
-    return set_attributes(module, entry) or found.changed
+    return set_attributes(module, entry) or difference.changed
 
 
-def check_all(module: AnsibleModule, entries: list[dict[str, Any]], differences: dict[str, Difference]) -> None:
+def check_all(module: AnsibleModule, entries: list[FileEntry], differences: dict[str, Difference]) -> None:
     """Validate every file that would change, before the first one is written."""
     for entry in entries:
         if (entry["content"] is None) == (entry["copy_of"] is None):
@@ -230,22 +251,23 @@ def check_all(module: AnsibleModule, entries: list[dict[str, Any]], differences:
             check_text(module, entry)
 
 
-def check_text(module: AnsibleModule, entry: dict[str, Any]) -> None:
+def check_text(module: AnsibleModule, entry: FileEntry) -> None:
     """Fail if the program would not accept the new text of a file."""
     check_needs(module, entry)
-    if entry["validate"] and checker_is_there(entry):
-        validate_file(module, entry)
-    elif entry["validate"] and not module.check_mode:
-        fix = f"Install {entry['validate'].split()[0]} on this host, where root can run it"
-        module.fail_json(msg=f"{entry['path']}: `{entry['validate']}` is not installed; nothing was written. {fix}.")
+    command = entry["validate"]
+    if command and checker_is_there(command):
+        validate_file(module, entry, command)
+    elif command and not module.check_mode:
+        fix = f"Install {command.split()[0]} on this host, where root can run it"
+        module.fail_json(msg=f"{entry['path']}: `{command}` is not installed; nothing was written. {fix}.")
 
 
-def hide_secrets(found: Difference) -> Difference:
+def hide_secrets(difference: Difference) -> Difference:
     """Return a difference with digests in place of the values that its texts mark as secret."""
-    if not has_secrets(f"{found.before}\n{found.after}"):
-        return found
-    before = None if found.before is None else hide_marked(found.before)
-    return replace(found, before=before, after=hide_marked(found.after), other_bytes=found.changed)
+    if not has_secrets(f"{difference.before}\n{difference.after}"):
+        return difference
+    before = None if difference.before is None else hide_marked(difference.before)
+    return replace(difference, before=before, after=hide_marked(difference.after), other_bytes=difference.changed)
 
 
 def is_replaced(difference: Difference) -> bool:
@@ -253,14 +275,18 @@ def is_replaced(difference: Difference) -> bool:
     return difference.changed and difference.exists
 
 
-def release_comments(entry: dict[str, Any]) -> dict[str, Any]:
+def release_comments(entry: FileEntry) -> FileEntry:
     """Return a held file as one to write now if only its comments and blank lines differ: they need no restart."""
-    old = read_text(entry["path"]) if entry["hold"] and entry["content"] else None
-    text = None if old is None or old == entry["content"] else rewrite_comments(entry["path"], old, entry["content"])
+    if not entry["hold"] or not entry["content"]:
+        return entry
+    old = read_text(entry["path"])
+    if old is None or old == entry["content"]:
+        return entry
+    text = rewrite_comments(entry["path"], old, entry["content"])
     return entry if text is None else {**entry, "content": text, "hold": False}
 
 
-def write_files(module: AnsibleModule, params: dict[str, Any]) -> dict[str, Any]:
+def write_files(module: AnsibleModule, params: FilesOptions) -> ConfigFilesResult:
     """Write the files and return the module's result."""
     entries = [release_comments(entry) for entry in params["files"]]
     differences = {
@@ -277,8 +303,9 @@ def write_files(module: AnsibleModule, params: dict[str, Any]) -> dict[str, Any]
         for entry in [*params["directories"], *free]:
             owner_ids(entry["path"], entry["owner"], entry["group"])
     replaced = [entry for entry in free if is_replaced(differences[entry["path"]])]
-    keeps = params["keep"] and not module.check_mode
-    previous = keep_all(params["keep"], params["keep_for"], replaced) if keeps else []
+    previous = []
+    if params["keep"] and not module.check_mode:
+        previous = keep_all(params["keep"], params["keep_for"], replaced)
     created = [entry["path"] for entry in params["directories"] if make_directory(module, entry)]
     changed = [entry["path"] for entry in free if write_file(module, entry, differences[entry["path"]])]
     if not module.check_mode:

@@ -9,7 +9,7 @@ import re
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.programs import run_program
-from .step import Result
+from .step import ActionsResult
 
 ARGUMENTS = {"types": {"type": "dict", "required": True}, "former_types": {"type": "dict", "default": {}}}
 # A line of semanage-fcontext(8): the pattern, the kind of file, and the context.
@@ -26,17 +26,19 @@ def run_tool(module: AnsibleModule, *command: str) -> str:
     return run_program(module.get_bin_path(command[0], required=True), *command[1:], check=True).out
 
 
-def set_contexts(module: AnsibleModule) -> Result:
+def set_contexts(module: AnsibleModule) -> ActionsResult:
     """Add or correct our rules, and relabel what has another type. A rule of the administrator for the same directory stays."""
     types: dict[str, str] = module.params["types"]
     # In check mode, the step that installs semanage has not run.
     is_ready = not module.check_mode or module.get_bin_path("semanage")
     listed = run_tool(module, "semanage", "fcontext", "--list", "--locallist") if is_ready else ""
     known = dict(CONTEXT.findall(listed))
-    found = {directory: known.get(make_pattern(directory)) for directory in types}
-    new = [directory for directory in types if found[directory] in (None, module.params["former_types"].get(directory))]
+    current = {directory: known.get(make_pattern(directory)) for directory in types}
+    new = [
+        directory for directory in types if current[directory] in (None, module.params["former_types"].get(directory))
+    ]
     for directory in [] if module.check_mode else new:
-        action = "--modify" if found[directory] else "--add"
+        action = "--modify" if current[directory] else "--add"
         run_tool(module, "semanage", "fcontext", action, "--type", types[directory], make_pattern(directory))
     # -i: a directory that is created later gets its type then.
     options = ("-R", "-i", "-v", *(["-n"] if module.check_mode else []))

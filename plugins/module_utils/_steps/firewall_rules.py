@@ -5,16 +5,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any
+from typing import Any, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.programs import ProgramError
 from .._base.text import shorten_names
 from .._firewall.host import KINDS, read_routes, resolve_sources
-from .._firewall.rules import Entry, list_own, place_rule, show_network
+from .._firewall.rules import Entry, Firewall, list_own, place_rule, show_network
 from .._host.info import listening_sockets, user_name
-from .step import Result
+from .step import ActionsResult
 
 PORT = {
     "port": {"type": "int", "required": True},
@@ -34,6 +34,35 @@ POSTPONED = (
 )
 
 
+class PortEntry(TypedDict):
+    """An entry of the option `ports`."""
+
+    port: int
+    protocol: str
+    sources: list[str]
+
+
+class WantedPorts(TypedDict):
+    """The ports to open, and the users that the collection's services run as."""
+
+    ports: list[PortEntry]
+    users: list[str]
+
+
+class FirewallOptions(WantedPorts):
+    """The options of firewall_rules."""
+
+    open: bool
+    close: bool
+    needs_successors: bool
+
+
+class FirewallResult(ActionsResult, total=False):
+    """The result of firewall_rules."""
+
+    held: list[str]
+
+
 def describe_entries(verb: str, entries: Iterable[Entry], names: Mapping[str, str]) -> list[str]:
     """Return a line for all ports with the same sources."""
     sources: dict[str, dict[str, None]] = {}
@@ -47,23 +76,28 @@ def describe_entries(verb: str, entries: Iterable[Entry], names: Mapping[str, st
     return [f"{verb} {', '.join(own)} to {whom}" for whom, own in ports.items()]
 
 
-def find_used(params: Mapping[str, Any]) -> set[int]:
+def find_used(params: FirewallOptions) -> set[int]:
     """Return the ports that are no longer wanted, and that a service still listens on until its restart."""
     used = {port for port, user in listening_sockets(None).values() if user_name(user) in params["users"]}
     return used - {item["port"] for item in params["ports"]}
 
 
-def settle_firewall(kind: Any, params: Mapping[str, Any], check_mode: bool) -> tuple[list[str], list[str], list[str]]:
+def list_wanted(firewall: Firewall, ports: list[PortEntry], networks: Mapping[str, list[str]]) -> set[Entry]:
+    """Return the rules that open the ports; `networks` has those of each source."""
+    routes = read_routes()
+    wanted: set[Entry] = set()
+    for item in ports:
+        for source in item["sources"]:
+            for network in networks[source]:
+                wanted.update(place_rule(firewall, routes, item["port"], item["protocol"], network))
+    return wanted
+
+
+def settle_firewall(kind: Any, params: FirewallOptions, check_mode: bool) -> tuple[list[str], list[str], list[str]]:
     """Return what was done in one firewall, what is left to close, and warnings."""
-    sources = resolve_sources({source for item in params["ports"] for source in item["sources"]})
-    firewall, routes = kind.read_rules(), read_routes()
-    wanted = {
-        entry
-        for item in params["ports"]
-        for source in item["sources"]
-        for network in sources[source]
-        for entry in place_rule(firewall, routes, item["port"], item["protocol"], network)
-    }
+    sources = resolve_sources(set().union(*(item["sources"] for item in params["ports"])))
+    firewall = kind.read_rules()
+    wanted = list_wanted(firewall, params["ports"], sources)
     stores = {store: list_own(kind.read_rules(store) if store else firewall) for store in kind.STORES}
     missing = {store: wanted - own if params["open"] else set() for store, own in stores.items()}
     stale = set().union(*stores.values()) - wanted
@@ -71,29 +105,37 @@ def settle_firewall(kind: Any, params: Mapping[str, Any], check_mode: bool) -> t
     unsure, used = not all(sources.values()), find_used(params)
     kept = {entry for entry in stale if entry.port in used or (unsure and "/" not in show_network(entry.source))}
     # Until its replacement is added, an outdated rule is what lets the intended hosts in.
-    lacking = {entry.port for store, own in stores.items() for entry in wanted - own - missing[store]}
+    lacking: set[int] = set()
+    for store, own in stores.items():
+        lacking.update(entry.port for entry in wanted - own - missing[store])
     postponed = {entry for entry in stale - kept if params["needs_successors"] and entry.port in lacking}
     closing = stale - kept - postponed if params["close"] else set()
-    for add, changes in ((True, missing), (False, {store: closing & own for store, own in stores.items()})):
-        for store, entries in () if check_mode else changes.items():
-            kind.change_rules(store, entries, add)
-    names = {network: source for source, networks in sorted(sources.items()) for network in networks}
+    if not check_mode:
+        for store, entries in missing.items():
+            kind.change_rules(store, entries, True)
+        for store, own in stores.items():
+            kind.change_rules(store, closing & own, False)
+    names: dict[str, str] = {}
+    for source, networks in sorted(sources.items()):
+        names |= dict.fromkeys(networks, source)
     done = describe_entries("open", set().union(*missing.values()), names) + describe_entries("close", closing, names)
     waiting = {entry for entry in stale if entry in closing or entry.port in used}
     warnings = [POSTPONED.format(kind=kind.NAME, line=line) for line in describe_entries("close", postponed, names)]
     return [f"{kind.NAME}: {line}" for line in done], describe_entries("close", waiting, names), warnings
 
 
-def settle_rules(module: AnsibleModule) -> Result:
+def settle_rules(module: AnsibleModule) -> FirewallResult:
     """Add and remove our rules; nothing happens where no firewall runs."""
     try:
         results = [settle_firewall(kind, module.params, module.check_mode) for kind in KINDS if kind.is_running()]
     except (ProgramError, TimeoutError) as problem:
         module.fail_json(msg=f"{problem}. Repair the firewall, and run again.")
-    actions = [line for done, _waiting, _warnings in results for line in done]
-    held = [line for _done, waiting, _warnings in results for line in waiting]
-    for line in (line for _done, _waiting, warnings in results for line in warnings):
-        module.warn(line)
+    actions, held = [], []
+    for done, waiting, warnings in results:
+        actions += done
+        held += waiting
+        for line in warnings:
+            module.warn(line)
     return {
         "changed": bool(actions),
         "actions": actions,

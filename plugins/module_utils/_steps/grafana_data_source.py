@@ -5,14 +5,15 @@
 from __future__ import annotations
 
 import json
-from typing import Any, NamedTuple, Optional
+from typing import NamedTuple, Optional, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base import local_http as _local_http
 from .._base.waiting import Wait
+from .._results.task import TaskResult
 
-ARGUMENTS: dict[str, Any] = {
+ARGUMENTS = {
     "url": {"type": "str", "required": True},
     "user": {"type": "str", "default": "admin"},
     "password": {"type": "str", "required": True, "no_log": True},
@@ -34,23 +35,51 @@ class Health(NamedTuple):
     message: str
 
 
-def read_json(answer: _local_http.Answer) -> dict[str, Any]:
+class DataSourceOptions(TypedDict):
+    """The options of grafana_data_source_info."""
+
+    url: str
+    user: str
+    password: str
+    uid: str
+    timeout: int
+    require: bool
+
+
+class DataSourceResult(TaskResult, total=False):
+    """The result of grafana_data_source_info."""
+
+    healthy: bool
+
+
+class GrafanaAnswer(TypedDict, total=False):
+    """What is read of Grafana's definition of a data source, and of its answer to a health check."""
+
+    name: str
+    type: str
+    url: str
+    status: str
+    message: str
+    messageId: str
+
+
+def read_json(answer: _local_http.Answer) -> GrafanaAnswer:
     """Return the JSON object in an answer; empty for anything else, such as a proxy's error page."""
     try:
-        data = json.loads(answer.text)
+        data: GrafanaAnswer = json.loads(answer.text)
     except ValueError:
         return {}
     return data if isinstance(data, dict) else {}
 
 
-def ask_grafana(params: dict[str, Any], path: str) -> Optional[_local_http.Answer]:
+def ask_grafana(params: DataSourceOptions, path: str) -> Optional[_local_http.Answer]:
     """Ask Grafana's API about the data source."""
     login = _local_http.Login(params["user"], params["password"])
     address = f"{params['url'].rstrip('/')}/api/datasources/uid/{params['uid']}{path}"
     return _local_http.get_answer(address, timeout=30, login=login)
 
 
-def describe_health(source: dict[str, Any], answer: _local_http.Answer) -> Health:
+def describe_health(source: GrafanaAnswer, answer: _local_http.Answer) -> Health:
     """Describe Grafana's answer to a health check; `source` is Grafana's definition of the data source."""
     data = read_json(answer)
     message = str(data.get("message") or "no reason given")
@@ -67,7 +96,7 @@ def describe_health(source: dict[str, Any], answer: _local_http.Answer) -> Healt
 
 def read_health(module: AnsibleModule) -> Health:
     """Return whether the data source works now; fail if Grafana refuses the login, because repeated attempts get blocked."""
-    params = module.params
+    params: DataSourceOptions = module.params
     source = ask_grafana(params, "")
     if source is None:
         return Health(False, f"Grafana at {params['url']} does not answer.")
@@ -86,10 +115,11 @@ def read_health(module: AnsibleModule) -> Health:
     return describe_health(read_json(source), health)
 
 
-def check_data_source(module: AnsibleModule) -> dict[str, Any]:
+def check_data_source(module: AnsibleModule) -> DataSourceResult:
     """Wait until the data source works, and return the module's result."""
-    wait = Wait(0 if module.check_mode else module.params["timeout"], pause=1)
+    params: DataSourceOptions = module.params
+    wait = Wait(0 if module.check_mode else params["timeout"], pause=1)
     health = wait.poll(lambda: read_health(module), until=lambda health: health.healthy)
-    if module.params["require"] and not (health.healthy or module.check_mode):
+    if params["require"] and not (health.healthy or module.check_mode):
         module.fail_json(msg=health.message, healthy=False)
     return {"changed": False, "healthy": health.healthy, "msg": health.message}

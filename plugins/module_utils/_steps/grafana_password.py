@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import os
 import re
-from typing import Any, Optional
+from typing import Optional, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -15,8 +15,9 @@ from .._base.programs import run_program
 from .._base.waiting import Wait
 from .._files.atomic import replace_file
 from .._files.compare import read_bytes
+from .._results.task import TaskResult
 
-ARGUMENTS: dict[str, Any] = {
+ARGUMENTS = {
     "url": {"type": "str", "required": True},
     "user": {"type": "str", "default": "admin"},
     "password": {"type": "str", "required": True, "no_log": True},
@@ -32,11 +33,31 @@ COLOR = re.compile(r"\x1b\[[0-9;]*m")
 ERROR = re.compile(r"^Error:\W*(.+)", re.MULTILINE)
 
 
+class PasswordOptions(TypedDict):
+    """The options of grafana_password."""
+
+    url: str
+    user: str
+    password: str
+    home: str
+    config: str
+    record: Optional[str]
+    run_as: str
+    timeout: int
+
+
+class PasswordResult(TaskResult, total=False):
+    """The result of grafana_password."""
+
+    login: str
+
+
 def log_in(module: AnsibleModule, timeout: float) -> Optional[int]:
     """Log in, waiting for Grafana to answer; return the status, or None if it does not answer."""
-    credentials = _local_http.Login(module.params["user"], module.params["password"])
+    params: PasswordOptions = module.params
+    credentials = _local_http.Login(params["user"], params["password"])
     answer = Wait(timeout).poll(
-        lambda: _local_http.get_answer(f"{module.params['url'].rstrip('/')}/api/user", login=credentials),
+        lambda: _local_http.get_answer(f"{params['url'].rstrip('/')}/api/user", login=credentials),
         until=lambda answer: answer is not None and answer.status < 500,
     )
     return None if answer is None else answer.status
@@ -51,18 +72,18 @@ def find_error(output: str) -> str:
 
 def reset_password(module: AnsibleModule) -> None:
     """Set the password with Grafana's own command, as the owner of its database."""
-    home, config = module.params["home"], module.params["config"]
-    command = ["runuser", "-u", module.params["run_as"], "--", os.path.join(home, "bin", "grafana"), "cli"]
+    params: PasswordOptions = module.params
+    home, config = params["home"], params["config"]
+    command = ["runuser", "-u", params["run_as"], "--", os.path.join(home, "bin", "grafana"), "cli"]
     command += ["--homepath", home, "--config", config, "admin", "reset-admin-password", "--password-from-stdin"]
-    done = run_program(*command, data=module.params["password"], cwd=home)
+    done = run_program(*command, data=params["password"], cwd=home)
     if done.code:
-        reason = find_error(f"{done.out}\n{done.err}").replace(module.params["password"], "********")
+        reason = find_error(f"{done.out}\n{done.err}").replace(params["password"], "********")
         module.fail_json(msg=f"Grafana rejected the administrator's password: {reason}")
 
 
-def set_without_login(module: AnsibleModule) -> dict[str, Any]:
+def set_without_login(module: AnsibleModule, record: str, password: str) -> PasswordResult:
     """Set the password if it is not the one that was set last, and return the module's result."""
-    record, password = module.params["record"], module.params["password"]
     if read_bytes(record) == password.encode():
         return {"changed": False, "login": NOT_TRIED}
     if not module.check_mode:
@@ -71,12 +92,13 @@ def set_without_login(module: AnsibleModule) -> dict[str, Any]:
     return {"changed": True, "login": NOT_TRIED}
 
 
-def set_password(module: AnsibleModule) -> dict[str, Any]:
+def set_password(module: AnsibleModule) -> PasswordResult:
     """Set the password if the login is refused, and return the module's result."""
-    if module.params["record"]:
-        return set_without_login(module)
-    url, user = module.params["url"], module.params["user"]
-    status = log_in(module, 0 if module.check_mode else module.params["timeout"])
+    params: PasswordOptions = module.params
+    if params["record"]:
+        return set_without_login(module, params["record"], params["password"])
+    url, user = params["url"], params["user"]
+    status = log_in(module, 0 if module.check_mode else params["timeout"])
     if status == 200:
         return {"changed": False, "login": "accepted"}
     if module.check_mode:

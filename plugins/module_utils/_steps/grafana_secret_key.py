@@ -6,14 +6,15 @@ from __future__ import annotations
 
 import os
 import secrets
-from typing import Any
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
 from .._files.atomic import replace_file
 from .._files.directories import make_directory
+from .._results.task import TaskResult
 
-ARGUMENTS: dict[str, Any] = {
+ARGUMENTS = {
     "path": {"type": "path", "required": True},
     "database": {"type": "path", "required": True},
 }
@@ -27,19 +28,33 @@ NO_KEY = (
 )
 
 
+class KeyOptions(TypedDict):
+    """The options of grafana_secret_key."""
+
+    path: str
+    database: str
+
+
+class KeyResult(TaskResult, total=False):
+    """The result of grafana_secret_key."""
+
+    available: bool
+
+
 def correct_permissions(module: AnsibleModule) -> bool:
     """Correct owner, group and mode of the file; return whether that was needed."""
     params = {"path": module.params["path"], "owner": OWNER, "group": GROUP, "mode": f"{MODE:04o}"}
     return bool(module.set_fs_attributes_if_different(module.load_file_common_arguments(params), False))
 
 
-def keep_key(module: AnsibleModule) -> dict[str, Any]:
+def keep_key(module: AnsibleModule) -> KeyResult:
     """Create the key unless a database exists without one, and return the module's result."""
-    path = module.params["path"]
+    params: KeyOptions = module.params
+    path = params["path"]
     if os.path.exists(path):
         return {"changed": correct_permissions(module), "available": True}
-    if os.path.exists(module.params["database"]):
-        module.warn(NO_KEY.format(**module.params))
+    if os.path.exists(params["database"]):
+        module.warn(NO_KEY.format(**params))
         return {"changed": False, "available": False}
     if not module.check_mode:
         make_directory(os.path.dirname(path))

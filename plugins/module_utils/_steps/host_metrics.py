@@ -3,7 +3,7 @@
 
 from __future__ import annotations
 
-from typing import Any, NamedTuple
+from typing import NamedTuple, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -11,6 +11,7 @@ from .._files.atomic import replace_file
 from .._files.compare import Difference, read_text
 from .._host.mounts import MountTable, mountpoint_of
 from .._host.storage import read_mounts
+from .._results.task import TaskResult
 
 ARGUMENTS = {
     "path": {"type": "path", "required": True},
@@ -24,6 +25,21 @@ class Mount(NamedTuple):
 
     device: str
     point: str
+
+
+class MetricsOptions(TypedDict):
+    """The options of host_metrics."""
+
+    path: str
+    log_dirs: list[str]
+    network_speed: dict[str, float]
+
+
+class MetricsResult(TaskResult, total=False):
+    """The result of host_metrics."""
+
+    mounts: dict[str, str]
+    diff: dict[str, str]
 
 
 def mount_of(directory: str, table: MountTable) -> Mount:
@@ -59,14 +75,15 @@ def render_metrics(places: dict[str, Mount], speeds: dict[str, float]) -> str:
     return "\n".join(lines) + "\n"
 
 
-def write_metrics(module: AnsibleModule) -> dict[str, Any]:
+def write_metrics(module: AnsibleModule) -> MetricsResult:
     """Write the metrics if they differ, and return the module's result."""
-    table, path = read_mounts(), module.params["path"]
-    places = {directory: mount_of(directory, table) for directory in module.params["log_dirs"]}
+    params: MetricsOptions = module.params
+    table, path = read_mounts(), params["path"]
+    places = {directory: mount_of(directory, table) for directory in params["log_dirs"]}
     try:
-        speeds = {str(name): float(speed) for name, speed in module.params["network_speed"].items()}
+        speeds = {str(name): float(speed) for name, speed in params["network_speed"].items()}
     except (TypeError, ValueError):
-        module.fail_json(msg=f"network_speed: {module.params['network_speed']}: speeds must be numbers in Mbit/s.")
+        module.fail_json(msg=f"network_speed: {params['network_speed']}: speeds must be numbers in Mbit/s.")
     difference = Difference(path, read_text(path), render_metrics(places, speeds))
     if difference.changed and not module.check_mode:
         replace_file(path, difference.after)

@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 import os
-from typing import Any, Optional
+from typing import Any, Optional, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -15,8 +15,9 @@ from .._files.compare import read_text
 from .._files.directories import make_directory
 from .._host.installation import find_processes, read_start
 from .._monitoring import jmx_rules as _jmx_rules
+from .._results.task import TaskResult
 
-ARGUMENTS: dict[str, dict[str, Any]] = {
+ARGUMENTS = {
     "path": {"type": "path", "required": True},
     "content": {"type": "str", "required": True},
     "rules": {"type": "dict", "required": True},
@@ -28,6 +29,26 @@ ARGUMENTS: dict[str, dict[str, Any]] = {
 }
 SUCCESS = "jmx_config_reload_success_total"
 FAILURE = "jmx_config_reload_failure_total"
+
+
+class RulesOptions(TypedDict):
+    """The options of jmx_rules."""
+
+    path: str
+    content: str
+    rules: dict[str, Any]
+    agent_url: str
+    timeout: int
+    mode: str
+    owner: str
+    group: str
+
+
+class RulesResult(TaskResult, total=False):
+    """The result of jmx_rules."""
+
+    proof: str
+    diff: dict[str, str]
 
 
 def read_counters(url: str) -> Optional[tuple[float, float]]:
@@ -58,50 +79,49 @@ def is_read_by_agent(path: str) -> bool:
 
 def write_text(module: AnsibleModule, content: str) -> None:
     """Replace the file atomically."""
-    path = module.params["path"]
+    params: RulesOptions = module.params
+    path = params["path"]
     make_directory(os.path.dirname(path))
-    mode = module.params["mode"]
+    mode = params["mode"]
     # A symbolic mode is set afterwards.
-    replace_file(
-        path, content, int(mode, 8) if mode.isdecimal() else 0o644, module.params["owner"], module.params["group"]
-    )
+    replace_file(path, content, int(mode, 8) if mode.isdecimal() else 0o644, params["owner"], params["group"])
 
 
 def apply_rules(module: AnsibleModule, old: Optional[str]) -> str:
     """Write the new rules; return the proof that they are used, or restore the old ones and fail."""
-    url = module.params["agent_url"]
+    params: RulesOptions = module.params
+    url = params["agent_url"]
     before = read_counters(url)
-    write_text(module, module.params["content"])
+    write_text(module, params["content"])
     if before is None:
         return "no agent answers; Kafka loads the rules at its next start"
-    if not is_read_by_agent(module.params["path"]):
+    if not is_read_by_agent(params["path"]):
         return "the running agent reads another file; Kafka loads the rules at its next start"
-    reason = reload_error(url, before, module.params["timeout"])
+    reason = reload_error(url, before, params["timeout"])
     if not reason:
         return "the agent reloaded the rules"
     if old is None:
         # Without `proof` the run ends here, because no rules are known with which Kafka starts.
-        module.fail_json(msg=f"{module.params['path']}: {reason}, and there are no previous rules to restore.")
+        module.fail_json(msg=f"{params['path']}: {reason}, and there are no previous rules to restore.")
         return ""
     write_text(module, old)
     read_counters(url)
-    module.fail_json(msg=f"{module.params['path']}: restored the previous rules: {reason}.", proof=reason)
+    module.fail_json(msg=f"{params['path']}: restored the previous rules: {reason}.", proof=reason)
     return ""
 
 
-def write_rules(module: AnsibleModule) -> dict[str, Any]:
+def write_rules(module: AnsibleModule) -> RulesResult:
     """Write the rules if they differ, and return the module's result."""
-    path, content = module.params["path"], module.params["content"]
-    errors = _jmx_rules.find_errors(module.params["rules"])
+    params: RulesOptions = module.params
+    path, content = params["path"], params["content"]
+    errors = _jmx_rules.find_errors(params["rules"])
     if errors:
         module.fail_json(msg=f"{path}: invalid rules, nothing was written: " + "; ".join(errors))
     old = read_text(path)
     changed, proof = old != content, "unchanged"
     if changed and not module.check_mode:
         proof = apply_rules(module, old)
-    attributes = module.load_file_common_arguments(
-        {key: module.params[key] for key in ("path", "mode", "owner", "group")}
-    )
+    attributes = module.load_file_common_arguments({key: params[key] for key in ("path", "mode", "owner", "group")})
     if os.path.exists(path):
         changed = module.set_fs_attributes_if_different(attributes, changed)
     diff = {"before_header": path, "after_header": path, "before": old or "", "after": content}

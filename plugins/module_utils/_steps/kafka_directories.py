@@ -8,7 +8,6 @@ import contextlib
 import os
 import re
 import shutil
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -36,6 +35,8 @@ from .._host.storage import (
     read_manifest,
     read_mounts,
 )
+from .._results.directories import DirectoryRecord
+from .._results.task import TaskResult
 from .kafka_storage import USER, is_locked, make_directories, write_manifest
 
 MODE = 0o640
@@ -43,7 +44,14 @@ MODE = 0o640
 UNFINISHED = re.compile(r"\.(.+)\.\w{8}")
 
 
-def prepare_start(module: AnsibleModule) -> dict[str, Any]:
+class DirectoriesResult(TaskResult, total=False):
+    """The result of kafka_directories."""
+
+    moved_from: str
+    forgotten: list[str]
+
+
+def prepare_start(module: AnsibleModule) -> DirectoriesResult:
     """Do what needs a stopped Kafka."""
     metadata, data = read_layout(module.params["config"])
     for path in module.params["emptied"]:
@@ -72,11 +80,14 @@ def find_source(metadata: str, data: list[str]) -> str:
     manifest = read_manifest()
     if not manifest or metadata in data:
         return ""
-    wanted = (meta_properties(metadata) or manifest["directories"].get(metadata) or {}).get("directory_id")
+    identity = meta_properties(metadata) or manifest["directories"].get(metadata)
+    wanted = identity.get("directory_id") if identity else None
     for log in find_metadata_logs([metadata, *data]):
-        meta, is_free = log["meta"] or {}, log["path"] not in data and not log["has_partitions"]
-        is_own = (meta.get("cluster_id"), meta.get("node_id")) == (manifest["cluster_id"], manifest["node_id"])
-        if is_own and is_free and wanted in (None, meta["directory_id"]):
+        meta = log["meta"]
+        if not meta or log["path"] in data or log["has_partitions"]:
+            continue
+        is_own = (meta["cluster_id"], meta["node_id"]) == (manifest["cluster_id"], manifest["node_id"])
+        if is_own and wanted in (None, meta["directory_id"]):
             return str(log["path"])
     return ""
 
@@ -103,12 +114,19 @@ def move_metadata(module: AnsibleModule, source: str, target: str) -> None:
                 open_replacement(os.path.join(target, name), MODE, USER, USER) as new,
             ):
                 shutil.copyfileobj(old, new)
-    found, manifest = describe_directory(target, read_mounts()), read_manifest() or {}
-    place = {key: found[key] for key in ("mountpoint", "uuid", "fstype")}
-    records = {
-        **manifest["directories"],
-        target: {**place, "formatted": True, "directory_id": found["meta"]["directory_id"]},
+    directory, manifest = describe_directory(target, read_mounts()), read_manifest()
+    if not manifest or not directory["meta"]:
+        raise InputError(
+            f"The node's manifest or {target}/{META} can no longer be read, so {source} was kept. Check the disk, and run again"
+        )
+    moved: DirectoryRecord = {
+        "mountpoint": directory["mountpoint"],
+        "uuid": directory["uuid"],
+        "fstype": directory["fstype"],
+        "formatted": True,
+        "directory_id": directory["meta"]["directory_id"],
     }
+    records = {**manifest["directories"], target: moved}
     write_manifest(module, {**manifest, "directories": records})
     if not _is_same(source, target):
         _erase_own(source)
@@ -118,8 +136,8 @@ def move_metadata(module: AnsibleModule, source: str, target: str) -> None:
 
 
 def _read_end(directory: str) -> tuple[int, ...]:
-    log = read_metadata_log(directory) or {}
-    return tuple(log[key] for key in ("epoch", "offset", "state_epoch") if log)
+    log = read_metadata_log(directory)
+    return (log["epoch"], log["offset"], log["state_epoch"]) if log else ()
 
 
 def _erase_own(directory: str) -> None:
@@ -136,13 +154,16 @@ def _is_spent(path: str, recorded_id: str, metadata: str) -> bool:
     """Return whether a directory that has left is the recorded one and has no log, or has the rest of a metadata log that has moved."""
     if meta := meta_properties(path):
         return meta["directory_id"] == recorded_id and not list_partitions(path)
-    return (meta_properties(metadata) or {}).get("directory_id") == recorded_id and not list_replicas(path)
+    moved = meta_properties(metadata)
+    return moved is not None and moved["directory_id"] == recorded_id and not list_replicas(path)
 
 
-def forget_former(module: AnsibleModule) -> dict[str, Any]:
+def forget_former(module: AnsibleModule) -> DirectoriesResult:
     """Drop the directories that the node no longer uses from its manifest. One without replicas becomes blank, and can be added again."""
     metadata, data = read_layout(module.params["config"])
-    former, manifest = list_former([metadata, *data]), read_manifest() or {}
+    former, manifest = list_former([metadata, *data]), read_manifest()
+    if not manifest:
+        return {"changed": False, "forgotten": []}
     for path in [] if module.check_mode else former:
         with contextlib.suppress(OSError):  # a failed disk
             is_used = any(_is_same(path, used) for used in (metadata, *data))

@@ -12,7 +12,7 @@ import json
 import os
 import ssl
 from dataclasses import asdict
-from typing import Any, Optional
+from typing import Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -32,14 +32,22 @@ from .._host.info import read_text
 from .._host.installation import read_predecessor_settings
 from .._host.key_stores import StoreError, describe_leaf, read_chain, read_identity, read_trusted
 from .._host.process_state import CONFIG_FOLDER, OPTIONS, PROPERTIES, parse_options
+from .._results.components import FileDetails
+from .._results.config_files import PathAccess
 from .config_files import make_directory, set_attributes
 
 ARGUMENTS = {"metadata_log_dir": {"type": "path", "required": True}, "java_home": {"type": "path", "required": True}}
-ACCESS = {"owner": "root", "group": "kafka"}
+OWNER, GROUP = "root", "kafka"
 MODE = 0o640
 
 
-def keep_secrets(module: AnsibleModule) -> dict[str, Any]:
+class SecretsResult(FileDetails, total=False):
+    """The result of kafka_found_secrets."""
+
+    diff: dict[str, str]
+
+
+def keep_secrets(module: AnsibleModule) -> SecretsResult:
     """Write the files that differ; return their paths, never their content."""
     theirs = read_predecessor_settings(module.params["metadata_log_dir"])
     settings = theirs or _read_own(module.params["java_home"])
@@ -51,21 +59,21 @@ def keep_secrets(module: AnsibleModule) -> dict[str, Any]:
     is_stale = stored.get("source") != source or not all(map(os.path.exists, stored["files"]))
     if module.check_mode and (differing or is_stale):
         return _report([*differing, *[LOGINS_FILE] * is_stale])
-    folders = [
-        path
-        for path in (FOUND_FOLDER, TOOLS_FOLDER)
-        if make_directory(module, {"path": path, "mode": "0750", **ACCESS})
-    ]
+    folders = [path for path in (FOUND_FOLDER, TOOLS_FOLDER) if make_directory(module, _describe_access(path, 0o750))]
     differing |= _derive_logins(settings, source) if is_stale else {}
     for path, content in differing.items():
-        replace_file(path, content, MODE, ACCESS["owner"], ACCESS["group"])
+        replace_file(path, content, MODE, OWNER, GROUP)
     # An operator may have put files there that Kafka could not read, or that everyone could.
     present = (entry.path for entry in os.scandir(FOUND_FOLDER) if entry.is_file(follow_symlinks=False))
-    corrected = [path for path in present if set_attributes(module, {"path": path, "mode": f"{MODE:04o}", **ACCESS})]
+    corrected = [path for path in present if set_attributes(module, _describe_access(path, MODE))]
     return _report([*folders, *differing, *corrected])
 
 
-def _report(paths: list[str]) -> dict[str, Any]:
+def _describe_access(path: str, mode: int) -> PathAccess:
+    return {"path": path, "mode": f"{mode:04o}", "owner": OWNER, "group": GROUP}
+
+
+def _report(paths: list[str]) -> SecretsResult:
     return {
         "changed": bool(paths),
         "changed_files": paths,
@@ -135,7 +143,7 @@ def _list_client_properties(link: Link, login: Login) -> dict[str, str]:
 def _find_expiry(settings: Settings) -> dict[str, float]:
     """Return when the certificate of each key store expires, and the last CA of each trust store; by path, or else by property."""
     copies = settings.name_copies()
-    found: dict[str, float] = {}
+    expiry: dict[str, float] = {}
     for (kind, store), key in settings.list_stores().items():
         if kind == KEYS:
             ends = [describe_leaf(read_chain(store, settings.java_home)[0])[1]]
@@ -145,5 +153,5 @@ def _find_expiry(settings: Settings) -> dict[str, float]:
             ends = [ssl.cert_time_to_seconds(str(item["notAfter"])) for item in context.get_ca_certs()]
         name = copies.get(store.path, key)
         if ends:
-            found[name] = min(found.get(name, max(ends)), max(ends))  # one file may be both kinds of store
-    return found
+            expiry[name] = min(expiry.get(name, max(ends)), max(ends))  # one file may be both kinds of store
+    return expiry

@@ -6,7 +6,7 @@ from __future__ import annotations
 import contextlib
 import fcntl
 import os
-from typing import Any, Optional
+from typing import Optional, TypedDict, Union
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -20,6 +20,9 @@ from .._guard.verdict import require_safe
 from .._host.kafka_files import CLEAN_SHUTDOWN, META, find_foreign, find_own, list_names
 from .._host.mounts import mountpoint_of
 from .._host.storage import MANIFEST, manifest_text, meta_properties, read_manifest, read_mounts
+from .._results.directories import DirectoryRecord, Manifest
+from .._results.preflight import NodeDecision
+from .._results.task import TaskResult
 from .._rolling.ask_guard import ask_guard
 from .._run.tools import SERVER_CACHE, TOOL_OPTIONS, UMASK
 
@@ -36,7 +39,29 @@ ARGUMENTS = {
 MODE_FLAGS = {"observer": ["--no-initial-controllers"], "broker": []}
 
 
-def write_manifest(module: AnsibleModule, manifest: dict[str, Any]) -> Optional[Difference]:
+class StorageOptions(TypedDict):
+    """The options of kafka_storage. Only the stage `formatted` has and reads `java`, `class_path` and `config`."""
+
+    stage: str
+    decision: NodeDecision
+    java: str
+    class_path: str
+    config: str
+    user: str
+
+
+class StorageResult(TaskResult, total=False):
+    """The result of kafka_storage."""
+
+    formatted: list[str]
+    manifest: Union[Manifest, dict[str, str]]
+    """Empty after the stage `erased`."""
+    erased: list[str]
+    kept: list[str]
+    diff: dict[str, str]
+
+
+def write_manifest(module: AnsibleModule, manifest: Manifest) -> Optional[Difference]:
     """Write the manifest if it differs; return the difference, if any."""
     difference = Difference(MANIFEST, read_text(MANIFEST), manifest_text(manifest))
     if not difference.changed:
@@ -47,28 +72,29 @@ def write_manifest(module: AnsibleModule, manifest: dict[str, Any]) -> Optional[
     return difference
 
 
-def format_command(module: AnsibleModule, decision: dict[str, Any]) -> list[str]:
+def format_command(module: AnsibleModule, decision: NodeDecision) -> list[str]:
     """Return the command line of kafka-storage format, run as Kafka's user so that it owns the new files."""
+    params: StorageOptions = module.params
     flags = MODE_FLAGS.get(decision["format"])
     if flags is None:
         flags = ["--initial-controllers", decision["manifest"]["initial_controllers"]]
     return [
         module.get_bin_path("setpriv", required=True),
-        f"--reuid={module.params['user']}",
-        f"--regid={module.params['user']}",
+        f"--reuid={params['user']}",
+        f"--regid={params['user']}",
         "--init-groups",
-        module.params["java"],
+        params["java"],
         *TOOL_OPTIONS,
         f"-Djava.io.tmpdir={SERVER_CACHE}",
         "-cp",
-        module.params["class_path"],
+        params["class_path"],
         "kafka.tools.StorageTool",
         "format",
         "--ignore-formatted",
         "--cluster-id",
         decision["cluster_id"],
         "--config",
-        module.params["config"],
+        params["config"],
         *flags,
     ]
 
@@ -82,7 +108,7 @@ def make_directories(module: AnsibleModule, paths: list[str], user: str) -> None
         module.set_group_if_different(path, user, False)
 
 
-def format_directories(module: AnsibleModule, decision: dict[str, Any]) -> list[str]:
+def format_directories(module: AnsibleModule, decision: NodeDecision) -> list[str]:
     """Format the directories that are not formatted yet; return their paths."""
     blank = [path for path in decision["directories"] if meta_properties(path) is None]
     if not blank or decision["format"] == "none" or module.check_mode:
@@ -106,23 +132,23 @@ def format_directories(module: AnsibleModule, decision: dict[str, Any]) -> list[
     return blank
 
 
-def as_formatted(manifest: dict[str, Any]) -> dict[str, Any]:
+def as_formatted(manifest: Manifest) -> Manifest:
     """Return the manifest with the directory ids that are on the disks now."""
-    directories = {}
+    directories: dict[str, DirectoryRecord] = {}
     for path, record in manifest["directories"].items():
         meta = meta_properties(path)
         directories[path] = {**record, "formatted": True, "directory_id": meta["directory_id"]} if meta else record
     return {**manifest, "directories": directories}
 
 
-def erase_directories(module: AnsibleModule, manifest: dict[str, Any], cluster_id: str) -> dict[str, Any]:
+def erase_directories(module: AnsibleModule, manifest: Manifest, cluster_id: str) -> StorageResult:
     """Delete what Kafka has created in the node's directories, then the manifest. Skip directories of other nodes, and mounts inside."""
     is_running = not module.check_mode and any(is_locked(path) for path in manifest["directories"])
     require_safe(Erase(cluster_id, manifest["cluster_id"], is_running), Known())
     owner = {"cluster_id": manifest["cluster_id"], "node_id": manifest["node_id"]}
-    found = [path for path in manifest["directories"] if owner.items() <= (meta_properties(path) or {}).items()]
+    erased = [path for path in manifest["directories"] if owner.items() <= (meta_properties(path) or {}).items()]
     mounts, kept = read_mounts(), []
-    for path in found:
+    for path in erased:
         place = mountpoint_of(path, mounts)
         own = [entry for entry in find_own(path) if os.path.islink(entry) or mountpoint_of(entry, mounts) == place]
         kept += sorted({os.path.join(path, name) for name in find_foreign(path)} - {*own, *manifest["directories"]})
@@ -132,8 +158,8 @@ def erase_directories(module: AnsibleModule, manifest: dict[str, Any], cluster_i
     if not module.check_mode:
         os.unlink(MANIFEST)
     return {
-        "erased": found,
-        "kept": kept + [path for path in manifest["directories"] if path not in found and list_names(path)],
+        "erased": erased,
+        "kept": kept + [path for path in manifest["directories"] if path not in erased and list_names(path)],
     }
 
 
@@ -149,12 +175,15 @@ def is_locked(path: str) -> bool:
     return False
 
 
-def reach_stage(module: AnsibleModule) -> dict[str, Any]:
+def reach_stage(module: AnsibleModule) -> StorageResult:
     """Bring the node to the stage."""
-    decision, stage = module.params["decision"], module.params["stage"]
+    params: StorageOptions = module.params
+    decision, stage = params["decision"], params["stage"]
     if stage == "erased":
         written = read_manifest()
-        done = erase_directories(module, written, decision["cluster_id"]) if written else {"erased": [], "kept": []}
+        done: StorageResult = (
+            erase_directories(module, written, decision["cluster_id"]) if written else {"erased": [], "kept": []}
+        )
         return {"changed": bool(written), "formatted": [], "manifest": {}, **done}
     formatted: list[str] = []
     manifest = decision["manifest"] if stage == "recorded" else read_manifest() or decision["manifest"]

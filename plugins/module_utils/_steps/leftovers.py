@@ -12,7 +12,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._base.text import shorten_names
 from .._host.info import read_text
-from .step import Result
+from .._results.task import TaskResult
 
 ARGUMENTS = {
     "glob": {"type": "str", "required": True},
@@ -24,13 +24,15 @@ ARGUMENTS = {
 PLACEHOLDER = "<found>"
 
 
-def warn_leftovers(module: AnsibleModule) -> Result:
+def warn_leftovers(module: AnsibleModule) -> TaskResult:
     """Warn once about all that is found and not declared."""
-    found = glob.glob(module.params["glob"])
+    names = paths = glob.glob(module.params["glob"])
     if pattern := module.params["pattern"]:
-        found = [name for path in found for name in re.findall(pattern, read_text(path), re.MULTILINE)]
+        names = []
+        for path in paths:
+            names += re.findall(pattern, read_text(path), re.MULTILINE)
     # Another spelling of a directory that is in use must never be offered for deletion.
     declared = {os.path.realpath(name) for name in module.params["declared"]}
-    if left := sorted({name for name in found if os.path.realpath(name) not in declared}):
+    if left := sorted({name for name in names if os.path.realpath(name) not in declared}):
         module.warn(module.params["msg"].replace(PLACEHOLDER, shorten_names(left)))
     return {"changed": False}

@@ -7,7 +7,7 @@ import hashlib
 import json
 import os
 import re
-from typing import Any, NamedTuple, Optional
+from typing import NamedTuple, Optional, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -17,6 +17,7 @@ from .._base.waiting import Wait
 from .._files.atomic import replace_file
 from .._files.directories import make_directory
 from .._host.journal import read_cursor, read_messages
+from .._results.task import TaskResult
 
 PROGRAMS = ("prometheus", "alertmanager")
 ARGUMENTS = {
@@ -51,12 +52,38 @@ class Reload(NamedTuple):
     time: float
 
 
-def find_login(params: dict[str, Any]) -> Optional[_local_http.Login]:
+class ReloadOptions(TypedDict):
+    """The options of prometheus_reload."""
+
+    url: str
+    program: str
+    unit: str
+    user: str
+    password: Optional[str]
+    path_prefix: str
+    paths: list[str]
+    timeout: int
+
+
+class ReloadResult(TaskResult, total=False):
+    """The result of prometheus_reload."""
+
+    reloaded_at: float
+
+
+class ReloadRecord(TypedDict, total=False):
+    """The digest of the files at this module's last reload, and the time that the program reported for it."""
+
+    digest: str
+    time: float
+
+
+def find_login(params: ReloadOptions) -> Optional[_local_http.Login]:
     """Return the login for the program, if it needs one."""
     return _local_http.Login(params["user"], params["password"] or "") if params["user"] else None
 
 
-def ask_metrics(params: dict[str, Any]) -> Optional[_local_http.Answer]:
+def ask_metrics(params: ReloadOptions) -> Optional[_local_http.Answer]:
     """Return the program's answer to a request for its metrics; None when it does not answer."""
     return _local_http.get_answer(f"{params['url']}/metrics", login=find_login(params))
 
@@ -69,12 +96,12 @@ def read_reload(answer: Optional[_local_http.Answer], program: str) -> Optional[
     return None if good is None or when is None else Reload(good == 1, when)
 
 
-def last_reload(params: dict[str, Any]) -> Optional[Reload]:
+def last_reload(params: ReloadOptions) -> Optional[Reload]:
     """Ask the program for its last reload; None when it does not report one."""
     return read_reload(ask_metrics(params), params["program"])
 
 
-def describe_failure(params: dict[str, Any], answer: Optional[_local_http.Answer]) -> str:
+def describe_failure(params: ReloadOptions, answer: Optional[_local_http.Answer]) -> str:
     """Return why an answer does not have the program's metrics, and what to do."""
     program, url = params["program"].capitalize(), params["url"]
     if answer is None:
@@ -111,23 +138,23 @@ def record_path(unit: str) -> str:
     return os.path.join(RECORDS, f"{unit}.json")
 
 
-def read_record(unit: str) -> dict[str, Any]:
+def read_record(unit: str) -> ReloadRecord:
     """Return the record of a unit's last reload by this module, with `digest` and `time`; empty if there is none."""
     try:
         with open(record_path(unit), encoding="utf-8") as stream:
-            found = json.load(stream)
+            record: ReloadRecord = json.load(stream)
     except (OSError, ValueError):
         return {}
-    return found if isinstance(found, dict) else {}
+    return record if isinstance(record, dict) else {}
 
 
-def write_record(unit: str, record: dict[str, Any]) -> None:
+def write_record(unit: str, record: ReloadRecord) -> None:
     """Record a reload. Only root can read it, because the digest also covers secrets."""
     make_directory(RECORDS)
     replace_file(record_path(unit), json.dumps(record) + "\n", mode=0o600)
 
 
-def wait_for_answer(params: dict[str, Any], seconds: float) -> Optional[_local_http.Answer]:
+def wait_for_answer(params: ReloadOptions, seconds: float) -> Optional[_local_http.Answer]:
     """Wait until the program sends its metrics or denies access; return its last answer."""
     return Wait(seconds, pause=0.3).poll(
         lambda: ask_metrics(params),
@@ -137,7 +164,8 @@ def wait_for_answer(params: dict[str, Any], seconds: float) -> Optional[_local_h
 
 def reach_program(module: AnsibleModule) -> Optional[_local_http.Answer]:
     """Return the program's answer. If it serves only below its path, add that to the URL in the module's arguments."""
-    params, seconds = module.params, 0 if module.check_mode else module.params["timeout"]
+    params: ReloadOptions = module.params
+    seconds = 0 if module.check_mode else params["timeout"]
     params["url"], prefix = params["url"].rstrip("/"), params["path_prefix"].strip("/")
     answer = wait_for_answer(params, seconds)
     if answer is not None and answer.status == 404 and prefix:
@@ -161,7 +189,7 @@ def refuse_files(module: AnsibleModule, unit: str, reasons: list[str]) -> None:
 
 def reload_by_http(module: AnsibleModule, unit: str) -> Optional[int]:
     """Reload over HTTP, which returns when it is done; return the status, which is 403 if that is not enabled."""
-    params = module.params
+    params: ReloadOptions = module.params
     seconds = params["timeout"] + FLUSH[params["program"]]
     answer = _local_http.get_answer(f"{params['url']}/-/reload", seconds, find_login(params), method="POST")
     if answer is not None and answer.status == 500:
@@ -171,14 +199,15 @@ def reload_by_http(module: AnsibleModule, unit: str) -> Optional[int]:
 
 def reload_by_systemd(module: AnsibleModule, unit: str, before: Reload, status: Optional[int]) -> None:
     """Reload the unit, and wait until the program reports a successful or failed reload. `status` is that of the attempt over HTTP."""
+    params: ReloadOptions = module.params
     cursor = read_cursor()
     done = run_program("systemctl", "reload", unit)
     if done.code:
-        tried = f"{module.params['url']}/-/reload returns {f'status {status}' if status else 'no answer'}"
+        tried = f"{params['url']}/-/reload returns {f'status {status}' if status else 'no answer'}"
         module.fail_json(msg=f"{tried}, and {unit} could not be reloaded: {done.err.strip()}")
-    wait = Wait(module.params["timeout"] + FLUSH[module.params["program"]], pause=0.3)
+    wait = Wait(params["timeout"] + FLUSH[params["program"]], pause=0.3)
     for _attempt in wait:
-        now = last_reload(module.params)
+        now = last_reload(params)
         if now is not None and now.good and now.time != before.time:
             return
         errors = read_errors(unit, cursor) if now is not None and not now.good else []
@@ -191,37 +220,39 @@ def reload_by_systemd(module: AnsibleModule, unit: str, before: Reload, status: 
 
 def reload_program(module: AnsibleModule, unit: str, before: Reload) -> Reload:
     """Reload the program and return its new state, or fail."""
+    params: ReloadOptions = module.params
     status = reload_by_http(module, unit)
     if status != 200:
         reload_by_systemd(module, unit, before, status)
-    answer = ask_metrics(module.params)
-    now = read_reload(answer, module.params["program"])
+    answer = ask_metrics(params)
+    now = read_reload(answer, params["program"])
     if now is None:
-        module.fail_json(msg=f"After the reload: {describe_failure(module.params, answer)}")
+        module.fail_json(msg=f"After the reload: {describe_failure(params, answer)}")
         return before
     if before.good and not now.good:
         refuse_files(module, unit, [])
     if not now.good or now.time == before.time:
         module.fail_json(
-            msg=f"{module.params['program'].capitalize()} at {module.params['url']} has not reported the end of its reload. "
+            msg=f"{params['program'].capitalize()} at {params['url']} has not reported the end of its reload. "
             f"See `journalctl -u {unit}` for what it is doing, and run again."
         )
     return now
 
 
-def reload_files(module: AnsibleModule) -> dict[str, Any]:
+def reload_files(module: AnsibleModule) -> ReloadResult:
     """Reload the program if its files have changed since it loaded them, and return the module's result."""
-    program = module.params["program"]
-    unit = module.params["unit"] or f"{program}.service"
+    params: ReloadOptions = module.params
+    program = params["program"]
+    unit = params["unit"] or f"{program}.service"
     answer = reach_program(module)
     state = read_reload(answer, program)
     if state is None:
         # In check mode, earlier steps have not started or restarted the program; but none of them changes a login.
         if not module.check_mode or (answer is not None and answer.status in DENIED):
-            module.fail_json(msg=describe_failure(module.params, answer))
+            module.fail_json(msg=describe_failure(params, answer))
         return {"changed": True, "reloaded_at": 0.0}
     # Computed before the reload, so that later changes are loaded in the next run.
-    digest = digest_files(module.params["paths"])
+    digest = digest_files(params["paths"])
     needed = not state.good or read_record(unit) != {"digest": digest, "time": state.time}
     if needed and not module.check_mode:
         state = reload_program(module, unit, state)

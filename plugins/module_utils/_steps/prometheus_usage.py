@@ -16,7 +16,7 @@ from ansible.module_utils.basic import AnsibleModule
 from .._base.local_http import get_answer
 from .._host.info import memory_bytes
 from .._host.storage import existing_parent
-from .step import Result
+from .._results.task import TaskResult
 
 ARGUMENTS = {"url": {"type": "str", "required": True}, "data_dir": {"type": "path", "required": True}}
 TIMEOUT = 5
@@ -45,6 +45,12 @@ class Usage(NamedTuple):
     held_series: int = 0
     slow_series: int = 0
     """Those of the active series whose rules do not run at every scrape."""
+
+
+class UsageResult(TaskResult, total=False):
+    """The result of the step, with the fields of `Usage`."""
+
+    usage: dict[str, int]
 
 
 def query_number(url: str, expression: str) -> int:
@@ -76,7 +82,7 @@ def measure_blocks(data_dir: str) -> tuple[int, int]:
     return size, samples
 
 
-def read_usage(module: AnsibleModule) -> Result:
+def read_usage(module: AnsibleModule) -> UsageResult:
     """Return the facts in `usage`."""
     url, data_dir = module.params["url"], module.params["data_dir"]
     space, active = os.statvfs(existing_parent(data_dir)), query_number(url, ACTIVE_SERIES)

@@ -4,13 +4,14 @@
 from __future__ import annotations
 
 import json
-from typing import Any
+from typing import Any, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
 from .._log_shipping.search import Search, SearchRefusedError, UnreachableError, same_words
+from .._results.task import TaskResult
 
-ARGUMENTS: dict[str, Any] = {
+ARGUMENTS = {
     "urls": {"type": "list", "elements": "str", "required": True},
     "user": {"type": "str", "default": ""},
     "password": {"type": "str", "default": "", "no_log": True},
@@ -22,14 +23,36 @@ ARGUMENTS: dict[str, Any] = {
 }
 
 
-def compare_template(module: AnsibleModule, search: Search) -> dict[str, Any]:
+class TemplateOptions(TypedDict):
+    """The options of search_index_template."""
+
+    urls: list[str]
+    user: str
+    password: str
+    ca_file: str
+    name: str
+    template: dict[str, Any]
+    require: bool
+    timeout: int
+
+
+class TemplateResult(TaskResult, total=False):
+    """The result of search_index_template."""
+
+    reachable: bool
+    url: str
+    diff: dict[str, str]
+
+
+def compare_template(module: AnsibleModule, search: Search) -> TemplateResult:
     """Compare the templates, and update the server's if they differ."""
-    name, wanted = module.params["name"], same_words(module.params["template"])
-    found = search.template(name)
-    before = same_words(found) if found is not None else None
+    params: TemplateOptions = module.params
+    name, wanted = params["name"], same_words(params["template"])
+    stored = search.template(name)
+    before = same_words(stored) if stored is not None else None
     changed = before != wanted
     if changed and not module.check_mode:
-        search.put_template(name, module.params["template"])
+        search.put_template(name, params["template"])
     texts = {
         side: json.dumps(value, indent=2, sort_keys=True) + "\n" if value is not None else ""
         for side, value in (("before", before), ("after", wanted))
@@ -38,16 +61,16 @@ def compare_template(module: AnsibleModule, search: Search) -> dict[str, Any]:
     return {"changed": changed, "diff": {**texts, "before_header": header, "after_header": header}}
 
 
-def put_template(module: AnsibleModule) -> dict[str, Any]:
+def put_template(module: AnsibleModule) -> TemplateResult:
     """Update the template if a server answers, and return the module's result."""
-    given = module.params
-    search = Search(given["urls"], given["user"], given["password"], given["ca_file"], given["timeout"])
+    params: TemplateOptions = module.params
+    search = Search(params["urls"], params["user"], params["password"], params["ca_file"], params["timeout"])
     try:
         return {"reachable": True, **compare_template(module, search), "url": search.url}
     except SearchRefusedError as refused:
         module.fail_json(msg=str(refused))
     except UnreachableError as silent:
-        if given["require"]:
+        if params["require"]:
             module.fail_json(msg=f"{silent} log_shipper_require is true, so this is an error.")
         module.warn(
             f"{silent} The log shipper will start in a later run when one answers; until then, the events remain in Kafka's log files."

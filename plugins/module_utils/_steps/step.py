@@ -3,15 +3,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.errors import InputError
+from .._results.task import TaskResult
 
-Result = dict[str, Any]
+
+class ActionsResult(TaskResult, total=False):
+    """The result of a step that describes each of its changes in one line."""
+
+    actions: list[str]
+    diff: dict[str, str]
 
 
 class StepError(Exception):
@@ -42,7 +48,7 @@ def report_errors(module: AnsibleModule) -> Iterator[None]:
         module.fail_json(msg=f"{problem}.")
 
 
-def finish_step(module: AnsibleModule, action: Callable[[AnsibleModule], Result]) -> None:
+def finish_step(module: AnsibleModule, action: Callable[[AnsibleModule], Mapping[str, object]]) -> None:
     """End a module with the result of its step."""
     with report_errors(module):
         result = action(module)

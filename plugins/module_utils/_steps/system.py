@@ -15,6 +15,9 @@ from .._files.compare import read_text
 from .._host.info import operating_system
 from .._host.operating_systems import SYSTEMS, choose_system
 from .._host.packages import find_missing
+from .._results.components import StepAnswers
+from .._results.host_report import DeclaredSystem
+from .._results.task import TaskResult
 
 # `mask` has, by package, a unit that it must not start when it is newly installed.
 # `like` and `names` are the inventory's additions to the table of systems.
@@ -30,9 +33,13 @@ ACCOUNT = {**GROUP, "home": {"type": "str"}, "uid": {"type": "int"}, "gid": {"ty
 SETTINGS = {"settings": {"type": "dict", "required": True}, "file": {"type": "path"}}
 
 
-def compare_packages(module: AnsibleModule) -> dict[str, Any]:
+class SystemResult(TaskResult, StepAnswers):
+    """What a host lacks. Ansible's own modules create it."""
+
+
+def compare_packages(module: AnsibleModule) -> SystemResult:
     """Return the packages that are not installed, by the names of this system, with its package manager and the units to mask."""
-    declared = {"like": module.params["like"], "packages": module.params["names"]}
+    declared: DeclaredSystem = {"like": module.params["like"], "packages": module.params["names"]}
     system = choose_system(operating_system(), declared) or SYSTEMS[0]
     missing = find_missing(system.manager, system.name_packages(module.params["name"]))
     units = (module.params["mask"] or {}).items()
@@ -40,17 +47,17 @@ def compare_packages(module: AnsibleModule) -> dict[str, Any]:
     return {"changed": bool(missing), "missing": missing, "manager": system.manager, "mask": masked}
 
 
-def compare_account(module: AnsibleModule) -> dict[str, Any]:
+def compare_account(module: AnsibleModule) -> SystemResult:
     """Return whether a system user and its group are missing."""
     return _find_missing(module, {"user": pwd.getpwnam, "group": grp.getgrnam})
 
 
-def compare_group(module: AnsibleModule) -> dict[str, Any]:
+def compare_group(module: AnsibleModule) -> SystemResult:
     """Return whether a group is missing."""
     return _find_missing(module, {"group": grp.getgrnam})
 
 
-def _find_missing(module: AnsibleModule, kinds: Mapping[str, Callable[[str], Any]]) -> dict[str, Any]:
+def _find_missing(module: AnsibleModule, kinds: Mapping[str, Callable[[str], Any]]) -> SystemResult:
     name, missing = module.params["name"], []
     for kind, look_up in kinds.items():
         try:
@@ -60,13 +67,13 @@ def _find_missing(module: AnsibleModule, kinds: Mapping[str, Callable[[str], Any
     return {"changed": bool(missing), "missing": missing}
 
 
-def compare_settings(module: AnsibleModule) -> dict[str, Any]:
+def compare_settings(module: AnsibleModule) -> SystemResult:
     """Return the kernel settings whose live value differs; one that this kernel does not have is not compared."""
-    found = {name: read_text(f"/proc/sys/{name.replace('.', os.sep)}") for name in module.params["settings"]}
+    live = {name: read_text(f"/proc/sys/{name.replace('.', os.sep)}") for name in module.params["settings"]}
     differing = [
-        f"{name}: {_words(found[name])} → {_words(wanted)}"
+        f"{name}: {_words(live[name])} → {_words(wanted)}"
         for name, wanted in module.params["settings"].items()
-        if found[name] is not None and _words(found[name]) != _words(wanted)
+        if live[name] is not None and _words(live[name]) != _words(wanted)
     ]
     return {"changed": bool(differing), "missing": differing}
 

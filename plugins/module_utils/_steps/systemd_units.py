@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import os
 import time
-from typing import Any, Optional
+from typing import Optional, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -15,6 +15,7 @@ from .._base.waiting import Wait
 from .._files.compare import read_text
 from .._host.journal import read_messages
 from .._host.systemd import show_unit
+from .step import ActionsResult
 
 UNIT = {
     "name": {"type": "str", "required": True},
@@ -39,6 +40,14 @@ GRACE = 3.0
 SHORT_LIFE = 10
 ATTEMPTS = 3
 RUNNING = ("active", "activating", "reloading")
+
+
+class UnitEntry(TypedDict):
+    """An entry of the option `units`."""
+
+    name: str
+    files: list[str]
+    ready_url: Optional[str]
 
 
 def read_state(name: str) -> dict[str, str]:
@@ -78,7 +87,7 @@ def is_looping(state: dict[str, str], ready_url: Optional[str]) -> bool:
     return _local_http.get_answer(ready_url, timeout=5) is None
 
 
-def watch_unit(unit: dict[str, Any]) -> dict[str, str]:
+def watch_unit(unit: UnitEntry) -> dict[str, str]:
     """Return the properties of a unit. A process that has only just started may be about to end again, so it is watched first."""
     longest = SHORT_LIFE if unit["ready_url"] else GRACE
     for _attempt in Wait(longest, pause=0.3):
@@ -91,7 +100,7 @@ def watch_unit(unit: dict[str, Any]) -> dict[str, str]:
     return read_state(unit["name"])
 
 
-def find_verbs(state: dict[str, str], unit: dict[str, Any], unread: bool) -> list[str]:
+def find_verbs(state: dict[str, str], unit: UnitEntry, unread: bool) -> list[str]:
     """Return the systemctl verbs for a unit; `unread` means that systemd had not read the current file, so its process uses an old one."""
     verbs = [] if state.get("UnitFileState") in ENABLED else ["enable"]
     if state.get("ActiveState") not in RUNNING:
@@ -104,7 +113,7 @@ def find_verbs(state: dict[str, str], unit: dict[str, Any], unread: bool) -> lis
     return verbs
 
 
-def find_obstacle(module: AnsibleModule, unit: dict[str, Any]) -> str:
+def find_obstacle(module: AnsibleModule, unit: UnitEntry) -> str:
     """Wait until a started unit is ready; return the reason if it does not become ready."""
     url, grace = unit["ready_url"], 0 if unit["name"].endswith(".timer") else GRACE
     # systemd's own count of restarts is of no use here: it is reset when something else restarts the unit.
@@ -126,7 +135,7 @@ def find_obstacle(module: AnsibleModule, unit: dict[str, Any]) -> str:
     return "its state is failed" if state == "failed" else ""
 
 
-def settle_unit(module: AnsibleModule, unit: dict[str, Any], unread: bool) -> list[str]:
+def settle_unit(module: AnsibleModule, unit: UnitEntry, unread: bool) -> list[str]:
     """Bring one unit to its desired state; return the actions."""
     name = unit["name"]
     state = watch_unit(unit)
@@ -175,14 +184,16 @@ def remove_units(module: AnsibleModule, wanted: set[str]) -> list[str]:
     return [f"remove {name}" for name in strays]
 
 
-def settle_units(module: AnsibleModule) -> dict[str, Any]:
+def settle_units(module: AnsibleModule) -> ActionsResult:
     """Bring all units to their desired state, and return the module's result."""
-    units = module.params["units"]
+    units: list[UnitEntry] = module.params["units"]
     known = {unit["name"]: read_state(unit["name"]) for unit in units}
     unread = {name for name, state in known.items() if state["NeedDaemonReload"] == "yes"}
     absent = any(state["LoadState"] == "not-found" for state in known.values())
     if (unread or absent) and not module.check_mode:
         run_program("systemctl", "daemon-reload", check=True)
-    actions = [action for unit in units for action in settle_unit(module, unit, unit["name"] in unread)]
+    actions = []
+    for unit in units:
+        actions += settle_unit(module, unit, unit["name"] in unread)
     actions += remove_units(module, {unit["name"] for unit in units})
     return {"changed": bool(actions), "actions": actions}

@@ -56,6 +56,7 @@ components:
 
 from ...module_utils._base.secrets import use_key
 from ...module_utils._base.unlogged import UnloggedOptionModule
+from ...module_utils._results.components import ComponentInfoResult
 from ...module_utils._steps.compare import compare_component
 
 
@@ -74,9 +75,8 @@ def main() -> None:
         supports_check_mode=True,
     )
     use_key(module.params["digest_key"])
-    module.exit_json(
-        changed=False, components={name: compare_component(module, steps) for name, steps in module.unlogged.items()}
-    )
+    components = {name: compare_component(module, steps) for name, steps in module.unlogged.items()}
+    module.exit_json(**ComponentInfoResult(changed=False, components=components))
 
 
 if __name__ == "__main__":

@@ -146,11 +146,11 @@ from typing import Any
 
 from ...module_utils._base.secrets import use_key
 from ...module_utils._base.unlogged import UnloggedOptionModule
-from ...module_utils._steps.config_files import ARGUMENTS, write_files
+from ...module_utils._steps.config_files import ARGUMENTS, FilesOptions, write_files
 from ...module_utils._steps.step import finish_step
 
 
-def without_contents(params: dict[str, Any]) -> dict[str, Any]:
+def without_contents(params: FilesOptions) -> dict[str, Any]:
     """Return the arguments without file contents, because -vvv shows them in the result."""
     files = [{key: value for key, value in entry.items() if key != "content"} for entry in params["files"]]
     return {**params, "files": files}
@@ -161,7 +161,8 @@ def main() -> None:
     module = UnloggedOptionModule(argument_spec=ARGUMENTS, unlogged="files", supports_check_mode=True)
     module.log(f"Invoked with files={[entry['path'] for entry in module.unlogged]}")
     use_key(module.params["digest_key"])
-    params = {**module.params, "files": module.unlogged}
+    params: FilesOptions = module.params.copy()
+    params["files"] = module.unlogged
     module.params = without_contents(params)
     finish_step(module, lambda step: write_files(step, params))
 

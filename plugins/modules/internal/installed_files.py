@@ -38,7 +38,6 @@ kept: {description: What stays in these directories., returned: always, type: li
 
 import os
 import re
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -46,11 +45,18 @@ from ...module_utils._artifact.install import MARKER
 from ...module_utils._files.remove import remove_entry, walk_tree
 from ...module_utils._host.kafka_files import META, list_names
 from ...module_utils._host.storage import read_mounts
+from ...module_utils._results.task import TaskResult
 from ...module_utils._steps.step import finish_step
 
 # A certificate, the key that waits for it, and either while it is written.
 CERTIFICATE = re.compile(r"(node|admin|host|trust)\.pem(\.key|\.new)*")
 BYTECODE = "__pycache__"
+
+
+class RemovalResult(TaskResult, total=False):
+    """The result of this module."""
+
+    kept: list[str]
 
 
 def find_own(module: AnsibleModule) -> list[str]:
@@ -65,16 +71,19 @@ def find_own(module: AnsibleModule) -> list[str]:
     ]
 
 
-def remove_installed(module: AnsibleModule) -> dict[str, Any]:
+def remove_installed(module: AnsibleModule) -> RemovalResult:
     """Delete what is ours, then the empty directories, the deepest first."""
     protected = {*map(os.path.realpath, module.params["keep"]), *read_mounts()}
 
     def stays(path: str) -> bool:
         return os.path.realpath(path) in protected or os.path.exists(os.path.join(path, META))
 
-    gone = [path for own in find_own(module) for path, goes in walk_tree(own, stays) if goes]
+    gone = []
+    for own in find_own(module):
+        gone += [path for path, goes in walk_tree(own, stays) if goes]
     # The marker goes last, so that an interrupted call still recognizes the rest.
-    last = {path for marker in gone if marker.endswith(f"/{MARKER}") for path in (marker, os.path.dirname(marker))}
+    markers = [path for path in gone if path.endswith(f"/{MARKER}")]
+    last = {*markers, *map(os.path.dirname, markers)}
     gone.sort(key=last.__contains__)
     kept, going = [], set(gone)
     for folder in sorted({*module.params["directories"], *module.params["certificates"]}, reverse=True):

@@ -507,8 +507,8 @@ def test_nothing_is_written_where_the_old_files_cannot_be_kept(
 ) -> None:
     """A full disk."""
 
-    def full(folder: str, path: str) -> None:
-        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), f"{folder}{path}")
+    def full(folder: str, file: _steps.FileEntry) -> None:
+        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), folder + file["path"])
 
     (folder / "x").write_text("old\n")
     monkeypatch.setattr(_steps, "keep_file", full)

@@ -93,7 +93,7 @@ def test_a_port_that_lacks_a_rule_loses_none_in_a_run_that_opens_nothing(run_mod
     assert Entry("public", 9094, "tcp", "10.213.0.0/16") in firewall.stores[LIVE]
     [warning] = warnings
     assert "did not close 9094/tcp to 10.0.0.3, 10.213.0.0/16" in warning
-    assert "site.yml" in warning
+    assert "kraftops.kafka.site" in warning
 
 
 def test_a_name_that_does_not_resolve_loses_no_rule(settle: Any) -> None:

@@ -233,3 +233,16 @@ def test_of_the_directories_that_have_left_only_an_empty_one_becomes_blank(node)
     assert node.run("started")["forgotten"] == list(map(str, former))
     assert (os.listdir(empty), {path: read_files(path) for path in kept}) == ([], kept)
     assert (list(node.records), node.run("started")["changed"]) == (["data", "old"], False)
+
+
+def test_the_old_log_stays_if_the_copy_cannot_be_read_back(node, monkeypatch):
+    def lose_identity(path, mounts):
+        (node.new / META).unlink()
+        return storage.describe_directory(path, mounts)
+
+    with monkeypatch.context() as patch:
+        patch.setattr(steps, "describe_directory", lose_identity)
+        assert f"{node.new}/{META} can no longer be read" in node.run()["msg"]
+    assert read_files(node.old) == node.log
+    assert node.run()["moved_from"] == str(node.old)
+    assert read_files(node.new) == node.log
