@@ -7,8 +7,8 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: loaded_state
-short_description: Report what the running Kafka process has loaded
-version_added: 0.1.0
+short_description: (Deprecated) Report what the running Kafka process has loaded
+version_added: 0.2.0
 deprecated:
   removed_in: 2.0.0
   why: Its successor never returns a secret.
@@ -113,7 +113,8 @@ def main() -> None:
     if state["log_config"]:
         file = state["log_config"]["file"]
         text = read_text(os.path.join(params["folder"], file)) if file else ""
-        state["log_config"].update(describe_log_config(file, text))
+        details = describe_log_config(file, text)
+        state["log_config"].update({"loggers": details["loggers"], "sha256": details["sha256"]})
     module.exit_json(changed=False, state=state)
 
 

@@ -102,8 +102,7 @@ def format_command(host: Host, node: Node, voters: str, cluster_id: str) -> list
 def scripts(host: Host, model: Model) -> Iterator[str]:
     """Yield what writes, formats and starts each node; each prints the process that it has started."""
     nodes = list(model.nodes.values())
-    plain = to_plain(model)["nodes"]
-    voters = ",".join(f"{format_voter(plain[node.name])}:{random_id()}" for node in nodes)
+    voters = ",".join(f"{format_voter(node)}:{random_id()}" for node in nodes)
     cluster_id = random_id()
     for node in nodes:
         home = f"{host.folder}/{node.name}"

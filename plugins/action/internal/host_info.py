@@ -13,6 +13,7 @@ from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 
 from ...module_utils._files.lasting_folder import find_obstacle
+from ...module_utils._results.host_report import CertificateOnHost, CertificateTexts, HostCertificate, HostReport
 from ...plugin_utils._authority import read_authority
 from ...plugin_utils._chain import describe_installed
 from ...plugin_utils._listener_certificates import inspect_listener
@@ -43,8 +44,8 @@ class ActionModule(ActionBase):
         arguments.update(arguments.pop("questions", {}))
         if roles := [str(role) for role in arguments.get("roles", ())]:
             arguments["packages"] = list_packages(roles, self._loader, self._templar, task_vars or {})
-        own = arguments.pop("listener_certificates", None)
-        asked = time.time()
+        listener_certificates = arguments.pop("listener_certificates", None)
+        asked_at = time.time()
         try:
             answer = self._execute_module("kraftops.kafka.host_info", arguments, task_vars=task_vars)
         except AnsibleConnectionFailure:
@@ -56,27 +57,31 @@ class ActionModule(ActionBase):
             answer = {"changed": False, "unread": {key: str(answer[key]) for key in SAID if answer.get(key)}}
         result.update(answer)
         if "report" in result:
-            result["report"]["clock"].update(asked=asked, answered=time.time())
-            result["report"]["authority"] = ""
+            report: HostReport = result["report"]
+            report["clock"].update({"asked": asked_at, "answered": time.time()})
+            report["authority"] = ""
             with contextlib.suppress(ValueError):  # the findings say what is wrong with the file
-                result["report"]["authority"] = read_authority(str(arguments.get("tls_dir") or ""))
-            result["report"]["certificates"] = self._inspect(result["report"].get("certificates", []), task_vars)
-            if own:
+                report["authority"] = read_authority(str(arguments.get("tls_dir") or ""))
+            report["certificates"] = self._inspect(result["report"].get("certificates", []), task_vars)
+            if listener_certificates:
                 read, now = make_reader(self, task_vars), datetime.datetime.now(datetime.timezone.utc)
-                result["report"]["listener_findings"] = [
-                    found for item in own for found in inspect_listener(item, read, now)
-                ]
+                report["listener_findings"] = []
+                for files in listener_certificates:
+                    report["listener_findings"] += inspect_listener(files, read, now)
         return result
 
-    def _inspect(self, certificates: list[dict[str, Any]], task_vars: dict[str, Any] | None) -> list[dict[str, Any]]:
+    def _inspect(self, certificates: list[CertificateTexts], task_vars: dict[str, Any] | None) -> list[HostCertificate]:
         """Return the certificates of a host as data, with what the control node has for them."""
         if not certificates:
             return []
         read, now = make_reader(self, task_vars), datetime.datetime.now(datetime.timezone.utc)
-        installed = [describe_installed(item.pop("certificate"), item["trusted"]) for item in certificates]
-        found = [{**item, **inspect_certificate(item, read, now), **has} for item, has in zip(certificates, installed)]
-        for item in found:
+        inspected = []
+        for texts in certificates:
+            installed = describe_installed(texts.pop("certificate"), texts.pop("trusted"))
+            owner: CertificateOnHost = texts
+            item: HostCertificate = {**owner, **inspect_certificate(owner, read, now), **installed}
             is_new = item["mode"] == "own" and not item["authorities"] and not item["trusted"]
             if is_new and (obstacle := find_obstacle(item["folder"], task_vars or {})):
                 item["findings"].append((item["folder"], obstacle.why, obstacle.fix))
-        return found
+            inspected.append(item)
+        return inspected

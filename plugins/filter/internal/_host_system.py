@@ -35,26 +35,43 @@ _value:
   type: dict
 """
 
-from typing import Any
+from typing import Any, TypedDict
 
 from ...module_utils._base.untag import untag_value
-from ...module_utils._host.operating_systems import JAVA, SYSTEMS, read_system
+from ...module_utils._host.operating_systems import JAVA, SYSTEMS, choose_system
+from ...module_utils._results.host_report import DeclaredSystem, Hardening, HostReport
 
 
-def host_system(report: Any) -> dict[str, Any]:
+class HostSystem(TypedDict):
+    """What roles need to know about the system of a host."""
+
+    java_packages: list[str]
+    java_home: str
+    manager: str
+    mtail_has_limit: bool
+    mtail_hides_profiler: bool
+    openssl_packages: list[str]
+    programs: dict[str, str]
+    selinux: bool
+    upgrade_release: str
+
+
+def host_system(report: HostReport) -> HostSystem:
     """Return what roles need to know of a host's system; see DOCUMENTATION."""
-    read = {key: untag_value(report[key]) for key in ("os", "machine", "system", "hardening") if key in report}
-    found = read_system(read) if read else None
-    system = found or SYSTEMS[0]
+    # Only these parts are copied, because a whole report is large.
+    declared: DeclaredSystem = untag_value(report["system"] or {}) if "system" in report else {}
+    supported = choose_system(untag_value(report["os"]), declared) if "os" in report else None
+    hardening: Hardening = untag_value(report["hardening"]) if "hardening" in report else {}
+    system = supported or SYSTEMS[0]
     return {
-        "java_packages": system.name_packages([JAVA]) if found else [],
-        "java_home": system.java_home(read["machine"]) if found else "",
+        "java_packages": system.name_packages([JAVA]) if supported else [],
+        "java_home": system.java_home(untag_value(report["machine"])) if supported else "",
         "manager": system.manager,
         "mtail_has_limit": system.mtail_has_limit,
         "mtail_hides_profiler": system.mtail_hides_profiler,
         "openssl_packages": system.name_packages(["openssl"]),
         "programs": dict(system.programs),
-        "selinux": system.confines_services and bool(read.get("hardening", {}).get("selinux")),
+        "selinux": system.confines_services and bool(hardening.get("selinux")),
         "upgrade_release": system.upgrade_release,
     }
 

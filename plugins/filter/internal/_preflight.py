@@ -96,7 +96,7 @@ from ...module_utils._config.voter_addresses import advise_names
 from ...module_utils._host.installation import find_predecessor
 from ...module_utils._host.operating_systems import ARCHITECTURES
 from ...module_utils._logging.preflight import judge_logs
-from ...module_utils._model.model import read_plain, read_tree
+from ...module_utils._model.model import Cluster, Model, from_plain
 from ...module_utils._model.results import read_results
 from ...module_utils._preflight import cluster_identity as _identity
 from ...module_utils._preflight.answers import find_causes, find_reports, gather_answers, select_done, select_reports
@@ -119,6 +119,13 @@ from ...module_utils._preflight.security import (
 )
 from ...module_utils._preflight.takeover import check_quorum, check_takeover
 from ...module_utils._preflight.users import check_tags
+from ...module_utils._results.preflight import (
+    ClusterCertificates,
+    FormatQuestion,
+    NodeDecision,
+    PreflightResult,
+    SecurityProgress,
+)
 from ...plugin_utils._deprecated_calls import accept_others
 
 
@@ -132,7 +139,7 @@ class Verdict:
 
     def __init__(
         self,
-        model: dict[str, Any],
+        model: Model,
         hostvars: Any,
         replaced: Collection[str] = (),
         take_over: bool = False,
@@ -140,81 +147,79 @@ class Verdict:
     ) -> None:
         """Read the answers of all hosts."""
         self.replaced, self.take_over = replaced, take_over
-        self.model, self.typed = model, read_tree(model)
-        self.leaving = {name for name, node in self.typed.nodes.items() if {name, str(node.node_id)} & set(leaving)}
-        self.questions: dict[str, dict[str, Any]] = {}
-        answers, self.outside = gather_answers(read_results(hostvars, model["nodes"]))
+        self.model = model
+        self.leaving = {name for name, node in self.model.nodes.items() if {name, str(node.node_id)} & set(leaving)}
+        self.questions: dict[str, FormatQuestion] = {}
+        answers, self.outside = gather_answers(read_results(hostvars, model.nodes))
         # Clusters without a node in the run are none of its business: their hosts may be down.
-        chosen = {model["nodes"][name]["cluster"] for name in answers if name not in self.outside}
-        self.answers = {name: answer for name, answer in answers.items() if model["nodes"][name]["cluster"] in chosen}
+        chosen = {model.nodes[name].cluster for name in answers if name not in self.outside}
+        self.answers = {name: answer for name, answer in answers.items() if model.nodes[name].cluster in chosen}
         reports = find_reports(self.answers)
-        self.alone = left_alone([model["nodes"][name] for name in self.answers], reports, {*replaced, *self.leaving})
+        self.alone = left_alone([model.nodes[name] for name in self.answers], reports, {*replaced, *self.leaving})
         self.reports = {name: report for name, report in reports.items() if name not in self.alone}
-        found = {name: find_predecessor(report) for name, report in self.reports.items()}
-        self.predecessors = {name: process for name, process in found.items() if process}
-        monitors = read_results(hostvars, model["monitoring"])
+        processes = {name: find_predecessor(report) for name, report in self.reports.items()}
+        self.predecessors = {name: process for name, process in processes.items() if process}
+        monitors = read_results(hostvars, model.monitoring)
         self.monitors = select_done({host: monitor.monitoring_report for host, monitor in monitors.items()})
         self.problems: list[Problem] = []
         self.warnings: list[Problem] = []
         self.steps: dict[str, int] = {}
-        self.security: dict[str, Any] = {"lines": [], "next": [], "voters": {}}
+        self.security: SecurityProgress = {"lines": [], "next": [], "voters": {}}
 
-    def add(self, found: tuple[Iterable[Problem], Iterable[Problem]]) -> None:
+    def add(self, findings: tuple[Iterable[Problem], Iterable[Problem]]) -> None:
         """Add problems and warnings."""
-        self.problems += found[0]
-        self.warnings += found[1]
+        self.problems += findings[0]
+        self.warnings += findings[1]
 
     def check_hosts(self) -> None:
         """Run all checks that do not depend on a cluster."""
-        for name in (name for name in self.replaced if name not in self.model["nodes"]):
+        for name in (name for name in self.replaced if name not in self.model.nodes):
             fix = "Use the inventory name of the node that is replaced"
             self.problems.append(Problem("", "kafka_replace", name, "no host in group kafka has this name", fix))
-        typed, monitors = self.typed, find_reports(self.monitors)
+        monitors = find_reports(self.monitors)
         staying = {name: report for name, report in self.reports.items() if name not in self.leaving}
-        self.add(judge_logs(typed, staying))
+        self.add(judge_logs(self.model, staying))
         self.warnings += advise_maintenance(self.alone)
         self.add(check_machines({**monitors, **self.reports}))
-        self.add(check_monitors(typed, monitors, find_causes(self.monitors)))
+        self.add(check_monitors(self.model, monitors, find_causes(self.monitors)))
 
     def check_tags(self, run: Collection[str], skipped: Collection[str]) -> None:
         """Check that the run does not leave out what its new hosts need first."""
         hosts = [host for host in self.reports if self.take_over and host not in self.outside]
-        self.problems += [problem for host in hosts for problem in check_tags(host, self.reports[host], run, skipped)]
+        for host in hosts:
+            self.problems += check_tags(host, self.reports[host], run, skipped)
 
-    def check_certificates(self) -> dict[str, Any]:
+    def check_certificates(self) -> dict[str, ClusterCertificates]:
         """Check the certificates of all hosts; return what is to say about those of each cluster."""
         reports = [*find_reports(self.answers).items(), *find_reports(self.monitors).items()]
-        problems, clusters = judge_certificates(self.typed, reports, self.outside)
+        problems, clusters = judge_certificates(self.model, reports, self.outside)
         self.problems += problems
         return clusters
 
     def check_programs(self) -> None:
         """Check that the programs of each host are available for its architecture."""
         for name, report in {**find_reports(self.monitors), **self.reports}.items():
-            missing = self.typed.missing_programs.get(name, {}).get(ARCHITECTURES.get(report["machine"], ""), [])
+            missing = self.model.missing_programs.get(name, {}).get(ARCHITECTURES.get(report["machine"], ""), [])
             missing = missing + (
-                [] if report["manifest"] else self.typed.missing_programs.get(name, {}).get("blank", [])
+                [] if report["manifest"] else self.model.missing_programs.get(name, {}).get("blank", [])
             )
             self.problems += [Problem(**problem) for problem in missing]
 
     def check_firewalls(self) -> None:
         """Check the firewalls of all hosts, for the listeners that the nodes have after this run."""
         staying = {name: report for name, report in self.reports.items() if name not in self.leaving}
-        self.add(check_firewalls(self.typed, self.steps, staying, find_reports(self.monitors), self.outside))
+        self.add(check_firewalls(self.model, self.steps, staying, find_reports(self.monitors), self.outside))
 
-    def check_cluster(self, cluster: dict[str, Any], accepted: frozenset[str], lost: Any = ()) -> dict[str, Any]:
+    def check_cluster(self, cluster: Cluster, accepted: frozenset[str], lost: Any = ()) -> dict[str, NodeDecision]:
         """Check one cluster; return the decision for each of its nodes. `lost` is the data loss that the operator has confirmed."""
-        nodes = [self.model["nodes"][name] for name in cluster["nodes"]]
-        seen = [node for node in nodes if node["name"] not in self.alone]
-        accepted |= {
-            f"{node['name']}:{path}"
-            for node in seen
-            if node["name"] in self.predecessors
-            for path in _identity.directories_of(node)
-        }
-        causes = find_causes({node["name"]: self.answers.get(node["name"], {}) for node in seen})
-        reports = select_reports(self.reports, cluster["nodes"])
-        problems, warnings = check_cluster(self.typed, cluster, seen, reports, causes, find_reports(self.monitors))
+        nodes = [self.model.nodes[name] for name in cluster.nodes]
+        seen = [node for node in nodes if node.name not in self.alone]
+        for node in seen:
+            if node.name in self.predecessors:
+                accepted |= {f"{node.name}:{path}" for path in _identity.directories_of(node)}
+        causes = find_causes({node.name: self.answers.get(node.name, {}) for node in seen})
+        reports = select_reports(self.reports, cluster.nodes)
+        problems, warnings = check_cluster(self.model, cluster, seen, reports, causes, find_reports(self.monitors))
         # A full or broken host is the usual reason to remove it.
         self.add(([item for item in problems if item.host not in self.leaving & reports.keys()], warnings))
         members = [
@@ -225,38 +230,38 @@ class Verdict:
                 left_alone=self.alone.get(name, ""),
                 leaves=name in self.leaving,
             )
-            for name, node in zip(cluster["nodes"], nodes)
+            for name, node in zip(cluster.nodes, nodes)
         ]
-        decision = _identity.judge_cluster(cluster["name"], members)
-        self.problems += check_handover(self.typed.clusters[cluster["name"]], members, decision)
-        self.warnings += advise_names(self.typed.controllers_of(cluster["name"]) if decision.first_start else ())
+        decision = _identity.judge_cluster(cluster.name, members)
+        self.problems += check_handover(cluster, members, decision)
+        self.warnings += advise_names(self.model.controllers_of(cluster.name) if decision.first_start else ())
         staying = [] if decision.first_start else [item for item in members if not item.leaves]
-        given_up = select_confirmed("kafka_confirm_data_loss", lost, cluster["name"])
-        self.questions[cluster["name"]], own = plan_questions(staying, decision.cluster_id, given_up)
+        given_up = select_confirmed("kafka_confirm_data_loss", lost, cluster.name)
+        self.questions[cluster.name], own = plan_questions(staying, decision.cluster_id, given_up)
         return {name: {**node, "guard": own.get(name, {})} for name, node in decision.nodes.items()}
 
     def find_informant(self, name: str) -> str:
         """Return a running node that this collection has set up, a broker if there is one; an empty string if there is none."""
-        cluster = self.typed.clusters[name]
-        found = select_reports(self.reports, (*cluster.brokers, *cluster.controllers))
-        running = (host for host, report in found.items() if report["kafka_active"] and host not in self.predecessors)
+        cluster = self.model.clusters[name]
+        reports = select_reports(self.reports, (*cluster.brokers, *cluster.controllers))
+        running = (host for host, report in reports.items() if report["kafka_active"] and host not in self.predecessors)
         return next(running, "")
 
     def check_nodes(self, name: str) -> None:
         """Check the nodes of a cluster that another installation has set up."""
-        cluster = self.typed.clusters[name]
-        found = select_reports(self.reports, cluster.nodes)
-        bare = [host for host, report in found.items() if host in self.outside and not report["manifest"]]
-        self.problems += check_found(cluster, self.typed.nodes, found)
-        for host, report in found.items():
-            node = self.typed.nodes[host]
+        cluster = self.model.clusters[name]
+        reports = select_reports(self.reports, cluster.nodes)
+        bare = [host for host, report in reports.items() if host in self.outside and not report["manifest"]]
+        self.problems += check_found(cluster, self.model.nodes, reports)
+        for host, report in reports.items():
+            node = self.model.nodes[host]
             self.problems += check_takeover(cluster, node, report, self.take_over, [] if host in self.outside else bare)
             self.problems += check_quorum(cluster, node, report)
-            self.problems += check_renamed(self.model["nodes"][host], report, cluster.listener_names)
+            self.problems += check_renamed(node, report, cluster.listener_names)
 
     def check_security(self, name: str, secure: bool, confirmed: str) -> None:
         """Check the cluster's step between plaintext and TLS."""
-        cluster = self.typed.clusters[name]
+        cluster = self.model.clusters[name]
         reports = select_reports(self.reports, cluster.nodes)
         course = plan_course(cluster, reports, secure)
         self.steps.update(course.after)
@@ -265,10 +270,10 @@ class Verdict:
             self.security["voters"][name] = []
             return
         self.add(check_course(cluster, course, reports, self.outside, confirmed))
-        self.security["voters"][name] = find_voter_endpoints(cluster, course, self.typed.controllers_of(name))
+        self.security["voters"][name] = find_voter_endpoints(cluster, course, self.model.controllers_of(name))
         if secure:
             self.security["lines"] += describe_course(cluster, course)
-            self.security["next"] += describe_next(cluster, course, self.typed.nodes_of(name))
+            self.security["next"] += describe_next(cluster, course, self.model.nodes_of(name))
 
 
 def preflight(
@@ -283,11 +288,11 @@ def preflight(
     skip_tags: Any = (),
     leaving: Any = (),
     confirm_data_loss: Any = (),
-) -> dict[str, Any]:
+) -> PreflightResult:
     """Check all hosts of the run and their clusters; see DOCUMENTATION."""
-    model = read_plain(model)
+    typed = from_plain(model)
     verdict = Verdict(
-        model,
+        typed,
         hostvars,
         split_items(untag_value(replace)),
         bool(take_over and not secure),
@@ -299,10 +304,10 @@ def preflight(
     verdict.check_tags(untag_value(run_tags), untag_value(skip_tags))
     verdict.check_programs()
     certificates = verdict.check_certificates()
-    for cluster in model["clusters"].values():
-        if any(name in verdict.answers for name in cluster["nodes"]):
-            verdict.check_security(cluster["name"], bool(secure), str(untag_value(confirm_security)))
-            verdict.check_nodes(cluster["name"])
+    for cluster in typed.clusters.values():
+        if any(name in verdict.answers for name in cluster.nodes):
+            verdict.check_security(cluster.name, bool(secure), str(untag_value(confirm_security)))
+            verdict.check_nodes(cluster.name)
             decisions.update(verdict.check_cluster(cluster, accepted, untag_value(confirm_data_loss)))
     verdict.check_firewalls()
     result = {
@@ -311,14 +316,15 @@ def preflight(
     }
     lines = {key: [format_finding(finding) for finding in findings] for key, findings in result.items()}
     return {
-        **result,
+        "problems": result["problems"],
+        "warnings": result["warnings"],
         "lines": lines,
         "next_steps": list_steps(find_steps(verdict.problems)),
         "nodes": decisions,
         "guard": verdict.questions,
         "left_alone": verdict.alone,
         "predecessors": verdict.predecessors,
-        "informants": {name: verdict.find_informant(name) for name in model["clusters"]},
+        "informants": {name: verdict.find_informant(name) for name in typed.clusters},
         "certificates": certificates,
         "security": verdict.security,
     }

@@ -85,19 +85,19 @@ def preflight_questions(model: Any, host: str, part: str = "kafka") -> dict[str,
             "units": [f"{service.unit}.service" for service in services],
             "names": monitor_names(typed),
         }
-    node = asdict(typed.nodes[str(host)])
+    node = typed.nodes[str(host)]
     return {
         **questions,
         "directories": directories_of(node),
-        "log_dir": node["app_log_dir"],
+        "log_dir": node.app_log_dir,
         "java_options": [
-            f"-Xmx{node['heap']}",
-            *(item for options in node["java_options"].values() for item in options),
+            f"-Xmx{node.heap}",
+            *(item for options in node.java_options.values() for item in options),
         ],
-        "listener_certificates": list_own_certificates(typed.clusters[node["cluster"]], typed.nodes[str(host)]),
-        "plaintext_port": node["ports"].get(CLIENT, 0),
-        "names": sorted({other.address for other in typed.nodes_of(node["cluster"])}),
-        "tls_dir": typed.clusters[node["cluster"]].tls_dir,
+        "listener_certificates": list_own_certificates(typed.clusters[node.cluster], node),
+        "plaintext_port": node.ports.get(CLIENT, 0),
+        "names": sorted({other.address for other in typed.nodes_of(node.cluster)}),
+        "tls_dir": typed.clusters[node.cluster].tls_dir,
     }
 
 

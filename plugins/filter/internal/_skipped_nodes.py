@@ -34,7 +34,7 @@ _value:
   type: dict
 """
 
-from typing import Any
+from typing import Any, TypedDict
 
 from ...module_utils._base.confirmations import split_items
 from ...module_utils._base.next_step import list_steps
@@ -43,11 +43,19 @@ from ...module_utils._model.model import from_plain
 from ...module_utils._model.results import find_decision, read_results
 from ...module_utils._planning.resume import find_stopped
 from ...module_utils._preflight.named_nodes import STOPPED, find_named, refuse_skipped
+from ...module_utils._results.next_steps import PlainNextStep
+
+
+class SkippedNodes(TypedDict):
+    """The refusals, and their ways out."""
+
+    lines: list[str]
+    next_steps: list[PlainNextStep]
 
 
 def skipped_nodes(
     model: Any, hostvars: Any, hosts: Any, limit: Any = "", leaving: Any = (), renews: Any = False
-) -> dict[str, Any]:
+) -> SkippedNodes:
     """Return the refusals; see DOCUMENTATION."""
     typed, results = from_plain(model), read_results(hostvars, hosts)
     nodes = [host for host in typed.nodes if host in results]

@@ -8,7 +8,7 @@ import os
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.identity import FOUND_FOLDER, TOOLS_FOLDER
 from .._config import jaas
@@ -26,6 +26,8 @@ from .._config.links import Link, read_links
 from .._config.listener import find_setting, format_prefix, read_listeners
 from .._config.property_types import base_name, split_list
 from .._files.java_properties import parse_properties
+from .._results.host_report import KeptFiles
+from .._results.installations import LoginEntry, PublicSettings, StoreReport
 from .info import read_text
 from .key_stores import Store, describe_leaf, read_chain, read_trusted
 
@@ -170,9 +172,9 @@ def _resolve(
     return environment.get(key) if kind == "EnvVarConfigProvider" else None, ""
 
 
-def describe_settings(settings: Settings) -> dict[str, Any]:
+def describe_settings(settings: Settings) -> PublicSettings:
     """Return what the checks on the control node need, without any secret."""
-    entries = {
+    entries: dict[str, list[LoginEntry]] = {
         place: [{"module": entry["module"], "options": _hide_options(entry["options"])} for entry in listed]
         for place, listed in settings.read_jaas().items()
     }
@@ -189,24 +191,30 @@ def _hide_options(options: Mapping[str, str]) -> dict[str, str]:
     return {name: options[name] if name in _SHOWN else "" for name in (*_SHOWN, "password") if name in options}
 
 
-def _describe_stores(settings: Settings) -> Iterator[dict[str, Any]]:
+def _describe_stores(settings: Settings) -> Iterator[StoreReport]:
     """Yield each store in use with the `error` of reading it; a key store also has the `subject` and the end of its certificate."""
     of_brokers = settings.links.get("broker")
     own = settings.find_store(of_brokers.listener, KEYS) if of_brokers else None
     for (kind, store), key in settings.list_stores().items():
-        found = {"key": key, "path": store.path, "error": "", "subject": "", "ends": 0.0}
+        error, subject, ends = "", "", 0.0
         try:
             if kind == KEYS:
                 subject, ends = describe_leaf(read_chain(store, settings.java_home)[0])
-                found |= {"subject": subject, "ends": ends}
             else:
                 read_trusted(store, settings.java_home)
         except (OSError, ValueError) as problem:
-            found["error"] = str(problem)
-        yield {**found, "between_brokers": kind == KEYS and store == own}
+            error = str(problem)
+        yield {
+            "key": key,
+            "path": store.path,
+            "error": error,
+            "subject": subject,
+            "ends": ends,
+            "between_brokers": kind == KEYS and store == own,
+        }
 
 
-def list_kept_files() -> dict[str, list[str]]:
+def list_kept_files() -> KeptFiles:
     """Return the `files` in FOUND_FOLDER, and the names of the `secrets` that are stored there; nothing without that folder."""
     if not os.path.isdir(FOUND_FOLDER):
         return {}

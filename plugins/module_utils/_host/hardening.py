@@ -6,8 +6,8 @@ from __future__ import annotations
 
 import glob
 import os
-from typing import Any
 
+from .._results.host_report import Hardening
 from .info import RUNTIME_UNITS, parse_assignments, read_text
 from .mounts import MountTable, mountpoint_of
 
@@ -44,7 +44,7 @@ def is_denied_by_fapolicyd(root: str = "") -> bool:
     return not any(f"{OPT}/" in line and not line.lstrip().startswith(("#", "deny")) for line in lines)
 
 
-def read_hardening(table: MountTable, root: str = "") -> dict[str, Any]:
+def read_hardening(table: MountTable, root: str = "") -> Hardening:
     """Return all of it. A permissive SELinux counts, because the host must keep working when it begins to enforce."""
     return {
         "selinux": os.path.exists(f"{root}/sys/fs/selinux/enforce"),

@@ -15,7 +15,18 @@ import socket
 import sys
 import time
 from collections.abc import Iterator, Sequence
-from typing import Any, Optional
+from typing import Optional
+
+from .._results.host_report import (
+    HostClock,
+    HostGroup,
+    HostUser,
+    JavaInstallation,
+    MachineIdentity,
+    OsRelease,
+    PortListener,
+    ResolvedName,
+)
 
 # adjtimex(2) returns TIME_ERROR (5) while the kernel's clock is not synchronised.
 TIME_ERROR = 5
@@ -47,7 +58,7 @@ def is_masked(unit: str, load_state: str) -> bool:
     return load_state == "masked" or os.path.realpath(os.path.join(RUNTIME_UNITS, unit)) == os.devnull
 
 
-def operating_system() -> dict[str, str]:
+def operating_system() -> OsRelease:
     """Return `id`, `version` and `name` from os-release(5)."""
     release = parse_assignments(read_text("/etc/os-release"))
     return {
@@ -75,7 +86,7 @@ def find_container() -> str:
     return kinds[0] if kinds else ("docker" if os.path.exists("/.dockerenv") else "")
 
 
-def read_clock() -> dict[str, Any]:
+def read_clock() -> HostClock:
     """Return the time (seconds since 1970, UTC) and whether the kernel reports its clock as synchronised."""
     state = ctypes.CDLL(None).adjtimex(ctypes.create_string_buffer(512))
     return {"time": time.time(), "synchronized": state != TIME_ERROR}
@@ -90,16 +101,16 @@ def java_version(home: str) -> Optional[int]:
     return int(match.group(1)) if match else 0
 
 
-def java_installations(wanted_home: str) -> list[dict[str, Any]]:
+def java_installations(wanted_home: str) -> list[JavaInstallation]:
     """Return the Java installations: the wanted one, Debian's, and the one on the path."""
     homes = {os.path.realpath(home) for home in glob.glob("/usr/lib/jvm/*")}
     if os.path.exists("/usr/bin/java"):
         homes.add(os.path.dirname(os.path.dirname(os.path.realpath("/usr/bin/java"))))
-    found = {home: java_version(home) for home in sorted(homes) + ([wanted_home] if wanted_home else [])}
-    return [{"home": home, "version": version} for home, version in found.items() if version is not None]
+    versions = {home: java_version(home) for home in sorted(homes) + ([wanted_home] if wanted_home else [])}
+    return [{"home": home, "version": version} for home, version in versions.items() if version is not None]
 
 
-def resolve_name(name: str) -> dict[str, Any]:
+def resolve_name(name: str) -> ResolvedName:
     """Resolve a name as the processes of this host do; on failure `addresses` is empty and `error` says why."""
     try:
         answers = socket.getaddrinfo(name, None, type=socket.SOCK_STREAM)
@@ -138,12 +149,12 @@ def listening_sockets(ports: Optional[list[int]]) -> dict[str, tuple[int, int]]:
 
 def find_clients(port: int) -> dict[str, int]:
     """Return the number of TCP connections to a port by the address of the client."""
-    found: dict[str, int] = {}
+    connections: dict[str, int] = {}
     for local, fields in read_sockets(ESTABLISHED):
         if local == port:
             address = parse_kernel_address(fields[2].rpartition(":")[0])
-            found[address] = found.get(address, 0) + 1
-    return found
+            connections[address] = connections.get(address, 0) + 1
+    return connections
 
 
 def parse_kernel_address(text: str) -> str:
@@ -179,34 +190,34 @@ def group_name(group_id: int) -> str:
         return str(group_id)
 
 
-def find_users(names: list[str]) -> dict[str, dict[str, Any]]:
+def find_users(names: list[str]) -> dict[str, HostUser]:
     """Return the existing users with these names, by name: ids, primary group, home and shell."""
-    found = {}
+    users: dict[str, HostUser] = {}
     for name in names:
         try:
             entry = pwd.getpwnam(name)
         except KeyError:
             continue
-        found[name] = {
+        users[name] = {
             "uid": entry.pw_uid,
             "gid": entry.pw_gid,
             "group": group_name(entry.pw_gid),
             "home": entry.pw_dir,
             "shell": entry.pw_shell,
         }
-    return found
+    return users
 
 
-def find_groups(names: list[str]) -> dict[str, dict[str, Any]]:
+def find_groups(names: list[str]) -> dict[str, HostGroup]:
     """Return the existing groups with these names, by name: C(gid), and members other than those whose primary group it is."""
-    found = {}
+    groups: dict[str, HostGroup] = {}
     for name in names:
         try:
             entry = grp.getgrnam(name)
         except KeyError:
             continue
-        found[name] = {"gid": entry.gr_gid, "members": sorted(entry.gr_mem)}
-    return found
+        groups[name] = {"gid": entry.gr_gid, "members": sorted(entry.gr_mem)}
+    return groups
 
 
 def read_namespaces() -> str:
@@ -216,11 +227,11 @@ def read_namespaces() -> str:
 
 def hardware_addresses() -> list[str]:
     """Return the hardware addresses of the network devices, without those that are all zeros."""
-    found = {read_text(path).strip() for path in glob.glob("/sys/class/net/*/address")}
-    return sorted(item for item in found if item.strip("0:"))
+    addresses = {read_text(path).strip() for path in glob.glob("/sys/class/net/*/address")}
+    return sorted(item for item in addresses if item.strip("0:"))
 
 
-def machine_identity() -> dict[str, Any]:
+def machine_identity() -> MachineIdentity:
     """Return what distinguishes this machine from all others.
 
     machine-id(5) is the same on copies of a disk; the kernel's boot id is the same in all containers of a kernel.
@@ -247,17 +258,17 @@ def read_link(path: str) -> str:
         return ""
 
 
-def find_listeners(ports: list[int], units: Sequence[str] = ()) -> list[dict[str, Any]]:
+def find_listeners(ports: list[int], units: Sequence[str] = ()) -> list[PortListener]:
     """Return what listens on the ports, and where the units listen: port, user, process id (0 if not visible), command, unit, program."""
     sockets = listening_sockets(None if units else ports)
     owners = socket_owners(sockets)
-    result = []
+    listeners: list[PortListener] = []
     for port, user_id in sorted(set(sockets.values())):
         process = owners.get(port, 0)
         unit = unit_of(process) if process else ""
         if port not in ports and unit not in units:
             continue
-        result.append(
+        listeners.append(
             {
                 "port": port,
                 "user": user_name(user_id),
@@ -267,4 +278,4 @@ def find_listeners(ports: list[int], units: Sequence[str] = ()) -> list[dict[str
                 "program": read_link(f"/proc/{process}/exe") if process else "",
             }
         )
-    return result
+    return listeners

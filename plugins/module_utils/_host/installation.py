@@ -10,13 +10,15 @@ import re
 import socket
 import time
 from collections.abc import Container, Mapping, Sequence
-from typing import Any, NamedTuple, Optional
+from typing import NamedTuple, Optional
 
 from .._base.identity import FOUND_FOLDER
 from .._base.programs import run_program
 from .._base.secrets import SECRET_NAME, digest_secret
 from .._config.property_types import split_list
 from .._files.java_properties import parse_properties
+from .._results.host_report import HostReport
+from .._results.installations import OtherProcess, ProcessQuorum, Security, StartedProcess
 from .found_settings import Settings, describe_settings, read_settings
 from .info import read_link, read_text, unit_of, user_name
 from .metadata_log import read_metadata_log
@@ -39,7 +41,6 @@ AGENT = re.compile(r"(-javaagent:[^=]+)=(.+)", re.DOTALL)
 JMX_AGENT = re.compile(r"-javaagent:[^=]*(?:prometheus|jmx[_-]?exporter)[^=]*=(?:.*:)?(\d+):[^:]+")
 # A file that Java reads, although its name contains "jaas" or looks like a secret.
 LOGIN_FILE = "-Djava.security.auth.login.config"
-FOR_TAKEOVER = ("pid", "user", "unit", "is_packaged", "host_name", "version", "metadata_log_dir", "log_dirs")
 # What a takeover must not change.
 KEPT = (*NETWORK, "advertised.listeners", "authorizer.class.name")
 
@@ -51,13 +52,13 @@ def find_processes() -> dict[int, list[str]]:
 
 def list_commands(programs: Container[str]) -> dict[int, list[str]]:
     """Return the command line of every process of these programs by its id."""
-    found = {}
+    commands = {}
     for path in glob.glob("/proc/[0-9]*/cmdline"):
         words = read_text(path).split("\0")[:-1]
         pid = int(path.split("/")[2])
         if words and os.path.basename(words[0]) in programs and not is_contained(pid):
-            found[pid] = words
-    return dict(sorted(found.items()))
+            commands[pid] = words
+    return dict(sorted(commands.items()))
 
 
 def is_contained(pid: int) -> bool:
@@ -116,10 +117,10 @@ def find_class_path(options: Sequence[str], environment: Mapping[str, str]) -> s
 
 def expand_options(words: Sequence[str], environment: Mapping[str, str], folder: str) -> list[str]:
     """Return all JVM options, including those in variables and in argument files; `folder` is that of the process."""
-    found = [word for name in OPTION_VARIABLES for word in parse_options(environment.get(name, ""))]
+    options = [word for name in OPTION_VARIABLES for word in parse_options(environment.get(name, ""))]
     for word in words:
-        found += parse_options(read_text(os.path.join(folder, word[1:]))) if word.startswith("@") else [word]
-    return found
+        options += parse_options(read_text(os.path.join(folder, word[1:]))) if word.startswith("@") else [word]
+    return options
 
 
 def hide_secret(option: str) -> str:
@@ -160,7 +161,7 @@ def find_java_home(pid: int, program: str) -> str:
     return os.path.dirname(os.path.dirname(path))
 
 
-def describe_quorum(process: Mapping[str, Any]) -> dict[str, Any]:
+def describe_quorum(process: StartedProcess) -> ProcessQuorum:
     """Return the ids of the voters in the metadata log of a process, and whether they are a static list in its file instead."""
     log = read_metadata_log(process["metadata_log_dir"])
     voters = [voter["node_id"] for voter in log["voters"]] if log else []
@@ -195,7 +196,7 @@ def _read_settings(pid: int, words: Sequence[str]) -> Settings:
     )
 
 
-def describe_security(pid: int, words: Sequence[str]) -> dict[str, Any]:
+def describe_security(pid: int, words: Sequence[str]) -> Security:
     """Describe the listeners, logins and stores of a Kafka process, without any secret."""
     settings = _read_settings(pid, words)
     used = [store.path for _kind, store in settings.list_stores()]
@@ -219,7 +220,7 @@ def read_predecessor_settings(metadata_log_dir: str) -> Optional[Settings]:
     return None
 
 
-def describe_process(pid: int, words: Sequence[str]) -> dict[str, Any]:
+def describe_process(pid: int, words: Sequence[str]) -> StartedProcess:
     """Describe a Kafka process and its storage, with digests in place of secrets."""
     environment, folder, options, path, properties = read_start(pid, words)
     metadata, data = find_directories(properties, folder)
@@ -245,19 +246,33 @@ def describe_process(pid: int, words: Sequence[str]) -> dict[str, Any]:
     }
 
 
-def find_others() -> list[dict[str, Any]]:
+def find_others() -> list[OtherProcess]:
     """Return what a run must know about the Kafka processes that the unit of this collection has not started."""
-    found = []
+    others: list[OtherProcess] = []
     for pid, words in find_processes().items():
-        if OWN_OPTIONS not in words:
-            process, properties = describe_process(pid, words), read_start(pid, words).properties
-            network = {key: properties[key] for key in KEPT if key in properties}
-            security = describe_security(pid, words)
-            found.append({**{key: process[key] for key in FOR_TAKEOVER}, "network": network, "security": security})
-    return found
+        if OWN_OPTIONS in words:
+            continue
+        process, properties = describe_process(pid, words), read_start(pid, words).properties
+        others.append(
+            {
+                "pid": process["pid"],
+                "user": process["user"],
+                "unit": process["unit"],
+                "is_packaged": process["is_packaged"],
+                "host_name": process["host_name"],
+                "version": process["version"],
+                "metadata_log_dir": process["metadata_log_dir"],
+                "log_dirs": process["log_dirs"],
+                "network": {key: properties[key] for key in KEPT if key in properties},
+                "security": describe_security(pid, words),
+            }
+        )
+    return others
 
 
-def find_predecessor(report: Mapping[str, Any]) -> Optional[dict[str, Any]]:
+def find_predecessor(report: HostReport) -> Optional[OtherProcess]:
     """Return which of the `others` in a host's report uses the directories of the node, or None."""
     paths = {item["path"] for item in report["directories"]}
-    return next((other for other in report["others"] if os.path.normpath(other["metadata_log_dir"]) in paths), None)
+    return next(
+        (other for other in report.get("others", []) if os.path.normpath(other["metadata_log_dir"]) in paths), None
+    )

@@ -7,9 +7,10 @@ from __future__ import annotations
 import json
 import re
 import time
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.programs import run_program
+from .._results.services import ProcessEnd
 from .systemd import DOCTOR_TIMEOUT
 
 CURSOR = "-- cursor: "
@@ -55,13 +56,13 @@ def read_entries(count: int, *selection: str) -> list[tuple[float, str]]:
     ]
 
 
-def read_last_end(name: str) -> Optional[dict[str, Any]]:
+def read_last_end(name: str) -> Optional[ProcessEnd]:
     """Return how a unit's process last failed, with the last lines that it printed; None if the journal shows no failure."""
     entries = read_entries(60, "_PID=1", f"UNIT={name}.service")
-    ends = [(moment, found) for moment, text in entries if (found := EXITED.search(text))]
+    ends = [(moment, match) for moment, text in entries if (match := EXITED.search(text))]
     if not ends:
         return None
-    moment, found = ends[-1]
+    moment, match = ends[-1]
     before = ends[-2][0] if len(ends) > 1 else 0.0
     printed = read_entries(
         40, f"_SYSTEMD_UNIT={name}.service", f"--since=@{max(before, moment - 120):.0f}", f"--until=@{moment + 1:.0f}"
@@ -69,8 +70,8 @@ def read_last_end(name: str) -> Optional[dict[str, Any]]:
     return {
         "time": moment,
         "seconds": max(int(time.time() - moment), 0),
-        "how": found.group(1),
-        "status": found.group(2),
+        "how": match.group(1),
+        "status": match.group(2),
         "out_of_memory": any(OUT_OF_MEMORY.search(text) for at, text in entries if abs(at - moment) < 5),
         "printed": [text for _at, text in printed if text.strip() and not text[0].isspace()][-3:],
     }

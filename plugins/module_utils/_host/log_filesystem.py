@@ -7,9 +7,9 @@ from __future__ import annotations
 import glob
 import os
 import re
-from typing import Any
 
 from .._base.units import BINARY
+from .._results.host_report import LogFilesystem
 from . import storage as _storage
 from .info import parse_assignments, read_text
 from .mounts import mountpoint_of
@@ -21,7 +21,7 @@ CONFIG_FOLDERS = ("/etc/systemd", "/run/systemd", "/usr/lib/systemd")
 DEFAULT_PART, DEFAULT_MOST = 10, 4 << 30
 
 
-def log_filesystem(path: str, root: str = "") -> dict[str, Any]:
+def log_filesystem(path: str, root: str = "") -> LogFilesystem:
     """Return mount point and space of the file system of a directory that may not exist yet, and the journal's share of it."""
     space = os.statvfs(_storage.existing_parent(path))
     size = space.f_frsize * space.f_blocks

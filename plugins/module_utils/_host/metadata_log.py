@@ -14,8 +14,9 @@ import os
 import re
 import struct
 from collections.abc import Iterator
-from typing import Any, BinaryIO, NamedTuple, Optional
+from typing import BinaryIO, NamedTuple, Optional
 
+from .._results.stored_logs import MetadataLog, RecordedVoter, VoterEndpoint
 from .info import read_text
 
 FOLDER = "__cluster_metadata-0"
@@ -119,15 +120,16 @@ def read_records(records: bytes) -> Iterator[tuple[Reader, Reader]]:
         reader.at = end
 
 
-def find_voters(control: bytes) -> Optional[list[dict[str, Any]]]:
+def find_voters(control: bytes) -> Optional[list[RecordedVoter]]:
     """Return the voters in a control batch, or None if it has no record of them."""
     values = [value for key, value in read_records(control) if (key.read_number(2), key.read_number(2))[1] == VOTERS]
     return parse_voters(values[-1].data) if values else None
 
 
-def parse_voters(value: bytes) -> list[dict[str, Any]]:
+def parse_voters(value: bytes) -> list[RecordedVoter]:
     """Return `node_id`, `directory_id` and `endpoints` of each voter in a VotersRecord."""
-    reader, voters = Reader(value), []
+    reader = Reader(value)
+    voters: list[RecordedVoter] = []
     reader.read_number(2)
     for _voter in range(reader.read_unsigned() - 1):
         node_id, directory = reader.read_number(4), reader.take_bytes(16)
@@ -140,8 +142,12 @@ def parse_voters(value: bytes) -> list[dict[str, Any]]:
     return voters
 
 
-def _read_endpoint(reader: Reader) -> dict[str, Any]:
-    endpoint = {"name": reader.read_string(), "host": reader.read_string(), "port": reader.read_number(2)}
+def _read_endpoint(reader: Reader) -> VoterEndpoint:
+    endpoint: VoterEndpoint = {
+        "name": reader.read_string(),
+        "host": reader.read_string(),
+        "port": reader.read_number(2),
+    }
     reader.read_tags()
     return endpoint
 
@@ -157,7 +163,7 @@ def list_log_files(folder: str) -> list[str]:
     return [*snapshots[-1:], *later, *segments[-1:]]
 
 
-def read_metadata_log(directory: str) -> Optional[dict[str, Any]]:
+def read_metadata_log(directory: str) -> Optional[MetadataLog]:
     """Return how far the copy in a metadata directory reaches, and its voters; None if there is none.
 
     `epoch` and `offset` are those of its end. `state_epoch` is the last epoch in which the node has taken part, which may be later.
@@ -173,7 +179,7 @@ def read_metadata_log(directory: str) -> Optional[dict[str, Any]]:
                 voters = (find_voters(batch.control) if batch.control else None) or voters
     if end.epoch < 0:
         return None
-    return {**end._asdict(), "state_epoch": read_state_epoch(folder), "voters": voters or []}
+    return {"epoch": end.epoch, "offset": end.offset, "state_epoch": read_state_epoch(folder), "voters": voters or []}
 
 
 def read_state_epoch(folder: str) -> int:
@@ -190,11 +196,14 @@ def is_static_quorum(directory: str) -> bool:
         version = int(json.loads(read_text(os.path.join(directory, FOLDER, STATE)))["data_version"])
     except (KeyError, TypeError, ValueError):
         return False
+    if version != 0:
+        return False
     try:
         # Kafka rewrites the file only at the next election after kraft.version was raised.
-        return version == 0 and not (read_metadata_log(directory) or {}).get("voters")
+        log = read_metadata_log(directory)
     except FileNotFoundError:
         return True  # Kafka has deleted a segment meanwhile
+    return not (log and log["voters"])
 
 
 def list_saved_files(directory: str) -> list[str]:

@@ -6,8 +6,8 @@ from __future__ import annotations
 
 import os
 from collections.abc import Sequence
-from typing import Any
 
+from .._results.installations import NodeExporter
 from .info import user_name
 from .installation import list_commands
 from .old_files import MARKER
@@ -20,12 +20,12 @@ PROGRAMS = {
 }
 
 
-def find_node_exporters() -> list[dict[str, Any]]:
+def find_node_exporters() -> list[NodeExporter]:
     """Return the settings of each running node exporter."""
     return [_describe(pid, words) for pid, words in list_commands(PROGRAMS).items()]
 
 
-def _describe(pid: int, words: Sequence[str]) -> dict[str, Any]:
+def _describe(pid: int, words: Sequence[str]) -> NodeExporter:
     address, _colon, port = _find_option(words, "--web.listen-address").rpartition(":")
     folder = _find_option(words, "--collector.textfile.directory") or PROGRAMS[os.path.basename(words[0])]
     is_off = "--collector.disable-defaults" in words and "--collector.textfile" not in words

@@ -8,9 +8,9 @@ import glob
 import os
 import re
 import stat
-from typing import Any
 
 from .._base.program_dirs import USUAL
+from .._results.host_report import OldFiles
 from .info import read_text
 
 CONFIG = "/etc/kafka"
@@ -52,7 +52,11 @@ def find_open_secrets(config: str = CONFIG) -> list[str]:
     return sorted(found)
 
 
-def describe_old_files() -> dict[str, Any]:
+def describe_old_files() -> OldFiles:
     """Return the old `programs` and the `open_secrets`, each only if there are any."""
-    found = {"programs": find_old_programs(), "open_secrets": find_open_secrets()}
-    return {name: value for name, value in found.items() if value}
+    old_files: OldFiles = {}
+    if programs := find_old_programs():
+        old_files["programs"] = programs
+    if secrets := find_open_secrets():
+        old_files["open_secrets"] = secrets
+    return old_files

@@ -11,6 +11,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from .._results.host_report import DeclaredSystem, HostReport, OsRelease
+
 # The packages' names of architectures, by the kernel's names.
 ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
 APT, DNF = "apt", "dnf"
@@ -139,7 +141,7 @@ def find_named(text: str) -> System | None:
     return find_system(name, version.strip())
 
 
-def choose_system(release: Mapping[str, str], declared: Mapping[str, Any]) -> System | None:
+def choose_system(release: OsRelease, declared: DeclaredSystem) -> System | None:
     """Return the entry of a host with what the inventory has declared: `like`, `packages` and `programs`.
 
     `like` counts only for a system that is not in the table, so it can be set for a group of mixed hosts.
@@ -157,7 +159,7 @@ def choose_system(release: Mapping[str, str], declared: Mapping[str, Any]) -> Sy
     )
 
 
-def read_system(report: Mapping[str, Any]) -> System | None:
+def read_system(report: HostReport) -> System | None:
     """Return the entry for what host_info has reported."""
     return choose_system(report["os"], report.get("system") or {})
 

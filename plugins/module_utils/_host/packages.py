@@ -9,10 +9,10 @@ import re
 import tempfile
 from collections.abc import Sequence
 from fnmatch import fnmatchcase
-from typing import Any
 
 from .._base.programs import Finished, run_program
 from .._files.directories import OPEN, make_directory
+from .._results.host_report import PackageObstacles
 from .operating_systems import DNF
 
 # The second letter of dpkg-query(1) is the status. The first is only what was selected, such as h for a held package.
@@ -73,19 +73,19 @@ def spell_for_dnf(name: str) -> str:
     return name.replace("=", "-", 1)
 
 
-def ask_manager(manager: str, names: Sequence[str]) -> dict[str, Any]:
+def ask_manager(manager: str, names: Sequence[str]) -> PackageObstacles:
     """Return what stands in the way of installing packages.
 
     That is `unknown`, the names that no repository has; the `error` of the package manager; or why it was left `unasked`.
     """
-    answer: dict[str, Any] = {"unknown": [], "error": "", "unasked": ""}
+    answer: PackageObstacles = {"unknown": [], "error": "", "unasked": ""}
     try:
         return {**answer, **((ask_dnf if manager == DNF else ask_apt)(names) if names else {})}
     except TimeoutError:
         return {**answer, "unasked": f"{manager} did not answer within {PATIENCE} s"}
 
 
-def ask_dnf(names: Sequence[str]) -> dict[str, Any]:
+def ask_dnf(names: Sequence[str]) -> PackageObstacles:
     """Let dnf plan the installation, and answer no."""
     options = ("--assumeno", "--setopt=install_weak_deps=False", "--setopt=strict=True")
     output = _run("dnf", "install", *options, "--", *map(spell_for_dnf, names)).text
@@ -95,7 +95,7 @@ def ask_dnf(names: Sequence[str]) -> dict[str, Any]:
     return {"error": " ".join((output.partition("Error:")[2] or output).split())}
 
 
-def ask_apt(names: Sequence[str]) -> dict[str, Any]:
+def ask_apt(names: Sequence[str]) -> PackageObstacles:
     """Let apt simulate the installation. The host's lists may be old or empty, so a failure is checked with fresh, temporary lists."""
     if not _run(*SIMULATE, "-o", "Dir::Cache::pkgcache=", "install", "--", *names).code:
         return {}

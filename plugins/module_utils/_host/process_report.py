@@ -6,14 +6,16 @@ from __future__ import annotations
 
 import time
 from collections.abc import Collection
-from typing import Any, Optional
+from typing import Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
+from .._results.process_info import ProcessState
 from . import process_state as _loaded_state
 from .hold import read_hold
 from .info import read_text
 from .installation import OWN_OPTIONS, describe_process, find_processes
+from .process_state import LoadedStart
 from .restart_requests import find_served, read_marks, read_requests
 from .systemd import show_unit
 
@@ -22,10 +24,9 @@ SHOWN = (
     "UnitFileState,NeedDaemonReload,FragmentPath,DropInPaths,Environment"
 )
 LOG4J = "log4j.properties"
-LOADED = ("properties", "jvm_options", "log_config", "java", "kafka", "files")
 
 
-def why_unknown(running: bool, loaded: dict[str, Any], invocation: str) -> str:
+def why_unknown(running: bool, loaded: LoadedStart, invocation: str) -> str:
     """Return why the copies do not belong to the running process; empty if they do."""
     if not running:
         return "no process is running"
@@ -34,15 +35,15 @@ def why_unknown(running: bool, loaded: dict[str, Any], invocation: str) -> str:
     return "" if loaded["invocation"] == invocation else "the copies are from another start"
 
 
-def read_predecessor(pid: int) -> Optional[dict[str, Any]]:
+def read_predecessor(pid: int) -> Optional[LoadedStart]:
     """Return what a process of another installation was started with, as far as it is known; None for one of this collection."""
     words = find_processes().get(pid)
     if words is None or OWN_OPTIONS in words:
         return None
-    found = describe_process(pid, words)
+    process = describe_process(pid, words)
     return {
-        **dict.fromkeys(LOADED),
-        **{key: found[key] for key in ("properties", "jvm_options")},
+        "properties": process["properties"],
+        "jvm_options": process["jvm_options"],
         "files": {},
         "need_daemon_reload": "unknown",
     }
@@ -50,15 +51,15 @@ def read_predecessor(pid: int) -> Optional[dict[str, Any]]:
 
 def report_process(
     module: AnsibleModule, copies: str, folder: str, secrets: Collection[str] = (), reveal: bool = False
-) -> dict[str, Any]:
+) -> ProcessState:
     """Read the unit in the option `unit`, the `copies` from its start, and the files in `folder` that its next start would load."""
     state = show_unit(module.params["unit"], SHOWN, check=True) if module.get_bin_path("systemctl") else {}
     # A node that runs as a controller only has to be started like a stopped one.
     pid = 0 if read_hold() else int(state.get("MainPID") or 0)
     monotonic = int(state.get("ExecMainStartTimestampMonotonic") or 0)
-    before = read_predecessor(pid)
-    loaded = before or _loaded_state.read_loaded(copies, reveal, secrets)
-    why = "" if before else why_unknown(pid > 0, loaded, state.get("InvocationID", ""))
+    predecessor = read_predecessor(pid)
+    loaded = predecessor or _loaded_state.read_loaded(copies, reveal, secrets)
+    why = "" if predecessor else why_unknown(pid > 0, loaded, state.get("InvocationID", ""))
     environment = read_text(f"/proc/{pid}/environ").replace("\0", "\n") if pid else ""
     own = loaded if not why else None
     marks = read_marks(state.get("InvocationID", ""))
@@ -72,7 +73,12 @@ def report_process(
         "restarts": int(state.get("NRestarts") or 0),
         "known": not why,
         "why": why,
-        **{key: own[key] if own else None for key in LOADED},
+        "properties": own["properties"] if own else None,
+        "jvm_options": own["jvm_options"] if own else None,
+        "log_config": own.get("log_config") if own else None,
+        "java": own.get("java") if own else None,
+        "kafka": own.get("kafka") if own else None,
+        "files": own["files"] if own else None,
         "changed_files": _loaded_state.changed_files(own, state.get("FragmentPath", "")) if own else None,
         "disk": {
             **_loaded_state.read_files(folder, reveal, secrets),

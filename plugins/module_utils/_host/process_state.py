@@ -12,7 +12,7 @@ import hashlib
 import os
 import re
 from collections.abc import Iterable
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.identity import LISTENER_FILES
 from .._base.secrets import SECRET_VALUE, digest_secret
@@ -21,6 +21,7 @@ from .._config.links import MECHANISM_KEYS
 from .._config.listener import ADVERTISED, BETWEEN_BROKERS, BROKERS_PROTOCOL
 from .._config.secret_values import is_secret
 from .._files.java_properties import parse_properties
+from .._results.process_info import LoadedJava, LoadedKafka, LoadedLogConfig, StartSettings, UnitState
 from .info import read_text
 
 FOLDER = "/run/kafka/loaded"
@@ -46,6 +47,21 @@ _CLASS_PATH_VERSION = re.compile(r"/kafka-(\d+\.\d+\.\d+)/libs/")
 _ESCAPE = re.compile(r"\\(u[0-9a-fA-F]{4}|.)", re.DOTALL)
 _ESCAPED = {"t": "\t", "n": "\n", "r": "\r", "f": "\f"}
 _WORD = re.compile(r"""\#[^\n]*|(?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[^\s"'#])+""")
+
+
+class _LoadedStart(StartSettings):
+    files: dict[str, str]
+    need_daemon_reload: str
+
+
+class LoadedStart(_LoadedStart, total=False):
+    """What one start has loaded. The keys below are unknown for the process of another installation."""
+
+    invocation: str
+    log_config: LoadedLogConfig
+    java: LoadedJava
+    kafka: LoadedKafka
+    unit_digest: str
 
 
 def _unescape(text: str) -> str:
@@ -160,7 +176,7 @@ def option_without_secret(option: str) -> str:
     return f"{name}={digest_secret(name, value)}" if equals and SECRET_VALUE.search(option) else option
 
 
-def read_files(folder: str, reveal: bool, secrets: Iterable[str] = ()) -> dict[str, Any]:
+def read_files(folder: str, reveal: bool, secrets: Iterable[str] = ()) -> StartSettings:
     """Return the Kafka properties and JVM options in a directory."""
     properties = parse_properties(read_text(os.path.join(folder, PROPERTIES)))
     options = parse_options(read_text(os.path.join(folder, OPTIONS)))
@@ -176,7 +192,7 @@ def read_dynamic_keys(folder: str) -> list[str]:
     return [line for line in lines if line and not line.startswith("#")]
 
 
-def read_loaded(folder: str, reveal: bool, secrets: Iterable[str] = ()) -> dict[str, Any]:
+def read_loaded(folder: str, reveal: bool, secrets: Iterable[str] = ()) -> LoadedStart:
     """Return what a start has loaded, from the directory with its copies."""
     words, files = parse_state(read_text(os.path.join(folder, STATE)))
     log_file = next((name for name in LOG_CONFIGS if os.path.exists(os.path.join(folder, name))), "")
@@ -197,16 +213,17 @@ def read_loaded(folder: str, reveal: bool, secrets: Iterable[str] = ()) -> dict[
     }
 
 
-def unit_state(loaded: Optional[dict[str, Any]], displayed: dict[str, str], process: Optional[str]) -> dict[str, Any]:
+def unit_state(loaded: Optional[LoadedStart], displayed: dict[str, str], process: Optional[str]) -> UnitState:
     """Compare the unit that started the process with systemd's version and with the file.
 
-    `shown` is the current output of systemctl; `process` is the environment of the process, or None if it cannot be read.
+    `displayed` is the current output of systemctl; `process` is the environment of the process, or None if it cannot be read.
     """
     fragment = displayed.get("FragmentPath", "")
     drop_ins = displayed.get("DropInPaths", "").split()
     text = read_text(fragment) if fragment else ""
-    started_by = find_digest(process) if process is not None else (loaded or {}).get("unit_digest", "")
-    result = {
+    saved_digest = loaded.get("unit_digest", "") if loaded else ""
+    started_by = find_digest(process) if process is not None else saved_digest
+    result: UnitState = {
         "state": displayed.get("UnitFileState", ""),
         "path": fragment,
         "need_daemon_reload": displayed.get("NeedDaemonReload") == "yes",
@@ -219,6 +236,7 @@ def unit_state(loaded: Optional[dict[str, Any]], displayed: dict[str, str], proc
         "file_edited": bool(text) and find_digest(text) != text_digest(text),
         "process_read_older": None,
         "changed_since_start": None,
+        "pending": [],
     }
     if loaded is not None and loaded["need_daemon_reload"] != "unknown":
         result["process_read_older"] = loaded["need_daemon_reload"] == "yes"
@@ -237,25 +255,25 @@ def list_drop_ins(fragment: str) -> list[str]:
     return [path for folder in folders for path in glob.glob(os.path.join(glob.escape(folder), "*.conf"))]
 
 
-def find_pending(unit: dict[str, Any]) -> list[str]:
+def find_pending(unit: UnitState) -> list[str]:
     """Describe why the process does not match the unit's current files; empty if it does."""
-    found = []
+    reasons = []
     if unit["need_daemon_reload"]:
-        found.append("the unit's files have changed since systemd loaded them")
+        reasons.append("the unit's files have changed since systemd loaded them")
     if unit["process_read_older"]:
-        found.append("systemd started the process with an older version of the unit's files")
+        reasons.append("systemd started the process with an older version of the unit's files")
     if unit["digest"]["process"] != unit["digest"]["file"]:
-        found.append("the unit's text has changed since the process started")
+        reasons.append("the unit's text has changed since the process started")
     if unit["changed_since_start"]:
-        found.append(f"changed since the start: {', '.join(unit['changed_since_start'])}")
-    return found
+        reasons.append(f"changed since the start: {', '.join(unit['changed_since_start'])}")
+    return reasons
 
 
 def _is_unit_file(path: str, fragment: str) -> bool:
     return path == fragment or os.path.basename(os.path.dirname(path)) == f"{os.path.basename(fragment)}.d"
 
 
-def changed_files(loaded: dict[str, Any], fragment: str) -> list[str]:
+def changed_files(loaded: LoadedStart, fragment: str) -> list[str]:
     """Return files other than the unit's (agent, key stores) that have changed since the process read them."""
     others = {path: value for path, value in loaded["files"].items() if not _is_unit_file(path, fragment)}
     return sorted(path for path, value in others.items() if file_digest(path) != value)

@@ -9,9 +9,10 @@ from __future__ import annotations
 
 import struct
 from dataclasses import dataclass, field
-from typing import Any, Optional
+from typing import Optional
 
 from .._admin.access import LOCKED_OUT, OPERATIONS, PATTERNS, PERMISSIONS, RESOURCES, AclEntry
+from .._results.installations import RecordedResources, RecordedTopic
 from .metadata_log import Reader
 from .recorded_partitions import REMOVE_TOPIC, TOPIC, read_recorded, read_type, replay_log
 
@@ -67,7 +68,7 @@ class _State:
             del limits[key]
 
 
-def read_resources(directory: str) -> dict[str, Any]:
+def read_resources(directory: str) -> RecordedResources:
     """Return the `topics`, `users`, `acls` and `quotas` in a metadata directory and the `end` of its log, or else an `error`."""
     state = _State()
     try:
@@ -81,7 +82,7 @@ def read_resources(directory: str) -> dict[str, Any]:
     factors: dict[str, list[Optional[int]]] = {}
     for partition in partitions:
         factors.setdefault(partition.topic, []).append(None if partition.adding else len(partition.replicas))
-    topics = [
+    topics: list[RecordedTopic] = [
         {
             "name": name,
             "partitions": len(counts),

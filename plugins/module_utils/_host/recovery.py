@@ -7,7 +7,9 @@ A recovering broker serves no requests and looks dead from outside; recovery may
 from __future__ import annotations
 
 import re
-from typing import Any, Optional
+from typing import Optional
+
+from .._results.stored_logs import LogRecovery
 
 # Messages of LogManager in 3.9 and 4.x, at INFO. The first one marks the start of a process.
 STARTING = "Transition from SHUTDOWN to STARTING"
@@ -19,7 +21,7 @@ LOADED = re.compile(r"Loaded \d+ logs in (\d+)ms")
 TAIL_BYTES = 16 * 1024 * 1024
 
 
-def parse_recovery(text: str) -> Optional[dict[str, Any]]:
+def parse_recovery(text: str) -> Optional[LogRecovery]:
     """Return the progress of the last process's log recovery, or None after a clean stop or without messages.
 
     `seconds` is its duration, None while `recovering`.
@@ -47,7 +49,7 @@ def parse_recovery(text: str) -> Optional[dict[str, Any]]:
     }
 
 
-def read_recovery(path: str) -> Optional[dict[str, Any]]:
+def read_recovery(path: str) -> Optional[LogRecovery]:
     """Return the same from the end of a node's server.log, or None if it does not exist."""
     try:
         with open(path, "rb") as stream:
@@ -58,11 +60,13 @@ def read_recovery(path: str) -> Optional[dict[str, Any]]:
         return None
 
 
-def describe_recovery(found: Optional[dict[str, Any]]) -> str:
+def describe_recovery(recovery: Optional[LogRecovery]) -> str:
     """Describe the recovery; return an empty string if there was none."""
-    if not found:
+    if not recovery:
         return ""
-    where = ", ".join(found["directories"])
-    if found["recovering"]:
-        return f"recovering its logs after an unclean stop: {found['recovered']} of {found['logs']} done in {where}"
-    return f"recovered {found['logs']} logs in {where} after an unclean stop, in {found['seconds']:.1f} s"
+    where = ", ".join(recovery["directories"])
+    if recovery["recovering"]:
+        return (
+            f"recovering its logs after an unclean stop: {recovery['recovered']} of {recovery['logs']} done in {where}"
+        )
+    return f"recovered {recovery['logs']} logs in {where} after an unclean stop, in {recovery['seconds']:.1f} s"

@@ -6,16 +6,16 @@ from __future__ import annotations
 
 import contextlib
 import os
-from collections.abc import Collection, Mapping
-from typing import Any
+from collections.abc import Collection
 
 from .._guard.actions import Copy, Disks
+from .._results.stored_logs import ReplicaInfoResult
 from .kafka_files import CLEAN_SHUTDOWN
 from .partition_log import read_copies
 from .storage import has_tiered_storage, list_former, meta_properties, read_layout
 
 
-def read_replicas(directories: list[str], names: Collection[str], cluster_id: str) -> dict[str, Any]:
+def read_replicas(directories: list[str], names: Collection[str], cluster_id: str) -> ReplicaInfoResult:
     """Return what kafka_replica_info documents. A directory that has left the list counts only where its copy is longer."""
     copies: dict[str, Copy] = {}
     formatted = []
@@ -23,7 +23,8 @@ def read_replicas(directories: list[str], names: Collection[str], cluster_id: st
     is_tiered = has_tiered_storage()
     for path in paths:
         with contextlib.suppress(OSError):  # a failed disk
-            if (meta_properties(path) or {}).get("cluster_id") == cluster_id:
+            meta = meta_properties(path)
+            if meta and meta["cluster_id"] == cluster_id:
                 formatted.append(path)
                 for name, copy in read_copies(path, names, is_tiered).items():
                     if name not in copies or copy[:2] > copies[name][:2]:
@@ -36,6 +37,6 @@ def read_replicas(directories: list[str], names: Collection[str], cluster_id: st
     }
 
 
-def parse_disks(answer: Mapping[str, Any]) -> Disks:
+def parse_disks(answer: ReplicaInfoResult) -> Disks:
     """Return that answer for the guard."""
     return Disks({name: Copy(**copy) for name, copy in answer["ends"].items()}, bool(answer.get("is_clean")))

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import json
-from typing import Any
+from typing import TypedDict
 
 from .info import read_text
 
@@ -15,13 +15,24 @@ RESTART, REBOOT = "restart", "reboot"
 LIFETIME_SECONDS = 7 * 24 * 3600
 
 
+class _RequestNote(TypedDict):
+    mark: str
+    since: float
+
+
+class RequestNote(_RequestNote, total=False):
+    """One request. Earlier releases did not store whether the run had `named` the host."""
+
+    named: bool
+
+
 def read_marks(invocation: str) -> dict[str, str]:
     """Return what changes with a restart of Kafka, and with a reboot. In a container, only the start of its first process tells."""
     began = read_text("/proc/1/stat").rpartition(")")[2].split()[19:20]
     return {RESTART: invocation, REBOOT: " ".join([read_text("/proc/sys/kernel/random/boot_id").strip(), *began])}
 
 
-def read_requests(now: float) -> dict[str, dict[str, Any]]:
+def read_requests(now: float) -> dict[str, RequestNote]:
     """Return the requests that still count, each with its `mark`, its time, `since`, and perhaps `named`. A damaged note counts as none."""
     try:
         notes = json.loads(read_text(FILE))
@@ -30,12 +41,12 @@ def read_requests(now: float) -> dict[str, dict[str, Any]]:
         return {}
 
 
-def find_continued(requests: dict[str, dict[str, Any]], named: bool) -> dict[str, dict[str, Any]]:
+def find_continued(requests: dict[str, RequestNote], named: bool) -> dict[str, RequestNote]:
     """Return the requests that a run continues. One that has `named` the host asks anew, unless the request had named it too."""
     return {kind: note for kind, note in requests.items() if not named or note.get("named")}
 
 
-def find_served(requests: dict[str, dict[str, Any]], marks: dict[str, str], named: bool = False) -> dict[str, float]:
+def find_served(requests: dict[str, RequestNote], marks: dict[str, str], named: bool = False) -> dict[str, float]:
     """Return the time of each request that the run continues and the host has served."""
     continued = find_continued(requests, named)
     return {kind: note["since"] for kind, note in continued.items() if note["mark"] != marks.get(kind, note["mark"])}

@@ -15,11 +15,12 @@ import json
 import os
 import stat
 import uuid
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.confirmations import split_items
 from .._files.directories import has_access_list
 from .._files.java_properties import parse_properties
+from .._results.directories import Directory, DirectoryRecord, Manifest, MetaProperties, OtherMetadataLog
 from .info import group_name, read_text, user_name
 from .kafka_files import find_foreign, list_partitions
 from .metadata_log import FOLDER, is_static_quorum
@@ -77,7 +78,7 @@ def is_rotational(path: str) -> Optional[bool]:
     return None
 
 
-def meta_properties(path: str) -> Optional[dict[str, Any]]:
+def meta_properties(path: str) -> Optional[MetaProperties]:
     """Return `cluster_id`, `node_id` and `directory_id` of a directory, or None if it is not formatted."""
     values = parse_properties(read_text(os.path.join(path, "meta.properties")))
     if not values:
@@ -111,13 +112,13 @@ def closed_parent(path: str) -> str:
 
 def is_open(path: str) -> bool:
     """Return whether everyone, or the user or group kafka, may enter a directory."""
-    found = os.stat(path)
-    if found.st_mode & stat.S_IXOTH or has_access_list(path):
+    status = os.stat(path)
+    if status.st_mode & stat.S_IXOTH or has_access_list(path):
         return True
-    return "kafka" in (user_name(found.st_uid), group_name(found.st_gid))
+    return "kafka" in (user_name(status.st_uid), group_name(status.st_gid))
 
 
-def describe_directory(path: str, table: MountTable) -> dict[str, Any]:
+def describe_directory(path: str, table: MountTable) -> Directory:
     """Describe one of Kafka's directories: its mount, free space and content."""
     mountpoint = mountpoint_of(path, table)
     mount = table.get(mountpoint, {"device": "", "fstype": "", "options": ""})
@@ -144,20 +145,28 @@ def describe_directory(path: str, table: MountTable) -> dict[str, Any]:
     }
 
 
-def describe_directories(paths: list[str], table: MountTable) -> list[dict[str, Any]]:
+def describe_directories(paths: list[str], table: MountTable) -> list[Directory]:
     """Describe the directories of a node. If one is not the recorded one, add their content, which is too long for every run."""
-    found, records = [describe_directory(path, table) for path in paths], (read_manifest() or {}).get("directories", {})
-    if all(
-        item["meta"] and item["meta"]["directory_id"] == records.get(item["path"], {}).get("directory_id")
-        for item in found
-    ):
-        return found
-    return [
-        {**item, "partitions": list_partitions(item["path"])}
-        if item["meta"]
-        else {**item, "foreign": find_foreign(item["path"])[:3]}
-        for item in found
-    ]
+    directories = [describe_directory(path, table) for path in paths]
+    records = list_records(read_manifest())
+    if all(_is_recorded(directory, records.get(directory["path"])) for directory in directories):
+        return directories
+    for directory in directories:
+        if directory["meta"]:
+            directory["partitions"] = list_partitions(directory["path"])
+        else:
+            directory["foreign"] = find_foreign(directory["path"])[:3]
+    return directories
+
+
+def _is_recorded(directory: Directory, record: Optional[DirectoryRecord]) -> bool:
+    meta = directory["meta"]
+    return bool(meta and record and meta["directory_id"] == record.get("directory_id"))
+
+
+def list_records(manifest: Optional[Manifest]) -> dict[str, DirectoryRecord]:
+    """Return the directories in a manifest by path; none without a manifest."""
+    return manifest.get("directories", {}) if manifest else {}
 
 
 def read_layout(config: str = CONFIG) -> tuple[str, list[str]]:
@@ -174,28 +183,28 @@ def has_tiered_storage(config: str = CONFIG) -> bool:
 
 def list_former(paths: list[str]) -> list[str]:
     """Return the directories that the manifest lists besides these: they have left the inventory."""
-    return [path for path in (read_manifest() or {}).get("directories", {}) if path not in paths]
+    return [path for path in list_records(read_manifest()) if path not in paths]
 
 
-def find_metadata_logs(paths: list[str]) -> list[dict[str, Any]]:
+def find_metadata_logs(paths: list[str]) -> list[OtherMetadataLog]:
     """Return where a node has a metadata log besides the first of its directories. A disk that has failed has none."""
-    found = []
+    logs: list[OtherMetadataLog] = []
     for path in [*paths[1:], *list_former(paths)] if paths else ():
         with contextlib.suppress(OSError):
             if os.path.isdir(os.path.join(path, FOLDER)):
-                found.append(
+                logs.append(
                     {"path": path, "meta": meta_properties(path), "has_partitions": list_partitions(path) != [FOLDER]}
                 )
-    return found
+    return logs
 
 
-def read_manifest(path: str = MANIFEST) -> Optional[dict[str, Any]]:
+def read_manifest(path: str = MANIFEST) -> Optional[Manifest]:
     """Return this node's manifest, or None if there is none. Raise ValueError if it is invalid."""
     text = read_text(path)
     if not text:
         return None
     try:
-        manifest: dict[str, Any] = json.loads(text)
+        manifest: Manifest = json.loads(text)
     except ValueError as problem:
         raise ValueError(f"{path} is not valid JSON ({problem}); restore it from a backup") from problem
     missing = sorted(MANIFEST_KEYS - set(manifest)) if isinstance(manifest, dict) else sorted(MANIFEST_KEYS)
@@ -204,6 +213,6 @@ def read_manifest(path: str = MANIFEST) -> Optional[dict[str, Any]]:
     return manifest
 
 
-def manifest_text(manifest: dict[str, Any]) -> str:
+def manifest_text(manifest: Manifest) -> str:
     """Return the manifest as text for its file."""
     return json.dumps(manifest, indent=2, sort_keys=True) + "\n"

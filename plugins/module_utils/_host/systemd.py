@@ -6,9 +6,10 @@ from __future__ import annotations
 
 import time
 from collections.abc import Sequence
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.programs import run_program
+from .._results.services import ServiceState
 from .info import is_masked, parse_assignments
 
 # How long the doctor waits for a program. It must report on a host that hangs, too.
@@ -30,7 +31,7 @@ def show_unit(unit: str, properties: str, check: bool = False) -> dict[str, str]
     return parse_assignments(_show([unit], properties, check))
 
 
-def read_units(names: Sequence[str]) -> dict[str, dict[str, Any]]:
+def read_units(names: Sequence[str]) -> dict[str, ServiceState]:
     """Return the doctor's view of services by name; raise OSError if systemd does not answer."""
     if not names:
         return {}
@@ -41,7 +42,7 @@ def read_units(names: Sequence[str]) -> dict[str, dict[str, Any]]:
     return {name: _describe_unit(block) for name, block in zip(names, blocks)}
 
 
-def _describe_unit(unit: dict[str, str]) -> dict[str, Any]:
+def _describe_unit(unit: dict[str, str]) -> ServiceState:
     limits = [int(unit[name]) for name in ("MemoryMax", "MemoryLimit") if unit.get(name, "").isdecimal()]
     changed = int(unit.get("StateChangeTimestampMonotonic") or 0)
     return {

@@ -5,36 +5,38 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any
+from typing import TypeVar
 
 from .._model.results import RunResults
+from .._results.host_report import HostInfoResult, HostReport
+from .._results.task import TaskResult
 from .access import Cause, cause_of
 
-Answers = dict[str, dict[str, Any]]
+Answers = dict[str, HostInfoResult]
+Result = TypeVar("Result", bound=TaskResult)
 
 
-def select_done(results: Mapping[str, dict[str, Any]]) -> Answers:
+def select_done(results: Mapping[str, Result]) -> dict[str, Result]:
     """Return the results of the hosts where a task ran."""
     return {host: answer for host, answer in results.items() if answer and not answer.get("skipped")}
 
 
 def gather_answers(nodes: RunResults) -> tuple[Answers, set[str]]:
     """Return the answers of all nodes that were asked, and the names of those outside the limit of the run."""
-    others = {
-        item["item"]: item
-        for answer in select_done({host: node.other_reports for host, node in nodes.items()}).values()
-        for item in answer.get("results", [])
-    }
+    others = {}
+    for loop in select_done({host: node.other_reports for host, node in nodes.items()}).values():
+        for answer in loop.get("results", []):
+            others[answer["item"]] = answer
     inside = select_done({host: node.report for host, node in nodes.items()})
     return {**others, **inside}, others.keys() - inside.keys()
 
 
-def select_reports(reports: Mapping[str, Any], names: Iterable[str]) -> dict[str, Any]:
+def select_reports(reports: Mapping[str, HostReport], names: Iterable[str]) -> dict[str, HostReport]:
     """Return the reports of some hosts, such as those of one cluster, without the hosts that have none."""
     return {name: reports[name] for name in names if name in reports}
 
 
-def find_reports(answers: Answers) -> dict[str, Any]:
+def find_reports(answers: Answers) -> dict[str, HostReport]:
     """Return the reports of the hosts that returned one."""
     return {name: answer["report"] for name, answer in answers.items() if "report" in answer}
 
@@ -43,7 +45,7 @@ def find_unchanged_exporters(nodes: RunResults) -> dict[str, bool]:
     """Return whether node_exporter has TLS, for the hosts where this run has not restarted it yet."""
     restarted = {host for host, results in nodes.items() if results.exporters_started.get("changed")}
     reports = find_reports(gather_answers(nodes)[0])
-    return {host: report["monitoring_tls"] for host, report in reports.items() if host not in restarted}
+    return {host: report.get("monitoring_tls", False) for host, report in reports.items() if host not in restarted}
 
 
 def find_causes(answers: Answers) -> dict[str, Cause]:

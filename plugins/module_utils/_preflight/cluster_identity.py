@@ -12,17 +12,23 @@ The rules keep a cluster's identity and its committed metadata (KIP-853, KIP-858
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.addresses import normalize_host
 from .._base.endpoint import Endpoint
 from .._base.next_step import NextStep
 from .._base.problems import Obstacle, Problem
 from .._guard.start_refusals import advise_replacement
+from .._host.storage import list_records
+from .._model.model import Node
+from .._results.directories import DirectoryRecord, Manifest
+from .._results.host_report import HostReport
+from .._results.installations import OtherProcess
+from .._results.preflight import Formatting, SpecialCases, StoragePlan
 from .directories import (
     Disk,
-    Manifest,
     check_formatted,
     check_place,
     check_same,
@@ -33,7 +39,6 @@ from .directories import (
 from .moved_directories import find_metadata, find_record
 from .takeover import find_strangers
 
-Report = dict[str, Any]
 RECOVER = NextStep(
     "Mount the disks of the controllers. If they are lost, see what a recovery would do", "recover_quorum"
 )
@@ -46,8 +51,8 @@ class Member:
     `report` is None for one that did not answer, and for one that is skipped for the reason in `left_alone`.
     """
 
-    node: dict[str, Any]
-    report: Optional[Report]
+    node: Node
+    report: Optional[HostReport]
     disks: list[Disk] = field(default_factory=list)
     in_run: bool = True
     left_alone: str = ""
@@ -57,18 +62,17 @@ class Member:
     @property
     def name(self) -> str:
         """The inventory name."""
-        return str(self.node["name"])
+        return self.node.name
 
     @property
     def manifest(self) -> Optional[Manifest]:
         """The manifest on this node, or None."""
-        manifest: Optional[Manifest] = self.report["manifest"] if self.report else None
-        return manifest
+        return self.report["manifest"] if self.report else None
 
     @property
     def is_controller(self) -> bool:
         """Whether the node votes."""
-        return "controller" in self.node["roles"]
+        return "controller" in self.node.roles
 
     @property
     def metadata_disk(self) -> Disk:
@@ -87,7 +91,7 @@ class Member:
         return bool(self.report and self.report["kafka_active"])
 
     @property
-    def strangers(self) -> list[dict[str, Any]]:
+    def strangers(self) -> list[OtherProcess]:
         """The Kafka processes that another installation runs here."""
         return find_strangers(self.report) if self.report else []
 
@@ -99,14 +103,14 @@ class Member:
         return {disk.meta["cluster_id"] for disk in self.disks if disk.meta}
 
 
-def directories_of(node: dict[str, Any]) -> list[str]:
+def directories_of(node: Node) -> list[str]:
     """Return a node's directories, each once, with the metadata directory first."""
-    return list(dict.fromkeys([node["metadata_log_dir"], *node["log_dirs"]]))
+    return list(dict.fromkeys([node.metadata_log_dir, *node.log_dirs]))
 
 
 def join_member(
-    node: dict[str, Any],
-    report: Optional[Report],
+    node: Node,
+    report: Optional[HostReport],
     accepted: frozenset[str],
     in_run: bool = True,
     replaced: bool = False,
@@ -114,19 +118,20 @@ def join_member(
     """Combine the model, the node's report and what the operator accepted, by directory or by naming the node as `replaced`."""
     if report is None:
         return Member(node, None, in_run=in_run)
-    found = {item["path"]: item for item in report["directories"]}
-    found[node["metadata_log_dir"]] = find_metadata(report, node["metadata_log_dir"], node["log_dirs"])
-    records = {path: find_record(report, found[path], directories_of(node)) for path in directories_of(node)}
-    name = node["name"]
+    directories = {item["path"]: item for item in report["directories"]}
+    directories[node.metadata_log_dir] = find_metadata(report, node.metadata_log_dir, node.log_dirs)
+    records = {path: find_record(report, directories[path], directories_of(node)) for path in directories_of(node)}
+    name = node.name
     if replaced:
         accepted |= {
-            f"{name}:{path}" for path in directories_of(node) if is_replaceable(found[path], records.get(path))
+            f"{name}:{path}" for path in directories_of(node) if is_replaceable(directories[path], records.get(path))
         }
-    disks = [
-        Disk(name, node["node_id"], variable, found[path], records.get(path), f"{name}:{path}" in accepted)
-        for path in directories_of(node)
-        for variable in ["kafka_log_dirs" if path in node["log_dirs"] else "kafka_metadata_log_dir"]
-    ]
+    disks = []
+    for path in directories_of(node):
+        variable = "kafka_log_dirs" if path in node.log_dirs else "kafka_metadata_log_dir"
+        disks.append(
+            Disk(name, node.node_id, variable, directories[path], records.get(path), f"{name}:{path}" in accepted)
+        )
     return Member(node, report, disks, in_run)
 
 
@@ -135,7 +140,7 @@ def check_disks(members: list[Member]) -> list[Problem]:
     problems = []
     for item in members:
         for disk in item.disks:
-            problems += check_formatted(disk, item.manifest) if disk.meta else check_unformatted(disk)
+            problems += check_formatted(disk, disk.meta, item.manifest) if disk.meta else check_unformatted(disk)
             problems += check_place(disk)
         problems += check_same(item.disks) + check_twice(item.disks)
     return problems
@@ -203,8 +208,8 @@ def check_lost(name: str, members: list[Member], cluster_id: str) -> list[Proble
     blank = ", ".join(item.name for item in controllers)
     why = f"the nodes belong to cluster {cluster_id}, but all of its controllers are blank: {blank}"
     fix = (
-        "Mount the controllers' disks. If they are lost, run kraftops.kafka.recover_quorum. Only if you give up that cluster and all its data: "
-        "stop Kafka, remove /etc/kafka/manifest.json and empty Kafka's directories on every node, and run again"
+        "Mount the controllers' disks. If they are lost, run kraftops.kafka.recover_quorum. Only if you give up that cluster and all its "
+        "data: stop Kafka, remove /etc/kafka/manifest.json and empty Kafka's directories on every node, and run again"
     )
     return [Obstacle("", "kafka_cluster_name", name, why, fix, RECOVER)]
 
@@ -219,10 +224,17 @@ def lead_to_recovery(members: list[Member], problems: list[Problem]) -> list[Pro
     return [replace(item, step=RECOVER) if isinstance(item, Obstacle) else item for item in problems]
 
 
+def is_initial_voter(member: Member, members: Iterable[Member]) -> bool:
+    """Return whether any node's manifest lists a node among the initial controllers."""
+    node_ids: set[str] = set()
+    for other in members:
+        if other.manifest:
+            node_ids.update(voter.partition("@")[0] for voter in other.manifest["initial_controllers"].split(","))
+    return str(member.node.node_id) in node_ids
+
+
 def _was_voter(member: Member, members: list[Member]) -> bool:
-    recorded = (item.manifest["initial_controllers"] for item in members if item.manifest)
-    first = {voter.partition("@")[0] for text in recorded for voter in text.split(",")}
-    return member.metadata_disk.was_formatted or str(member.node["node_id"]) in first
+    return member.metadata_disk.was_formatted or is_initial_voter(member, members)
 
 
 def check_blank_controllers(members: list[Member]) -> list[Problem]:
@@ -251,15 +263,15 @@ def check_blank_controllers(members: list[Member]) -> list[Problem]:
 
 def initial_controllers(members: list[Member]) -> str:
     """Return the initial voters for `kafka-storage format --initial-controllers`, with new directory ids."""
-    voters = sorted((item for item in members if item.is_controller), key=lambda item: int(item.node["node_id"]))
+    voters = sorted((item for item in members if item.is_controller), key=lambda item: item.node.node_id)
     return ",".join(
         format_voter(item.node) + ":" + item.report["proposal"]["directory_id"] for item in voters if item.report
     )
 
 
-def format_voter(node: dict[str, Any]) -> str:
+def format_voter(node: Node) -> str:
     """Return `id@host:port` of a controller; Kafka reads brackets around an IPv6 address (KIP-853, DynamicVoter)."""
-    return f"{node['node_id']}@{Endpoint.parse(node['controller'])}"
+    return f"{node.node_id}@{Endpoint.parse(node.controller)}"
 
 
 def voter_meaning(text: str) -> str:
@@ -272,7 +284,7 @@ def voter_meaning(text: str) -> str:
 def recorded_voters(members: list[Member]) -> tuple[str, list[Problem]]:
     """Return the initial voters that an interrupted first run recorded, checked against the current inventory."""
     recorded = sorted({item.manifest["initial_controllers"] for item in members if item.manifest})
-    name = str(members[0].node["cluster"])
+    name = members[0].node.cluster
     fix = (
         "Restore the previous inventory and run again, or remove /etc/kafka/manifest.json "
         "and Kafka's directories on every node of this cluster (nothing has started yet)"
@@ -281,11 +293,11 @@ def recorded_voters(members: list[Member]) -> tuple[str, list[Problem]]:
         why = "the nodes recorded different initial controllers:  " + " and ".join(recorded)
         return "", [Problem("", "kafka_cluster_name", name, why, fix)]
     expected = {item.rsplit(":", 1)[0] for item in recorded[0].split(",")}
-    found = {format_voter(item.node) for item in members if item.is_controller}
-    if set(map(voter_meaning, expected)) != set(map(voter_meaning, found)):
+    declared = {format_voter(item.node) for item in members if item.is_controller}
+    if set(map(voter_meaning, expected)) != set(map(voter_meaning, declared)):
         why = (
             f"the interrupted first run recorded the controllers {', '.join(sorted(expected))}, "
-            f"but the inventory has {', '.join(sorted(found))}"
+            f"but the inventory has {', '.join(sorted(declared))}"
         )
         return "", [Problem("", "kafka_controllers", name, why, fix)]
     return recorded[0], []
@@ -300,7 +312,7 @@ def format_mode(item: Member, first_start: bool) -> str:
     return "initial" if first_start else "observer"
 
 
-def planned_record(disk: Disk) -> dict[str, Any]:
+def planned_record(disk: Disk) -> DirectoryRecord:
     """Return a directory's entry in the manifest: unchanged once formatted, unless the operator accepted a change."""
     if disk.record and disk.was_formatted and not disk.accepted:
         return disk.record
@@ -315,14 +327,13 @@ def planned_record(disk: Disk) -> dict[str, Any]:
 
 def planned_manifest(item: Member, cluster_id: str, voters: str) -> Manifest:
     """Return the manifest that a node must have before anything else on it changes."""
-    old = item.manifest or {}
     return {
         "cluster_id": cluster_id,
-        "cluster_name": item.node["cluster"],
-        "node_id": item.node["node_id"],
-        "initial_controllers": old.get("initial_controllers", voters),
+        "cluster_name": item.node.cluster,
+        "node_id": item.node.node_id,
+        "initial_controllers": item.manifest.get("initial_controllers", voters) if item.manifest else voters,
         "started": item.started,
-        "directories": {**old.get("directories", {}), **{disk.path: planned_record(disk) for disk in item.disks}},
+        "directories": {**list_records(item.manifest), **{disk.path: planned_record(disk) for disk in item.disks}},
     }
 
 
@@ -332,7 +343,7 @@ class Decision:
 
     cluster_id: str
     problems: list[Problem]
-    nodes: dict[str, dict[str, Any]]
+    nodes: dict[str, StoragePlan]
     first_start: bool = False
 
 
@@ -354,8 +365,8 @@ def judge_cluster(name: str, members: list[Member]) -> Decision:
         cluster_id, voters, first_start = new_cluster_id(members), initial_controllers(members), True
     elif written_down and not any(item.started for item in members):
         problems += check_complete(name, members, "its first start was interrupted")
-        voters, found = recorded_voters(members)
-        problems += found
+        voters, mismatches = recorded_voters(members)
+        problems += mismatches
         cluster_id, first_start = known[0], True
     else:
         cluster_id = known[0]
@@ -371,7 +382,7 @@ def new_cluster_id(members: list[Member]) -> str:
     return next((str(item.report["proposal"]["cluster_id"]) for item in members if item.report), "")
 
 
-def added_directories(item: Member) -> dict[str, Any]:
+def added_directories(item: Member) -> Formatting:
     """Return the blank directories added to a running node, and how to format them while it is stopped."""
     blank = [disk.path for disk in item.disks if not disk.meta]
     if not blank or not item.report or not item.report["kafka_active"]:
@@ -379,7 +390,7 @@ def added_directories(item: Member) -> dict[str, Any]:
     return {"format": "observer" if item.is_controller else "broker", "directories": blank}
 
 
-def plan_node(item: Member, cluster_id: str, voters: str, first_start: bool) -> dict[str, Any]:
+def plan_node(item: Member, cluster_id: str, voters: str, first_start: bool) -> StoragePlan:
     """Return the plan for a node: its manifest, how to format it, and which directories to format."""
     mode = format_mode(item, first_start)
     return {
@@ -389,18 +400,23 @@ def plan_node(item: Member, cluster_id: str, voters: str, first_start: bool) -> 
         "added": added_directories(item),
         "manifest": planned_manifest(item, cluster_id, voters),
         "started": item.started,
-        **{name: value for name, value in describe_special(item, first_start).items() if value},
+        **describe_special(item, first_start),
     }
 
 
-def describe_special(item: Member, first_start: bool) -> dict[str, Any]:
+def describe_special(item: Member, first_start: bool) -> SpecialCases:
     """Return the facts that apply to only a few nodes."""
     is_named = any(disk.accepted for disk in item.disks)
     has_other_log = bool(item.report and item.report.get("metadata_logs"))
-    return {
-        "first_start": first_start,
-        "is_unknown": not item.manifest and not is_named and not first_start,
-        "has_former": bool(set((item.manifest or {}).get("directories", ())) - {disk.path for disk in item.disks}),
-        "metadata_from": item.metadata_disk.found.get("moved_from", ""),
-        "metadata_is_new": not item.is_active and not has_other_log and not first_start,
-    }
+    special: SpecialCases = {}
+    if first_start:
+        special["first_start"] = True
+    if not item.manifest and not is_named and not first_start:
+        special["is_unknown"] = True
+    if set(list_records(item.manifest)) - {disk.path for disk in item.disks}:
+        special["has_former"] = True
+    if source := item.metadata_disk.found.get("moved_from"):
+        special["metadata_from"] = source
+    if not item.is_active and not has_other_log and not first_start:
+        special["metadata_is_new"] = True
+    return special

@@ -4,14 +4,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
-from typing import Any
+from collections.abc import Collection, Iterable
 
 from .._base.problems import Problem
 from .._config.certificate_owners import EXPORTER
 from .._host.operating_systems import ARCHITECTURES
 from .._model.model import Model
 from .._model.results import HostResults
+from .._results.host_report import HostCertificate
 from .access import cause_of
 from .external import check_agent_port, check_process
 from .firewall import check_firewall
@@ -23,7 +23,7 @@ from .users import check_other_users
 AGENT = "jmx_exporter"
 
 
-def check_trust(host: str, certificates: Iterable[Mapping[str, Any]]) -> list[Problem]:
+def check_trust(host: str, certificates: Iterable[HostCertificate]) -> list[Problem]:
     """Check that the control node has the authorities of the lag exporter: a new one would lock it out of its cluster."""
     why = "does not have the certificate authority that signed the lag exporter's certificate"
     fix = "Copy the folder from the control node that set up this cluster, or restore it from a backup"
@@ -45,14 +45,14 @@ def check_components(
     problems, warnings = check_host(host, report, services)
     missing = model.missing_programs.get(host, {}).get(ARCHITECTURES.get(report["machine"], ""), [])
     problems += [Problem(**problem) for problem in missing if problem["variable"].startswith(tuple(roles))]
-    found, warned = check_other_users(host, [service.user for service in services], report)
-    problems, warnings = problems + found, warnings + warned
+    refused, warned = check_other_users(host, [service.user for service in services], report)
+    problems, warnings = problems + refused, warnings + warned
     if EXPORTER in roles:
-        problems += check_trust(host, report["certificates"])
+        problems += check_trust(host, report.get("certificates", []))
     if node := model.external_nodes.get(host):
         processes = results.installations.get("processes", [])
-        for found, warned in (check_process(node, processes), check_firewall(model, host, report)):
-            problems, warnings = problems + found, warnings + warned
+        for refused, warned in (check_process(node, processes), check_firewall(model, host, report)):
+            problems, warnings = problems + refused, warnings + warned
         for port in (port for service in services if service.component == AGENT for port in service.open_ports):
             problems += check_agent_port(node, port, report, processes)
         services = [service for service in services if service.component != AGENT]

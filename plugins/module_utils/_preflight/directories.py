@@ -5,15 +5,14 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.next_step import AGAIN, NextStep
 from .._base.problems import Obstacle, Problem
 from .._base.text import shorten_names
 from .._guard.start_refusals import advise_replacement
 from .._host.partition_names import LOST_FOUND
-
-Manifest = dict[str, Any]
+from .._results.directories import Directory, DirectoryRecord, Manifest, MetaProperties
 
 ACCEPT = "kafka_accept_new_disk"
 
@@ -25,20 +24,19 @@ class Disk:
     host: str
     node_id: int
     variable: str
-    found: dict[str, Any]
-    record: Optional[dict[str, Any]]
+    found: Directory
+    record: Optional[DirectoryRecord]
     accepted: bool
 
     @property
     def path(self) -> str:
         """The directory."""
-        return str(self.found["path"])
+        return self.found["path"]
 
     @property
-    def meta(self) -> Optional[dict[str, Any]]:
+    def meta(self) -> Optional[MetaProperties]:
         """The content of its meta.properties, or None if it is not formatted."""
-        meta: Optional[dict[str, Any]] = self.found["meta"]
-        return meta
+        return self.found["meta"]
 
     @property
     def is_taken_over(self) -> bool:
@@ -76,12 +74,12 @@ HIDDEN = {
 
 def check_place(disk: Disk) -> list[Problem]:
     """Check that Kafka can use a directory, formatted or not: these problems prevent its next start."""
-    found = disk.found
-    problems = [disk.problem(why, fix) for why, fix in explain_unusable(found)]
-    if disk.variable == "kafka_log_dirs" and found["strangers"]:
-        listed = ", ".join(found["strangers"][:3]) + (" ..." if len(found["strangers"]) > 3 else "")
+    directory = disk.found
+    problems = [disk.problem(why, fix) for why, fix in explain_unusable(directory)]
+    if disk.variable == "kafka_log_dirs" and directory.get("strangers"):
+        listed = ", ".join(directory["strangers"][:3]) + (" ..." if len(directory["strangers"]) > 3 else "")
         why = f"contains {listed}, and Kafka does not start if a data directory contains directories that are not partitions"
-        problems.append(disk.problem(why, way_out(disk.path, found["strangers"], bool(disk.meta))))
+        problems.append(disk.problem(why, way_out(disk.path, directory["strangers"], bool(disk.meta))))
     return problems
 
 
@@ -90,9 +88,10 @@ def check_same(disks: list[Disk]) -> list[Problem]:
     first: dict[str, Disk] = {}
     problems = []
     for disk in disks:
-        other = first.setdefault(disk.found["real_path"], disk)
+        real_path = disk.found.get("real_path", disk.path)
+        other = first.setdefault(real_path, disk)
         if other is not disk:
-            why = f"is the same directory as {other.path}: both resolve to {disk.found['real_path']}"
+            why = f"is the same directory as {other.path}: both resolve to {real_path}"
             problems.append(disk.problem(why, "Use a separate directory for each entry"))
     return problems
 
@@ -101,7 +100,10 @@ def check_twice(disks: list[Disk]) -> list[Problem]:
     """Reject a directory that comes back with partitions which the broker has copied elsewhere meanwhile: Kafka would not start."""
     problems = []
     for disk in (disk for disk in disks if disk.meta and not disk.record):
-        others = {name for other in disks if other is not disk for name in other.found.get("partitions", ())}
+        others: set[str] = set()
+        for other in disks:
+            if other is not disk:
+                others.update(other.found.get("partitions", ()))
         if twice := sorted(others.intersection(disk.found.get("partitions", ()))):
             why = f"has old copies of {shorten_names(twice, 3)}, which the broker now keeps in another directory"
             problems.append(disk.problem(why, "Empty it, or take it out of kafka_log_dirs"))
@@ -115,40 +117,37 @@ def way_out(path: str, strangers: list[str], formatted: bool) -> str:
     return f"This is the root of a file system: use a directory below the mount point, such as {path}/kafka"
 
 
-def explain_unusable(found: dict[str, Any]) -> list[tuple[str, str]]:
+def explain_unusable(directory: Directory) -> list[tuple[str, str]]:
     """Return (why, what to do) for a directory that Kafka's unit or user cannot use."""
     faults = []
-    if found["is_other"]:
+    if directory.get("is_other"):
         faults.append(("exists but is not a directory", "Use another path, or move it away"))
-    if "ro" in found["options"]:
+    if "ro" in directory["options"]:
         faults.append(
             (
-                f"is on {found['mountpoint']}, which is mounted read-only",
+                f"is on {directory['mountpoint']}, which is mounted read-only",
                 "Mount it read-write. If a data disk has failed, take it out of kafka_log_dirs",
             )
         )
-    if found["closed_parent"]:
-        why = f"is not accessible to the user kafka: other users may not enter {found['closed_parent']}"
-        faults.append((why, f"Allow it (chmod o+x {found['closed_parent']}), or use another directory"))
-    return faults + explain_hidden(found["real_path"], "/var/lib/kafka")
+    if directory.get("closed_parent"):
+        why = f"is not accessible to the user kafka: other users may not enter {directory['closed_parent']}"
+        faults.append((why, f"Allow it (chmod o+x {directory['closed_parent']}), or use another directory"))
+    return faults + explain_hidden(directory.get("real_path", directory["path"]), "/var/lib/kafka")
 
 
 def explain_hidden(path: str, example: str) -> list[tuple[str, str]]:
     """Return (why, what to do) for a path that Kafka's unit cannot see."""
-    return [
-        (
-            f"is below {place}, which kafka.service cannot see ({setting})",
-            f"Use another directory, such as {example} or a dedicated mount",
-        )
-        for setting, places in HIDDEN.items()
-        for place in places
-        if f"{path}/".startswith(f"{place}/")
-    ]
+    fix = f"Use another directory, such as {example} or a dedicated mount"
+    faults = []
+    for setting, places in HIDDEN.items():
+        for place in places:
+            if f"{path}/".startswith(f"{place}/"):
+                faults.append((f"is below {place}, which kafka.service cannot see ({setting})", fix))
+    return faults
 
 
-def check_formatted(disk: Disk, manifest: Optional[Manifest]) -> list[Problem]:
+def check_formatted(disk: Disk, meta: MetaProperties, manifest: Optional[Manifest]) -> list[Problem]:
     """Check a formatted directory against the node and its manifest."""
-    meta = disk.meta or {}
     problems = []
     if manifest and meta["cluster_id"] != manifest["cluster_id"]:
         why = f"belongs to another cluster: expected cluster id {manifest['cluster_id']}, found {meta['cluster_id']}"
@@ -186,23 +185,23 @@ def check_unformatted(disk: Disk) -> list[Problem]:
     return []
 
 
-def is_replaceable(found: dict[str, Any], record: Optional[dict[str, Any]]) -> bool:
+def is_replaceable(directory: Directory, record: Optional[DirectoryRecord]) -> bool:
     """Return whether kafka_replace also accepts a directory. A blank one must be on its recorded mount and hold no other files."""
-    if found["meta"]:
+    if directory["meta"]:
         return True
-    return not found.get("foreign") and (record or found)["mountpoint"] == found["mountpoint"]
+    return not directory.get("foreign") and (record or directory)["mountpoint"] == directory["mountpoint"]
 
 
 def check_mount(disk: Disk, then: str) -> list[Problem]:
     """Check that a recorded directory is still on the file system where it was formatted."""
-    record = disk.record or {}
-    if not disk.was_formatted:
+    record = disk.record
+    if not record or not disk.was_formatted:
         return []
     moved = record["mountpoint"] != disk.found["mountpoint"]
     swapped = bool(record["uuid"] and disk.found["uuid"]) and record["uuid"] != disk.found["uuid"]
     if not moved and not swapped:
         return []
     expected = " ".join(filter(None, [record["mountpoint"], record["uuid"]]))
-    found = " ".join(filter(None, [disk.found["mountpoint"], disk.found["uuid"]]))
-    why = f"is not on the file system where it was formatted: expected {expected}, found {found}"
+    actual = " ".join(filter(None, [disk.found["mountpoint"], disk.found["uuid"]]))
+    why = f"is not on the file system where it was formatted: expected {expected}, found {actual}"
     return [disk.doubt(why, "Mount the correct disk. ", then)]

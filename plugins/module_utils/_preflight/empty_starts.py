@@ -5,8 +5,8 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from typing import Any
 
+from .._results.preflight import FormatQuestion, GuardedNode
 from .cluster_identity import Member
 from .directories import Disk
 
@@ -19,13 +19,13 @@ def is_emptied(member: Member, disk: Disk) -> bool:
     """
     if not disk.meta:
         return disk.accepted or not member.manifest
-    recorded = (disk.record or {}).get("directory_id")
+    recorded = disk.record.get("directory_id") if disk.record else None
     return bool(recorded) and recorded != disk.meta["directory_id"]
 
 
 def find_emptied(members: Sequence[Member]) -> list[Member]:
     """Return the nodes of the run with such a directory."""
-    brokers = [item for item in members if "broker" in item.node["roles"]]
+    brokers = [item for item in members if "broker" in item.node.roles]
     # After a first run that ended between controllers and brokers, no broker can be asked, and none has a copy to lose.
     is_unused = any(item.manifest for item in brokers) and all(item.report and not item.started for item in brokers)
     return [
@@ -34,8 +34,8 @@ def find_emptied(members: Sequence[Member]) -> list[Member]:
 
 
 def _loses_replicas(member: Member) -> bool:
-    data = (disk for disk in member.disks if disk.path in member.node["log_dirs"])
-    return "broker" in member.node["roles"] and any(is_emptied(member, disk) for disk in data)
+    data = (disk for disk in member.disks if disk.path in member.node.log_dirs)
+    return "broker" in member.node.roles and any(is_emptied(member, disk) for disk in data)
 
 
 def _loses_votes(member: Member) -> bool:
@@ -43,32 +43,45 @@ def _loses_votes(member: Member) -> bool:
 
 
 def ask_about(
-    emptied: Sequence[Member], asked: Sequence[Member], cluster_id: str, confirmed: Collection[str]
-) -> dict[str, Any]:
-    """Return the options of kafka_data_guard for these nodes; empty without any. `asked` are all nodes that it may ask."""
+    emptied: Sequence[Member], witnesses: Sequence[Member], cluster_id: str, confirmed: Collection[str]
+) -> FormatQuestion:
+    """Return the options of kafka_data_guard for these nodes; empty without any. `witnesses` are all nodes that it may ask."""
     if not emptied:
         return {}
     brokers = [item for item in emptied if _loses_replicas(item)]
-    fields = ("name", "node_id", "broker", "controller")
     return {
-        "nodes": [{**{key: item.node[key] for key in fields}, "available": item.report is not None} for item in asked],
+        "nodes": [_describe_node(item) for item in witnesses],
         "action": "format",
-        "brokers": [item.node["node_id"] for item in brokers],
-        "controllers": [item.node["node_id"] for item in emptied if _loses_votes(item)],
+        "brokers": [item.node.node_id for item in brokers],
+        "controllers": [item.node.node_id for item in emptied if _loses_votes(item)],
         "cluster_id": cluster_id,
-        "kept": {str(item.node["node_id"]): _list_kept(item) for item in brokers},
+        "kept": {str(item.node.node_id): _list_kept(item) for item in brokers},
         "confirmed": sorted(confirmed),
     }
 
 
+def _describe_node(member: Member) -> GuardedNode:
+    node = member.node
+    return {
+        "name": node.name,
+        "node_id": node.node_id,
+        "broker": node.broker,
+        "controller": node.controller,
+        "available": member.report is not None,
+    }
+
+
 def _list_kept(member: Member) -> list[str]:
-    kept = (disk for disk in member.disks if disk.meta and not is_emptied(member, disk))
-    return [name for disk in kept for name in disk.found.get("partitions", ())]
+    partitions: list[str] = []
+    for disk in member.disks:
+        if disk.meta and not is_emptied(member, disk):
+            partitions += disk.found.get("partitions", ())
+    return partitions
 
 
 def plan_questions(
     members: Sequence[Member], cluster_id: str, confirmed: Collection[str]
-) -> tuple[dict[str, Any], dict[str, dict[str, Any]]]:
+) -> tuple[FormatQuestion, dict[str, FormatQuestion]]:
     """Return the question about all nodes together, for the plan, and by node the one that it asks right before it is formatted."""
     emptied = find_emptied(members)
     others = [item for item in members if item not in emptied]

@@ -5,24 +5,26 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.problems import Problem
 from .._config.property_types import split_list
 from .._model.external import ExternalNode
+from .._results.host_report import HostReport
+from .._results.installations import Installation
 
-Report = dict[str, Any]
-Process = dict[str, Any]
 # Not in /etc/kafka, which belongs to the user's own installation.
 RULES = "/etc/jmx_exporter/kafka.yml"
 
 
-def find_node_id(process: Process) -> Optional[int]:
+def find_node_id(process: Installation) -> Optional[int]:
     """Return the id with which the directories of a process are formatted."""
-    return next((int(meta["node_id"]) for meta in process["directories"].values() if meta), None)
+    return next(
+        (meta["node_id"] for meta in process["directories"].values() if meta and meta["node_id"] is not None), None
+    )
 
 
-def check_process(node: ExternalNode, processes: Sequence[Process]) -> tuple[list[Problem], list[Problem]]:
+def check_process(node: ExternalNode, processes: Sequence[Installation]) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings; of several Kafka processes on a host, the one with the node's id counts."""
     if not processes:
         why = "no Kafka process runs outside a container, so the inventory cannot be compared with it"
@@ -31,7 +33,7 @@ def check_process(node: ExternalNode, processes: Sequence[Process]) -> tuple[lis
     return list(_compare(node, process)), []
 
 
-def _compare(node: ExternalNode, process: Process) -> Iterator[Problem]:
+def _compare(node: ExternalNode, process: Installation) -> Iterator[Problem]:
     if process["own"]:
         why = "this collection set up Kafka on this host, so the host already has its exporters"
         yield Problem(node.name, "groups", "kafka_external", why, "Keep the host in the group kafka")
@@ -52,7 +54,9 @@ def _compare(node: ExternalNode, process: Process) -> Iterator[Problem]:
             yield Problem(node.name, variable, declared, why, "Correct the inventory")
 
 
-def check_agent_port(node: ExternalNode, port: int, report: Report, processes: Sequence[Process]) -> list[Problem]:
+def check_agent_port(
+    node: ExternalNode, port: int, report: HostReport, processes: Sequence[Installation]
+) -> list[Problem]:
     """Check that the port of the JMX exporter is free, or that Kafka serves it with the collection's rules."""
     if any(option.endswith(f":{port}:{RULES}") for process in processes for option in process["jvm_options"]):
         return []

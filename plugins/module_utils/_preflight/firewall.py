@@ -6,7 +6,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import Any
 
 from .._base.next_step import NextStep
 from .._base.problems import Obstacle, Problem
@@ -14,11 +13,10 @@ from .._base.text import shorten_names
 from .._config.listener import read_ports
 from .._config.listeners import listener_ports
 from .._firewall.openings import ROLE, Opening, find_openings, is_managed
-from .._firewall.rules import PRIORITY, Firewall, is_open, list_own, place_rule, read_firewall, with_own
+from .._firewall.rules import PRIORITY, Entry, Firewall, is_open, list_own, place_rule, read_firewall, with_own
 from .._firewall.ufw import COMMENT
 from .._model.model import Model
-
-Report = dict[str, Any]
+from .._results.host_report import FirewallReport, HostReport
 
 SWITCH = f"{ROLE}_enabled"
 # An address for documentation (RFC 5737), which no rule names: what is open to it is open to everyone.
@@ -32,17 +30,16 @@ REMOVALS = {
 class HostFirewall:
     """One firewall of a host, as it is after this run."""
 
-    def __init__(self, firewall: Firewall, found: Mapping[str, Any], openings: Sequence[Opening], opens: bool) -> None:
+    def __init__(self, firewall: Firewall, reported: FirewallReport, openings: Sequence[Opening], opens: bool) -> None:
         """Add the rules of the run, if it `opens` the ports."""
-        self.routes, self.sources, self.openings = found["routes"], found["sources"], openings
-        placed = (
-            entry
-            for item in openings
-            for source in item.sources
-            for network in self.sources.get(source, ())
-            for entry in place_rule(firewall, self.routes, item.port, item.protocol, network)
-        )
-        self.firewall = with_own(firewall, placed) if opens else firewall
+        self.routes, self.sources, self.openings = reported["routes"], reported["sources"], openings
+        self.firewall = with_own(firewall, self._place_rules(firewall)) if opens else firewall
+
+    def _place_rules(self, firewall: Firewall) -> Iterator[Entry]:
+        for opening in self.openings:
+            for source in opening.sources:
+                for network in self.sources.get(source, ()):
+                    yield from place_rule(firewall, self.routes, opening.port, opening.protocol, network)
 
     def find_closed(self) -> dict[tuple[str, ...], list[Opening]]:
         """Return the openings that do not work, by the sources that they keep out. One allowed address of a name is enough."""
@@ -73,8 +70,8 @@ def name_ports(openings: Sequence[Opening]) -> str:
 def check_firewalls(
     model: Model,
     steps: Mapping[str, int],
-    nodes: Mapping[str, Report],
-    monitors: Mapping[str, Report],
+    nodes: Mapping[str, HostReport],
+    monitors: Mapping[str, HostReport],
     outside: Collection[str],
 ) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings of the hosts that were read; `steps` are those of the nodes after this run.
@@ -92,14 +89,14 @@ def check_firewalls(
     problems: list[Problem] = []
     warnings: list[Problem] = []
     for host, report in {**monitors, **nodes}.items():
-        roles = [*report.get("roles", ()), *monitors.get(host, {}).get("roles", ())]
+        roles = [*report.get("roles", ()), *(monitors[host].get("roles", ()) if host in monitors else ())]
         moving = find_new_ports(model, host, report) if host in nodes and host not in outside else ()
-        found, warned = check_firewall(model, host, {**report, "roles": roles}, joining, moving)
-        problems, warnings = problems + found, warnings + warned
+        refused, warned = check_firewall(model, host, {**report, "roles": roles}, joining, moving)
+        problems, warnings = problems + refused, warnings + warned
     return problems, warnings
 
 
-def find_new_ports(model: Model, host: str, report: Report) -> set[int]:
+def find_new_ports(model: Model, host: str, report: HostReport) -> set[int]:
     """Return the ports that a node, which has been set up, gets with its next restart."""
     present = set(read_ports(report.get("network") or {}).values())
     return _list_ports(model, host) - present if present else set()
@@ -111,22 +108,22 @@ def _list_ports(model: Model, host: str) -> set[int]:
 
 
 def check_firewall(
-    model: Model, host: str, report: Report, joining: Collection[str] = (), moving: Collection[int] = ()
+    model: Model, host: str, report: HostReport, joining: Collection[str] = (), moving: Collection[int] = ()
 ) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings of one host; `joining` are the addresses of the new nodes that this run starts.
 
     Rules can be too involved to judge, so a run stops only if our own rules would block a new node or a port that is `moving`.
     """
-    found, managed = report.get("firewall") or {}, is_managed(model, host)
+    reported, managed = report.get("firewall") or {}, is_managed(model, host)
     opens = managed and ROLE in report.get("roles", ())
-    if "running" not in found:
-        return _check_silent(host, found.get("error", ""), opens)
+    if "running" not in reported:
+        return _check_silent(host, reported.get("error", ""), opens)
     openings = find_openings(model, host)
     kafka = _list_ports(model, host) if host in model.nodes else set()
     problems: list[Problem] = []
-    warnings = list(_warn_unresolved(host, found["sources"])) if managed else []
-    for plain in found["running"]:
-        view = HostFirewall(read_firewall(plain), found, openings, opens)
+    warnings = list(_warn_unresolved(host, reported["sources"])) if managed else []
+    for plain in reported["running"]:
+        view = HostFirewall(read_firewall(plain), reported, openings, opens)
         for sources, closed in view.find_closed().items():
             why = f"closes {name_ports(closed)} to {shorten_names(sources)}"
             needed = kafka if set(sources) & set(joining) else moving
@@ -156,7 +153,10 @@ def _advise(managed: bool, opens: bool) -> str:
     if opens:
         return "An administrator's rule or zone causes this, and the run leaves it unchanged. Change it, unless this is intended"
     if managed:
-        return "This run does not open ports on this host. Run kraftops.kafka.site with --tags firewall,monitoring and without --limit first"
+        return (
+            "This run does not open ports on this host. "
+            "Run kraftops.kafka.site with --tags firewall,monitoring and without --limit first"
+        )
     return f"Open these ports, or set {SWITCH}: true to have the run do it (docs/systems.md)"
 
 

@@ -5,13 +5,12 @@
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Iterable, Mapping
 
 from .._base.problems import Problem, list_hosts
+from .._model.model import MonitoringNode, Node
+from .._results.host_report import HostReport, ResolvedName
 
-Node = dict[str, Any]
-Report = dict[str, Any]
 Answers = dict[tuple[str, ...], list[str]]
 
 RESOLVE = "Add the name there (DNS or /etc/hosts), or set kafka_address to a name that every node can resolve"
@@ -20,18 +19,18 @@ ONE = "Make the name resolve to one address on every node"
 OWN = "Make this host's name resolve to its own address there (Debian's 127.0.1.1 is fine), or set kafka_address"
 
 
-def check_names(nodes: list[Node], reports: Mapping[str, Report]) -> list[Problem]:
+def check_names(nodes: Iterable[Node | MonitoringNode], reports: Mapping[str, HostReport]) -> list[Problem]:
     """Check that every address means the same host on all others. Skip nodes that did not answer: their names may be gone too."""
     problems = []
     for node in nodes:
-        if node["name"] in reports:
+        if node.name in reports:
             problems += check_name(node, reports)
     return problems
 
 
-def check_name(node: Node, reports: Mapping[str, Report]) -> list[Problem]:
+def check_name(node: Node | MonitoringNode, reports: Mapping[str, HostReport]) -> list[Problem]:
     """Check what one address resolves to, on the other hosts first."""
-    name, address = node["name"], node["address"]
+    name, address = node.name, node.address
     answers: Answers = {}
     unresolved: dict[str, list[str]] = {}
     for host, report in reports.items():
@@ -40,8 +39,8 @@ def check_name(node: Node, reports: Mapping[str, Report]) -> list[Problem]:
             unresolved.setdefault(answer["error"], []).append(host)
         elif answer and host != name:
             answers.setdefault(tuple(answer["addresses"]), []).append(host)
-    found = [(f"does not resolve on {list_hosts(hosts)}: {error}", RESOLVE) for error, hosts in unresolved.items()]
-    found += [
+    faults = [(f"does not resolve on {list_hosts(hosts)}: {error}", RESOLVE) for error, hosts in unresolved.items()]
+    faults += [
         (
             f"resolves to the loopback address {', '.join(addresses)} on {list_hosts(hosts)}, which points each of those hosts to itself",
             ELSEWHERE,
@@ -53,12 +52,12 @@ def check_name(node: Node, reports: Mapping[str, Report]) -> list[Problem]:
         listed = "; ".join(
             f"{', '.join(resolved)} on {list_hosts(hosts)}" for resolved, hosts in sorted(answers.items())
         )
-        found.append((f"resolves differently: {listed}", ONE))
-    found += check_own(reports[name]["names"].get(address), answers)
-    return [Problem(name, "kafka_address", address, why, fix) for why, fix in found]
+        faults.append((f"resolves differently: {listed}", ONE))
+    faults += check_own(reports[name]["names"].get(address), answers)
+    return [Problem(name, "kafka_address", address, why, fix) for why, fix in faults]
 
 
-def check_own(own: Any, answers: Answers) -> list[tuple[str, str]]:
+def check_own(own: ResolvedName | None, answers: Answers) -> list[tuple[str, str]]:
     """Check that a host does not resolve its own name to another host. Any of its own addresses is fine."""
     elsewhere = {item for addresses in answers for item in addresses}
     if not own or not elsewhere or not own["addresses"]:

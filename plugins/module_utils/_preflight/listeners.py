@@ -5,32 +5,33 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from .._base.problems import Problem
 from .._config.found import MARK
 from .._config.listener import OF_CONTROLLERS, read_ports
 from .._config.listeners import CLIENT, CONTROLLER, CONTROLLER_TLS, INTERNAL, PORTS, WITH_TLS
 from .._config.property_types import split_list
+from .._model.model import Node
+from .._results.host_report import HostReport
 
 FIX = (
-    "Set it to {port}. To offer clients another port, use kafka_listeners. To change this port, stop Kafka on the node, and run kraftops.kafka.site "
-    "--limit {host}"
+    "Set it to {port}. To offer clients another port, use kafka_listeners. To change this port, stop Kafka on the node, and run "
+    "kraftops.kafka.site --limit {host}"
 )
 
 
-def check_listeners(node: dict[str, Any], report: dict[str, Any]) -> list[Problem]:
+def check_listeners(node: Node, report: HostReport) -> list[Problem]:
     """Return a problem for each listener of a running node that has another port in the inventory."""
-    if not report["kafka_active"] or node.get("found_properties"):  # found.py checks the latter
+    if not report["kafka_active"] or node.found_properties:  # found.py checks the latter
         return []
     return _check_ports(node, read_ports(report.get("network") or {}))
 
 
-def check_renamed(node: dict[str, Any], report: dict[str, Any], names: Mapping[str, str]) -> list[Problem]:
+def check_renamed(node: Node, report: HostReport, names: Mapping[str, str]) -> list[Problem]:
     """Return the problems of a running node whose listeners have, or are to get, other `names` than the collection's."""
     network = report.get("network") or {}
     # takeover.py and found.py check the other nodes.
-    if not report["kafka_active"] or report["others"] or node.get("found_properties") or MARK in network:
+    if not report["kafka_active"] or report.get("others", []) or node.found_properties or MARK in network:
         return []
     opened, of_controllers = read_ports(network), split_list(network.get(OF_CONTROLLERS, CONTROLLER))
     loaded = {
@@ -38,20 +39,24 @@ def check_renamed(node: dict[str, Any], report: dict[str, Any], names: Mapping[s
         CLIENT: [name for name in opened if name not in (*of_controllers, *WITH_TLS) and INTERNAL not in opened],
         CONTROLLER: [name for name in of_controllers if name != CONTROLLER_TLS],
     }
-    lost = [f"{own.lower()}: {found[0]}" for own, found in loaded.items() if found and names.get(own, own) not in found]
+    lost = [
+        f"{own.lower()}: {running[0]}"
+        for own, running in loaded.items()
+        if running and names.get(own, own) not in running
+    ]
     if lost and opened:
         why = "would rename listeners of the running node, and the other nodes find it only by their names"
         fix = f"Restore kafka_listener_names: {{{', '.join(lost)}}}"
-        return [Problem(node["name"], "kafka_listener_names", "", why, fix)]
+        return [Problem(node.name, "kafka_listener_names", "", why, fix)]
     return _check_ports(node, {own: opened[name] for own, name in names.items() if name != own and name in opened})
 
 
-def _check_ports(node: dict[str, Any], opened: Mapping[str, int]) -> list[Problem]:
-    variables = {name: variable for role in node["roles"] for name, variable in PORTS[role].items()}
+def _check_ports(node: Node, opened: Mapping[str, int]) -> list[Problem]:
+    variables = {name: variable for role in node.roles for name, variable in PORTS[role].items()}
     problems = []
-    for name, port in node["ports"].items():
+    for name, port in node.ports.items():
         if name in variables and opened.get(name, port) != port:
             why = f"Kafka listens on {opened[name]}, where the other nodes and all tools connect"
-            fix = FIX.format(port=opened[name], host=node["name"])
-            problems.append(Problem(node["name"], variables[name], str(port), why, fix))
+            fix = FIX.format(port=opened[name], host=node.name)
+            problems.append(Problem(node.name, variables[name], str(port), why, fix))
     return problems

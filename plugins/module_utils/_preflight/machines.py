@@ -6,18 +6,17 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from itertools import combinations
-from typing import Any
 
 from .._base.problems import Problem
+from .._results.host_report import HostReport, MachineIdentity
 
-Report = dict[str, Any]
 
-
-def check_machines(reports: Mapping[str, Report]) -> tuple[list[Problem], list[Problem]]:
+def check_machines(reports: Mapping[str, HostReport]) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings: every host of a run must be a separate machine."""
     problems: list[Problem] = []
     warnings: list[Problem] = []
-    for (host, first), (other, second) in combinations(sorted(reports.items()), 2):
+    identified = {host: report for host, report in reports.items() if "identity" in report}
+    for (host, first), (other, second) in combinations(sorted(identified.items()), 2):
         if host in {problem.host for problem in problems}:
             continue  # another name of a machine that is already reported
         if same_machine(first["identity"], second["identity"]):
@@ -33,7 +32,7 @@ def check_machines(reports: Mapping[str, Report]) -> tuple[list[Problem], list[P
     return problems, warnings
 
 
-def same_machine(identity: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
+def same_machine(identity: MachineIdentity, other: MachineIdentity) -> bool:
     """Return whether two reports come from the same machine.
 
     Each boot has a random boot id. Containers share it but have their own namespaces; a virtual machine that was cloned while
@@ -47,7 +46,7 @@ def same_machine(identity: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
     return identity["hardware"] == other["hardware"] or bool(set(identity["hardware"]) & set(other["hardware"]))
 
 
-def is_copy(report: Report, other: Report) -> bool:
+def is_copy(report: HostReport, other: HostReport) -> bool:
     """Return whether two machines share a machine-id(5). Containers of one image may, and nothing there depends on it."""
     machine_id = report["identity"]["machine_id"]
     return (

@@ -4,10 +4,11 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
-from typing import Any
 
 from .._base.next_step import AGAIN, NextStep
 from .._base.problems import Obstacle, Problem
+from .._model.model import Node
+from .._results.host_report import HostReport
 
 MAINTENANCE = "in maintenance"
 MASKED = "its unit is masked"
@@ -32,22 +33,23 @@ RELEASE = {
 
 
 def left_alone(
-    nodes: Iterable[Mapping[str, Any]], reports: Mapping[str, Any], active: Collection[str] = ()
+    nodes: Iterable[Node], reports: Mapping[str, HostReport], active: Collection[str] = ()
 ) -> dict[str, str]:
     """Return the skipped nodes, each with the reason. A masked unit counts even while its process still runs.
 
     `active` are the nodes that this run replaces or removes; they take part although they had been removed before.
     """
-    found = {}
+    reasons = {}
     for node in nodes:
-        name, report = node["name"], reports.get(node["name"]) or {}
-        if node.get("maintenance"):
-            found[name] = MAINTENANCE
-        elif report.get("kafka_masked"):
-            found[name] = MASKED
-        elif (report.get("manifest") or {}).get("removed") and name not in active:
-            found[name] = REMOVED
-    return found
+        name, report = node.name, reports.get(node.name)
+        manifest = report.get("manifest") if report else None
+        if node.maintenance:
+            reasons[name] = MAINTENANCE
+        elif report and report.get("kafka_masked"):
+            reasons[name] = MASKED
+        elif manifest and manifest.get("removed") and name not in active:
+            reasons[name] = REMOVED
+    return reasons
 
 
 def advise_maintenance(alone: Mapping[str, str]) -> list[Problem]:
@@ -61,11 +63,11 @@ def advise_maintenance(alone: Mapping[str, str]) -> list[Problem]:
 
 def refuse_skipped(alone: Mapping[str, str], replaced: Iterable[str], accepted: Iterable[str]) -> Iterator[Obstacle]:
     """Yield a problem for each skipped node that the run is asked to replace, or whose directory (`host:/path`) it is to accept."""
-    asked = [
+    requests = [
         *((host, "kafka_replace", host) for host in replaced),
         *((item.partition(":/")[0], "kafka_accept_new_disk", item) for item in sorted(accepted)),
     ]
-    for host, variable, value in asked:
+    for host, variable, value in requests:
         if host not in alone:
             continue
         if alone[host] == REMOVED:

@@ -4,19 +4,17 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from .._base.problems import Problem
 from .._base.units import format_size, read_prometheus_size
 from .._model.model import Model, MonitoringNode
+from .._results.directories import Directory
+from .._results.host_report import HostReport
 from .access import Cause
 from .host_names import check_names
 from .nodes import BESIDE_HEAP, GIB, NETWORK_FILESYSTEMS, check_clocks, check_unread, has_memory
 from .services import check_ports, find_installed, moved_ports
 from .system import check_host
 from .users import check_other_users
-
-Report = dict[str, Any]
 
 # The minimum for Prometheus, Grafana, Alertmanager and the exporters together, and the recommended amount.
 LEAST_MEMORY, GOOD_MEMORY = GIB // 2, 2 * GIB
@@ -31,40 +29,39 @@ def monitor_names(model: Model) -> list[str]:
 
 
 def check_monitors(
-    model: Model, reports: dict[str, Report], causes: dict[str, Cause]
+    model: Model, reports: dict[str, HostReport], causes: dict[str, Cause]
 ) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings of the monitoring hosts in this run."""
-    hosts = [{"name": name, "address": monitor.address} for name, monitor in model.monitoring_nodes.items()]
-    problems = check_names(hosts, reports) + check_clocks(reports)
+    problems = check_names(model.monitoring_nodes.values(), reports) + check_clocks(reports)
     warnings: list[Problem] = []
     for name in model.monitoring:
         if name in reports:
-            found, warned = check_monitor(model, name, reports[name])
+            refused, warned = check_monitor(model, name, reports[name])
         elif name in causes:
-            found, warned = check_unread(name, causes[name])
+            refused, warned = check_unread(name, causes[name])
         else:
             continue  # not part of this run
-        problems += found
+        problems += refused
         warnings += warned
     return problems, warnings
 
 
-def check_monitor(model: Model, name: str, report: Report) -> tuple[list[Problem], list[Problem]]:
+def check_monitor(model: Model, name: str, report: HostReport) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings of one monitoring host that was read."""
     services = find_installed(model, name, monitoring=True)
     problems, warnings = check_host(name, report, services)
-    found, warned = check_other_users(name, [service.user for service in services], report)
-    problems += check_ports(name, services, report) + found
+    refused, warned = check_other_users(name, [service.user for service in services], report)
+    problems += check_ports(name, services, report) + refused
     warnings += warned + moved_ports(name, services, report)
     memory, node = report["memory_bytes"], model.nodes.get(name)
     text = f"{format_size(memory)} of memory"
-    if not has_memory(report, LEAST_MEMORY):
+    if not has_memory(report["memory_bytes"], LEAST_MEMORY):
         why = f"has {text}, but a monitoring host needs at least {format_size(LEAST_MEMORY)}"
         problems.append(Problem(name, "hardware", "", why, "Give the host more memory"))
-    elif node and not has_memory(report, together := node.heap_bytes + BESIDE_HEAP + LEAST_MEMORY):
+    elif node and not has_memory(report["memory_bytes"], together := node.heap_bytes + BESIDE_HEAP + LEAST_MEMORY):
         why = f"this host has {text}, but Kafka and the monitoring together need {format_size(together)}"
         warnings.append(Problem(name, "kafka_heap", node.heap, why, "Lower kafka_heap, or give the host more memory"))
-    elif not has_memory(report, GOOD_MEMORY):
+    elif not has_memory(report["memory_bytes"], GOOD_MEMORY):
         warnings.append(
             Problem(
                 name,
@@ -76,18 +73,18 @@ def check_monitor(model: Model, name: str, report: Report) -> tuple[list[Problem
         )
     variables = {path: variable for service in services for variable, path in service.directories.items()}
     for disk in report["directories"]:
-        found, warned = check_disk(model.monitoring_nodes[name], variables[disk["path"]], disk)
-        problems += found
+        refused, warned = check_disk(model.monitoring_nodes[name], variables[disk["path"]], disk)
+        problems += refused
         warnings += warned
     return problems, warnings
 
 
-def check_disk(monitor: MonitoringNode, variable: str, disk: dict[str, Any]) -> tuple[list[Problem], list[Problem]]:
+def check_disk(monitor: MonitoringNode, variable: str, disk: Directory) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings about one directory of a monitoring host; `variable` sets its path."""
     problems: list[Problem] = []
     warnings: list[Problem] = []
     faults = []
-    if disk["is_other"]:
+    if disk.get("is_other"):
         faults.append(("exists but is not a directory", "Use another path, or move it away"))
     if "ro" in disk["options"]:
         faults.append((f"is on {disk['mountpoint']}, which is mounted read-only", "Mount it read-write"))

@@ -5,39 +5,55 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Any, Optional
+from typing import Optional
 
 from .._host.metadata_log import FOLDER
+from .._host.storage import list_records
+from .._results.directories import Directory, DirectoryRecord, MetaProperties
+from .._results.host_report import HostReport
 
-Report = dict[str, Any]
 
-
-def find_metadata(report: Report, path: str, data: Collection[str]) -> dict[str, Any]:
+def find_metadata(report: HostReport, path: str, data: Collection[str]) -> Directory:
     """Return the metadata directory as it will be. If the run moves the log there, it has `moved_from`, and the identity of that one.
 
     A log that shares a directory with partitions cannot move: a controller's vote is bound to the id of that directory.
     """
-    found: dict[str, Any] = next(item for item in report["directories"] if item["path"] == path)
-    records = (report.get("manifest") or {}).get("directories", {})
+    directory = next(item for item in report["directories"] if item["path"] == path)
+    records = list_records(report.get("manifest"))
     # An interrupted move may have left the identity in both, and parts of the log.
-    wanted = (found["meta"] or records.get(path) or {}).get("directory_id")
-    is_free = path not in data and all(name.startswith((FOLDER, ".")) for name in found.get("foreign", ()))
+    wanted = _read_id(directory["meta"] or records.get(path))
+    is_free = path not in data and all(name.startswith((FOLDER, ".")) for name in directory.get("foreign", ()))
     for log in report.get("metadata_logs", ()) if is_free else ():
         is_alone = log["path"] not in data and not log["has_partitions"]
-        own = records.get(log["path"], {}).get("directory_id")
-        if is_alone and own and own == (log["meta"] or {}).get("directory_id") and wanted in (None, own):
-            return {**found, "meta": log["meta"], "moved_from": log["path"]}
-    return found
+        own = _read_id(records.get(log["path"]))
+        if is_alone and own and own == _read_id(log["meta"]) and wanted in (None, own):
+            return {**directory, "meta": log["meta"], "moved_from": log["path"]}
+    return directory
 
 
-def find_record(report: Report, found: dict[str, Any], listed: Collection[str]) -> Optional[dict[str, Any]]:
+def _read_id(source: MetaProperties | DirectoryRecord | None) -> Optional[str]:
+    return source.get("directory_id") if source else None
+
+
+def find_record(report: HostReport, directory: Directory, listed: Collection[str]) -> Optional[DirectoryRecord]:
     """Return the manifest's record of a directory. One that has come from another path is known by its id, and gets a new record.
 
     While Kafka runs, a second directory with a known id is a copy, which is out of date.
     """
-    records: dict[str, dict[str, Any]] = (report["manifest"] or {}).get("directories", {})
+    records = list_records(report["manifest"])
     former = {record.get("directory_id") for path, record in records.items() if path not in listed}
-    own = (found["meta"] or {}).get("directory_id")
-    if found["path"] not in records and own and own in former and ("moved_from" in found or not report["kafka_active"]):
-        return {**{key: found[key] for key in ("mountpoint", "uuid", "fstype")}, "formatted": True, "directory_id": own}
-    return records.get(found["path"])
+    own = _read_id(directory["meta"])
+    if (
+        directory["path"] not in records
+        and own
+        and own in former
+        and ("moved_from" in directory or not report["kafka_active"])
+    ):
+        return {
+            "mountpoint": directory["mountpoint"],
+            "uuid": directory["uuid"],
+            "fstype": directory["fstype"],
+            "formatted": True,
+            "directory_id": own,
+        }
+    return records.get(directory["path"])

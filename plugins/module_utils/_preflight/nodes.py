@@ -4,14 +4,14 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from .._base.problems import Problem
 from .._base.units import format_size
 from .._base.versions import LINES, minor_of
 from .._host.operating_systems import read_system
-from .._model.model import Model
+from .._model.model import Cluster, Model, Node
 from .._model.service import Service
+from .._results.directories import Directory
+from .._results.host_report import HostReport
 from .access import Cause
 from .certificates import check_certificates
 from .directories import explain_hidden
@@ -21,9 +21,6 @@ from .old_files import check_old_files
 from .services import check_ports, find_installed
 from .system import check_host
 from .users import check_kafka_user, check_other_users
-
-Node = dict[str, Any]
-Report = dict[str, Any]
 
 GIB = 1024**3
 # Memory for the JVM outside its heap, and for the system.
@@ -35,69 +32,64 @@ NETWORK_FILESYSTEMS = ("nfs", "nfs4", "cifs", "smb3", "fuse.sshfs", "9p")
 INSTALL_JAVA = "Install a supported Java version, and set kafka_java_home to it"
 
 
-def check_java(node: Node, report: Report, version: str) -> list[Problem]:
+def check_java(node: Node, report: HostReport, version: str) -> list[Problem]:
     """Check the existing Java; the one that the role installs is always in range."""
-    if not report["java_home"] and node.get("install_java", True):
+    if not report["java_home"] and node.install_java:
         return []
     home = report["java_home"] or system_java_home(report)
     if not home:
         return []  # the system is reported as unsupported
     low, high = LINES[minor_of(version)].java
     versions = {item["home"]: item["version"] for item in report["java"]}
-    found = versions.get(home)
-    if found is not None and low <= found <= high:
+    installed = versions.get(home)
+    if installed is not None and low <= installed <= high:
         return []
     why = "no bin/java in this directory"
-    if found is not None:
-        why = f"is Java {found}, but Kafka {version} needs Java {low} to {high}"
+    if installed is not None:
+        why = f"is Java {installed}, but Kafka {version} needs Java {low} to {high}"
     if report["java_home"]:
-        fix = "Use another installation" if found is not None else "Install Java there"
+        fix = "Use another installation" if installed is not None else "Install Java there"
         fix = f"{fix}, or omit kafka_java_home to use the system's Java"
-        return [Problem(node["name"], "kafka_java_home", home, why, fix)]
+        return [Problem(node.name, "kafka_java_home", home, why, fix)]
     others = [f"{path} (Java {number})" for path, number in versions.items() if low <= number <= high]
     name = f"Set kafka_java_home to {' or '.join(others)}" if others else INSTALL_JAVA
     why = f"{home}, which is used unless kafka_java_home is set: {why}"
-    return [Problem(node["name"], "host_install_java", "false", why, f"{name}, or set host_install_java: true")]
+    return [Problem(node.name, "host_install_java", "false", why, f"{name}, or set host_install_java: true")]
 
 
-def check_java_options(node: Node, report: Report) -> list[Problem]:
+def check_java_options(node: Node, report: HostReport) -> list[Problem]:
     """Return the JVM options with which the host's Java does not start."""
     refused, fix = report.get("java_refuses", {}), "Remove it, or correct it for this version of Java"
-    return [
-        Problem(
-            node["name"],
-            variable,
-            option,
-            f"Java on this host does not start with it: {refused[option].rstrip('.')}",
-            fix,
-        )
-        for variable, options in (node["java_options"].items() if refused else ())
-        for option in options
-        if option in refused
-    ]
+    problems = []
+    for variable, options in node.java_options.items():
+        for option in options:
+            if option in refused:
+                why = f"Java on this host does not start with it: {refused[option].rstrip('.')}"
+                problems.append(Problem(node.name, variable, option, why, fix))
+    return problems
 
 
-def system_java_home(report: Report) -> str:
+def system_java_home(report: HostReport) -> str:
     """Return where the system's packages put Java, empty on a system that is not supported."""
     system = read_system(report)
     return system.java_home(report["machine"]) if system else ""
 
 
-def has_memory(report: Report, needed: int) -> bool:
+def has_memory(memory_bytes: int, needed: int) -> bool:
     """Return whether a host has this much memory. MemTotal omits what the kernel reserves: a 2 GiB machine reports 1.8 or 1.9 GiB."""
-    return bool(report["memory_bytes"] >= needed - min(needed // 4, KERNEL_RESERVE))
+    return memory_bytes >= needed - min(needed // 4, KERNEL_RESERVE)
 
 
-def check_memory(node: Node, report: Report) -> list[Problem]:
+def check_memory(node: Node, report: HostReport) -> list[Problem]:
     """Reject a heap that does not fit into memory."""
-    heap, total = node["heap_bytes"], report["memory_bytes"]
-    if has_memory(report, heap + BESIDE_HEAP):
+    heap, total = node.heap_bytes, report["memory_bytes"]
+    if has_memory(report["memory_bytes"], heap + BESIDE_HEAP):
         return []
     why = f"this host has {format_size(total)} of memory, and the JVM and the system need {format_size(BESIDE_HEAP)} besides the heap"
-    return [Problem(node["name"], "kafka_heap", node["heap"], why, "Lower kafka_heap, or give the host more memory")]
+    return [Problem(node.name, "kafka_heap", node.heap, why, "Lower kafka_heap, or give the host more memory")]
 
 
-def clock_bounds(report: Report) -> tuple[float, float]:
+def clock_bounds(report: HostReport) -> tuple[float, float]:
     """Return how far (s) a host's clock is ahead of the control node's, at least and at most.
 
     The host read its clock after the control node asked and before it had the answer.
@@ -106,7 +98,7 @@ def clock_bounds(report: Report) -> tuple[float, float]:
     return clock["time"] - clock["answered"], clock["time"] - clock["asked"]
 
 
-def check_clocks(reports: dict[str, Report]) -> list[Problem]:
+def check_clocks(reports: dict[str, HostReport]) -> list[Problem]:
     """Check that clocks are synchronised and not more than a second apart."""
     problems = []
     for name, report in reports.items():
@@ -125,17 +117,17 @@ def check_clocks(reports: dict[str, Report]) -> list[Problem]:
     return problems
 
 
-def storage_advice(node: Node, report: Report) -> list[Problem]:
+def storage_advice(node: Node, report: HostReport) -> list[Problem]:
     """Return advice about the disks; none of it stops a run."""
     advice = []
     for disk in report["directories"]:
         for why, fix in disk_advice(node, disk, bool(report["container"])):
-            variable = "kafka_metadata_log_dir" if disk["path"] == node["metadata_log_dir"] else "kafka_log_dirs"
-            advice.append(Problem(node["name"], variable, disk["path"], why, fix))
+            variable = "kafka_metadata_log_dir" if disk["path"] == node.metadata_log_dir else "kafka_log_dirs"
+            advice.append(Problem(node.name, variable, disk["path"], why, fix))
     return advice
 
 
-def disk_advice(node: Node, disk: dict[str, Any], in_container: bool) -> list[tuple[str, str]]:
+def disk_advice(node: Node, disk: Directory, in_container: bool) -> list[tuple[str, str]]:
     """Return (why, what to do) for one directory."""
     advice = []
     if disk["fstype"] in NETWORK_FILESYSTEMS:
@@ -150,26 +142,24 @@ def disk_advice(node: Node, disk: dict[str, Any], in_container: bool) -> list[tu
         )
     if disk["mountpoint"] == "/":
         advice.append(("is on the root file system", "Use a dedicated disk, so that a full disk stops only Kafka"))
-    if disk["rotational"] and node["role"] != "broker" and disk["path"] == node["metadata_log_dir"]:
+    if disk["rotational"] and node.role != "broker" and disk["path"] == node.metadata_log_dir:
         advice.append(("is on a spinning disk, and a controller flushes every change", "Use an SSD"))
     return advice
 
 
-def hardware_advice(node: Node, report: Report) -> list[Problem]:
+def hardware_advice(node: Node, report: HostReport) -> list[Problem]:
     """Return advice about cores and memory; none of it stops a run."""
     if report["container"]:
         return []
     advice = []
     cores, memory = report["cpus"], report["memory_bytes"]
-    if cores < (4 if "broker" in node["roles"] else 2):
-        why = f"has {cores} cores" + ("; compression and TLS need 4 or more" if "broker" in node["roles"] else "")
-        advice.append(Problem(node["name"], "hardware", "", why, "Use a larger host for production load"))
-    if "broker" in node["roles"] and node["heap_bytes"] * 2 > memory:
+    if cores < (4 if "broker" in node.roles else 2):
+        why = f"has {cores} cores" + ("; compression and TLS need 4 or more" if "broker" in node.roles else "")
+        advice.append(Problem(node.name, "hardware", "", why, "Use a larger host for production load"))
+    if "broker" in node.roles and node.heap_bytes * 2 > memory:
         why = f"more than half of {format_size(memory)} of memory; Kafka reads and writes through the page cache"
         advice.append(
-            Problem(
-                node["name"], "kafka_heap", node["heap"], why, "Leave at least half of the memory to the page cache"
-            )
+            Problem(node.name, "kafka_heap", node.heap, why, "Leave at least half of the memory to the page cache")
         )
     return advice
 
@@ -181,37 +171,36 @@ def check_unread(name: str, cause: Cause) -> tuple[list[Problem], list[Problem]]
 
 
 def check_node(
-    node: Node, services: list[Service], report: Report, version: str
+    node: Node, services: list[Service], report: HostReport, version: str
 ) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings of one host that was read, except about its identity."""
-    problems, warnings = check_host(node["name"], report, services)
+    problems, warnings = check_host(node.name, report, services)
     problems += check_memory(node, report)
-    problems += check_java(node, report, version) + check_ports(node["name"], services, report)
+    problems += check_java(node, report, version) + check_ports(node.name, services, report)
     problems += check_java_options(node, report) + check_listeners(node, report)
-    logs = node["app_log_dir"]
+    logs = node.app_log_dir
     problems += [
-        Problem(node["name"], "kafka_app_log_dir", logs, why, fix)
-        for why, fix in explain_hidden(logs, "/var/log/kafka")
+        Problem(node.name, "kafka_app_log_dir", logs, why, fix) for why, fix in explain_hidden(logs, "/var/log/kafka")
     ]
     warnings += storage_advice(node, report) + hardware_advice(node, report)
     users = [service.user for service in services]
-    of_users = check_kafka_user(node, report), check_other_users(node["name"], users, report)
-    for found, warned in (*of_users, check_old_files(node, report)):
-        problems += found
+    of_users = check_kafka_user(node, report), check_other_users(node.name, users, report)
+    for refused, warned in (*of_users, check_old_files(node, report)):
+        problems += refused
         warnings += warned
     return problems, warnings
 
 
 def check_cluster(
     model: Model,
-    cluster: dict[str, Any],
+    cluster: Cluster,
     nodes: list[Node],
-    reports: dict[str, Report],
+    reports: dict[str, HostReport],
     causes: dict[str, Cause],
-    monitors: dict[str, Report],
+    monitors: dict[str, HostReport],
 ) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings of one cluster's hosts, except about identity. Names and clocks include monitoring hosts."""
-    answered = {node["name"]: reports[node["name"]] for node in nodes if node["name"] in reports}
+    answered = {node.name: reports[node.name] for node in nodes if node.name in reports}
     others = {name: report for name, report in monitors.items() if name not in answered}
     problems = (
         check_certificates(cluster, answered)
@@ -220,13 +209,13 @@ def check_cluster(
     )
     warnings: list[Problem] = []
     for node in nodes:
-        name = node["name"]
+        name = node.name
         if name in answered:
-            found, advice = check_node(node, find_installed(model, name), answered[name], cluster["version"])
+            refused, advice = check_node(node, find_installed(model, name), answered[name], cluster.version)
         elif name in causes:
-            found, advice = check_unread(name, causes[name])
+            refused, advice = check_unread(name, causes[name])
         else:
             continue  # not part of this run
-        problems += found
+        problems += refused
         warnings += advice
     return problems, warnings

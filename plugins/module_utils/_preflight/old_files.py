@@ -4,20 +4,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
 from .._base.problems import Problem
 from .._base.program_dirs import APART, USUAL
 from .._base.text import shorten_names
 from .._host.installation import find_predecessor
+from .._model.model import Node
+from .._results.host_report import HostReport
 
 
-def check_old_files(node: Mapping[str, Any], report: Mapping[str, Any]) -> tuple[list[Problem], list[Problem]]:
+def check_old_files(node: Node, report: HostReport) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings. A node that is already set up only gets warnings, because moving its programs takes a restart."""
-    name, old = node["name"], report.get("old_files", {})
+    name, old = node.name, report.get("old_files", {})
     problems, warnings = [], []
-    if old.get("programs") and node.get("program_dir", USUAL) == USUAL:
+    if old.get("programs") and node.program_dir == USUAL:
         why = f"is shared with another installation ({old['programs']}), so deleting that one could delete this node's programs"
         fix = f"Set kafka_program_dir: {APART}"
         if find_predecessor(report) and not report["manifest"]:

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from .._base.problems import Obstacle, Problem, list_hosts
 from .._config.handover import advise_first_step, find_combined, is_between_steps
 from .._model.model import Cluster
-from .cluster_identity import Decision, Member
+from .cluster_identity import Decision, Member, is_initial_voter
 
 
 def check_handover(cluster: Cluster, members: Sequence[Member], decision: Decision) -> list[Problem]:
@@ -55,12 +55,8 @@ def _may_vote(member: Member, members: Sequence[Member]) -> bool:
     For a node that was not read, only the list of initial voters is known. It counts until a controller in the inventory is set up.
     """
     if member.report is None:
-        recorded = (item.manifest["initial_controllers"] for item in members if item.manifest)
-        first = {voter.partition("@")[0] for text in recorded for voter in text.split(",")}
-        return str(member.node["node_id"]) in first and not any(
-            item.is_controller and item.manifest for item in members
-        )
+        return is_initial_voter(member, members) and not any(item.is_controller and item.manifest for item in members)
     network = member.report.get("network") or {}
     opened = {item.partition("://")[0].strip() for item in network.get("listeners", "").split(",")}
     for_quorum = {item.strip() for item in network.get("controller.listener.names", "").split(",") if item}
-    return bool(opened & for_quorum) and not member.leaves and not (member.manifest or {}).get("removed")
+    return bool(opened & for_quorum) and not member.leaves and not (member.manifest and member.manifest.get("removed"))

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
-from typing import Any
 
 from .._base.confirmations import split_items
 from .._base.next_step import AGAIN, NO_LIMIT, NextStep, advise_start
@@ -29,8 +28,9 @@ from .._config.listeners import (
     target_step,
 )
 from .._model.model import Cluster, Node
+from .._results.host_report import HostReport
+from .._results.preflight import VoterListeners
 
-Report = dict[str, Any]
 Findings = tuple[list[Problem], list[Problem]]
 
 VARIABLE, CONFIRM = "kafka_security", "kafka_confirm_security"
@@ -79,7 +79,7 @@ class Course:
         return any(self.after[host] != step for host, step in self.before.items())
 
 
-def plan_course(cluster: Cluster, reports: Mapping[str, Report], advance: bool) -> Course:
+def plan_course(cluster: Cluster, reports: Mapping[str, HostReport], advance: bool) -> Course:
     """Return the course of a cluster; `advance` is whether this run takes the next step."""
     # The listeners of a found node may have the same names as the collection's own. found.py checks such nodes.
     own = {
@@ -88,8 +88,8 @@ def plan_course(cluster: Cluster, reports: Mapping[str, Report], advance: bool) 
         if not cluster.is_found and MARK not in (report.get("network") or {})
     }
     started = {host: report["network"] for host, report in own.items() if _has_started(report)}
-    found = {host: find_step(network, cluster.listener_names) for host, network in started.items()}
-    before, target = {host: step for host, step in found.items() if step is not None}, target_step(cluster)
+    steps = {host: find_step(network, cluster.listener_names) for host, network in started.items()}
+    before, target = {host: step for host, step in steps.items() if step is not None}, target_step(cluster)
     if not before:
         after = dict.fromkeys(cluster.nodes, target)
     elif advance:
@@ -99,8 +99,9 @@ def plan_course(cluster: Cluster, reports: Mapping[str, Report], advance: bool) 
     return Course(target, before, after, find_client_protocol(cluster, (started[host] for host in before)))
 
 
-def _has_started(report: Report) -> bool:
-    return bool(report.get("network") and (report["kafka_active"] or (report["manifest"] or {}).get("started")))
+def _has_started(report: HostReport) -> bool:
+    manifest = report.get("manifest")
+    return bool(report.get("network") and (report["kafka_active"] or (manifest and manifest.get("started"))))
 
 
 def find_next(steps: Collection[int], target: int) -> int:
@@ -112,7 +113,7 @@ def find_next(steps: Collection[int], target: int) -> int:
 
 
 def check_course(
-    cluster: Cluster, course: Course, reports: Mapping[str, Report], outside: Collection[str], confirmed: str
+    cluster: Cluster, course: Course, reports: Mapping[str, HostReport], outside: Collection[str], confirmed: str
 ) -> Findings:
     """Return problems and warnings; `outside` are the nodes that the run must not change."""
     if course.target and course.security != cluster.security:
@@ -140,7 +141,7 @@ def check_course(
     return problems, []
 
 
-def _include(missing: list[str], course: Course, reports: Mapping[str, Report]) -> NextStep:
+def _include(missing: list[str], course: Course, reports: Mapping[str, HostReport]) -> NextStep:
     """Return what to do so that the missing nodes take part in a step."""
     if new := [host for host in missing if host in reports and host not in course.before]:
         return advise_start(new)
@@ -169,7 +170,7 @@ def _advise(cluster: Cluster, course: Course) -> list[Problem]:
     return [Problem(cluster.name, VARIABLE, cluster.security, f"{state}, and this run does not change that", fix)]
 
 
-def _ask(cluster: Cluster, course: Course, after: int, reports: Mapping[str, Report]) -> list[Problem]:
+def _ask(cluster: Cluster, course: Course, after: int, reports: Mapping[str, HostReport]) -> list[Problem]:
     """Return what has to be confirmed: cutting clients off, or opening a secured cluster."""
     confirm = f"-e {CONFIRM}={cluster.name}"
     if course.target == PLAINTEXT and after == PREFERRED:
@@ -213,15 +214,15 @@ def describe_next(cluster: Cluster, course: Course, nodes: Iterable[Node]) -> li
     ]
 
 
-def find_voter_endpoints(cluster: Cluster, course: Course, controllers: Iterable[Node]) -> list[dict[str, Any]]:
+def find_voter_endpoints(cluster: Cluster, course: Course, controllers: Iterable[Node]) -> list[VoterListeners]:
     """Return the controllers' current endpoints, if the run changes the listener through which the nodes reach the controllers.
 
     A node stops if the quorum's record of a controller lacks the listener that it uses (KIP-853).
     """
-    found = []
+    voters: list[VoterListeners] = []
     for node in controllers:
         before, after = course.before.get(node.name), course.after[node.name]
         if before is None or OPENED_BY_CONTROLLERS[before][0] == OPENED_BY_CONTROLLERS[after][0]:
             continue
-        found.append({"node_id": node.node_id, "listeners": controller_endpoints(cluster, replace(node, step=before))})
-    return found
+        voters.append({"node_id": node.node_id, "listeners": controller_endpoints(cluster, replace(node, step=before))})
+    return voters

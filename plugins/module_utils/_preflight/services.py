@@ -4,14 +4,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any
 
 from .._base.problems import Problem
 from .._model.model import Model
 from .._model.service import Service
+from .._results.host_report import HostReport, PortListener
 from . import takeover
 
-Report = dict[str, Any]
 MONITORING = "monitoring"
 COCKPIT = 9090
 
@@ -28,16 +27,16 @@ def port_owners(services: Iterable[Service]) -> dict[int, Service]:
     return {port: service for service in services for port in service.open_ports}
 
 
-def check_ports(name: str, services: Iterable[Service], report: Report) -> list[Problem]:
+def check_ports(name: str, services: Iterable[Service], report: HostReport) -> list[Problem]:
     """Check that the services may listen on their ports and that no other process does; a packaged exporter counts as another process."""
-    owners, first = port_owners(services), report["unprivileged_port"]
+    owners, first = port_owners(services), report.get("unprivileged_port", 0)
     why = f"only root may listen on ports below {first} on this host, and this service does not run as root"
     fix = f"Use port {first} or above, or lower net.ipv4.ip_unprivileged_port_start on the host first"
     problems = [Problem(name, "port", str(port), why, fix) for port in sorted(owners) if port < first]
     for listener in report["listeners"]:
         if listener["port"] not in owners or is_held_by(listener, owners[listener["port"]]):
             continue
-        if takeover.is_held_by(listener, report["others"]):
+        if takeover.is_held_by(listener, report.get("others", [])):
             continue  # this node, or another Kafka process that is reported elsewhere; do not advise stopping it
         process = f"{listener['command'] or 'a process'} (pid {listener['pid'] or 'unknown'}, user {listener['user']})"
         why = f"is in use by {process}" + (f" of {listener['unit']}" if listener["unit"] else "")
@@ -54,12 +53,12 @@ def check_ports(name: str, services: Iterable[Service], report: Report) -> list[
     return problems + check_units(name, owners.values(), report)
 
 
-def is_cockpit(listener: dict[str, Any]) -> bool:
+def is_cockpit(listener: PortListener) -> bool:
     """Return whether Cockpit seems to listen; systemd holds its port even while Cockpit is not running."""
     return bool(listener["port"] == COCKPIT and (listener["pid"] == 1 or listener["command"].startswith("cockpit")))
 
 
-def check_units(name: str, services: Iterable[Service], report: Report) -> list[Problem]:
+def check_units(name: str, services: Iterable[Service], report: HostReport) -> list[Problem]:
     """Check that no other installation uses one of our unit names, because its unit and configuration would be overwritten."""
     # Other installations also name the units of Prometheus' programs after the program.
     common = (service for service in services if service.job and service.in_opt and service.unit == service.component)
@@ -74,21 +73,21 @@ def check_units(name: str, services: Iterable[Service], report: Report) -> list[
     return problems
 
 
-def is_held_by(listener: dict[str, Any], service: Service) -> bool:
+def is_held_by(listener: PortListener, service: Service) -> bool:
     """Return whether the collection's own service listens: by its unit, or by its user if the process is not visible."""
     if listener["unit"]:
         return bool(listener["unit"] == f"{service.unit}.service")
     return not listener["pid"] and listener["user"] == service.user
 
 
-def moved_ports(name: str, services: Iterable[Service], report: Report) -> list[Problem]:
+def moved_ports(name: str, services: Iterable[Service], report: HostReport) -> list[Problem]:
     """Return a warning for each service whose port changes: firewalls, links and other scrapers must follow."""
-    owners, found = port_owners(services), []
+    owners, warnings = port_owners(services), []
     for port, service in owners.items():
         held = [listener["port"] for listener in report["listeners"] if listener["unit"] == f"{service.unit}.service"]
         others = ", ".join(str(number) for number in held if owners.get(number) != service)
         if others and port not in held:
             why = f"{service.unit} now listens on {others} and will move to this port"
             fix = "Update everything that connects to it, or keep its current port in the inventory"
-            found.append(Problem(name, "port", str(port), why, fix))
-    return found
+            warnings.append(Problem(name, "port", str(port), why, fix))
+    return warnings

@@ -5,25 +5,28 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator
-from typing import Any
 
 from .._base.next_step import NextStep
 from .._base.problems import Obstacle, Problem, list_hosts
+from .._results.host_report import HostCertificate, HostReport
 
-Report = dict[str, Any]
-Supplied = list[tuple[str, Report, dict[str, Any]]]
+Supplied = list[tuple[str, HostReport, HostCertificate]]
 """Host, its report, and one of its certificates."""
 
 
-def check_supplied(reports: Iterable[tuple[str, Report]], outside: Container[str]) -> list[Problem]:
+def check_supplied(reports: Iterable[tuple[str, HostReport]], outside: Container[str]) -> list[Problem]:
     """Return all problems; certificates of hosts outside the run are not installed yet, so running nodes need not accept them."""
-    supplied = [(name, report, item) for name, report in reports for item in report["certificates"]]
-    inside = [(name, item) for name, _report, item in supplied if name not in outside]
-    return [
-        *(Problem(name, path, "", why, fix) for name, _report, item in supplied for path, why, fix in item["findings"]),
-        *_find_shared_keys(supplied),
-        *(problem for name, item in inside for problem in _check_accepted(name, item, supplied)),
-    ]
+    supplied: Supplied = []
+    problems = []
+    for name, report in reports:
+        for item in report.get("certificates", []):
+            supplied.append((name, report, item))
+            problems += [Problem(name, path, "", why, fix) for path, why, fix in item["findings"]]
+    problems += _find_shared_keys(supplied)
+    for name, _report, item in supplied:
+        if name not in outside:
+            problems += _check_accepted(name, item, supplied)
+    return problems
 
 
 def _find_shared_keys(supplied: Supplied) -> Iterator[Problem]:
@@ -35,11 +38,13 @@ def _find_shared_keys(supplied: Supplied) -> Iterator[Problem]:
             yield Problem(name, _name_file(item), "", f"has the same private key as {other}", "Use separate keys")
 
 
-def _check_accepted(name: str, item: dict[str, Any], supplied: Supplied) -> Iterator[Problem]:
+def _check_accepted(name: str, item: HostCertificate, supplied: Supplied) -> Iterator[Problem]:
     """Yield a problem if running nodes do not accept a node's subject yet: they read the list of super users when they start."""
     if item["findings"] or not item["subject"] or item["file"] != name:
         return
-    accepted = {other: report["super_users"] for other, report, its in supplied if its["cluster"] == item["cluster"]}
+    accepted = {
+        other: report.get("super_users", []) for other, report, its in supplied if its["cluster"] == item["cluster"]
+    }
     refusing = [other for other, users in accepted.items() if users and f"User:{item['subject']}" not in users]
     if refusing:
         why = f"has the subject {item['subject']}, which {list_hosts(refusing)} will accept only after a restart"
@@ -52,5 +57,5 @@ def _check_accepted(name: str, item: dict[str, Any], supplied: Supplied) -> Iter
         yield Obstacle(name, _name_file(item), "", why, fix, step)
 
 
-def _name_file(item: dict[str, Any]) -> str:
+def _name_file(item: HostCertificate) -> str:
     return f"{item['folder']}/{item['file']}"

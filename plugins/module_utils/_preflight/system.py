@@ -5,14 +5,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import Any
 
 from .._base.problems import Problem
 from .._host.hardening import CACHE, OPT, TOOLS
 from .._host.operating_systems import ARCHITECTURES, DNF, find_system, read_system, supported_systems
 from .._model.service import Service
-
-Report = dict[str, Any]
+from .._results.host_report import HostReport
 
 PAGE = "docs/systems.md"
 NEVER_RUN = (
@@ -35,7 +33,7 @@ NOEXEC = {
 }
 
 
-def check_host(name: str, report: Report, services: Iterable[Service]) -> tuple[list[Problem], list[Problem]]:
+def check_host(name: str, report: HostReport, services: Iterable[Service]) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings about the system of one host, for the services that the collection runs there."""
     if problems := check_system(name, report):
         return problems, []
@@ -45,7 +43,7 @@ def check_host(name: str, report: Report, services: Iterable[Service]) -> tuple[
     return problems, [*warn_untested(name, report), *warn_hardening(name, report), *warnings]
 
 
-def check_system(name: str, report: Report) -> list[Problem]:
+def check_system(name: str, report: HostReport) -> list[Problem]:
     """Check that the operating system and architecture are supported."""
     if not read_system(report):
         why = f"not supported; use {supported_systems()}"
@@ -57,7 +55,7 @@ def check_system(name: str, report: Report) -> list[Problem]:
     return []
 
 
-def check_components(name: str, report: Report, services: Iterable[Service]) -> Iterator[Problem]:
+def check_components(name: str, report: HostReport, services: Iterable[Service]) -> Iterator[Problem]:
     """Yield the enabled components whose package the system lacks."""
     system = read_system(report)
     for service in (service for service in services if service.component in OPTIONAL):
@@ -73,7 +71,7 @@ def check_components(name: str, report: Report, services: Iterable[Service]) -> 
             yield Problem(name, variable, value, why, fix)
 
 
-def check_packages(name: str, report: Report) -> Iterator[Problem]:
+def check_packages(name: str, report: HostReport) -> Iterator[Problem]:
     """Yield the packages that the run needs, and that the package manager cannot install."""
     answer = report.get("packages") or {}
     for package in answer.get("unknown", ()):
@@ -86,7 +84,7 @@ def check_packages(name: str, report: Report) -> Iterator[Problem]:
         yield Problem(name, "packages", ", ".join(answer["wanted"]), why, fix)
 
 
-def check_noexec(name: str, report: Report, services: Iterable[Service]) -> tuple[list[Problem], list[Problem]]:
+def check_noexec(name: str, report: HostReport, services: Iterable[Service]) -> tuple[list[Problem], list[Problem]]:
     """Return the folders in which programs cannot start: a problem if this run would start a service there, otherwise a warning."""
     starts = any(service.in_opt and service.component in report.get("roles", ()) for service in services)
     runs_kafka = bool(report.get("log_filesystem"))
@@ -100,7 +98,7 @@ def check_noexec(name: str, report: Report, services: Iterable[Service]) -> tupl
     return problems, warnings
 
 
-def warn_untested(name: str, report: Report) -> Iterator[Problem]:
+def warn_untested(name: str, report: HostReport) -> Iterator[Problem]:
     """Yield warnings about untested systems and unchecked packages."""
     system, release = read_system(report), report["os"]
     advice = f"Try it on a test cluster first ({PAGE})"
@@ -115,12 +113,12 @@ def warn_untested(name: str, report: Report) -> Iterator[Problem]:
         yield Problem(name, "packages", ", ".join(answer["wanted"]), why, "Check for a stuck package manager process")
 
 
-def warn_hardening(name: str, report: Report) -> Iterator[Problem]:
+def warn_hardening(name: str, report: HostReport) -> Iterator[Problem]:
     """Yield hardening settings that may block services. These are only warnings, because the host may allow the services in other ways."""
-    found = report.get("hardening", {})
-    if found.get("fapolicyd"):
+    hardening = report.get("hardening", {})
+    if hardening.get("fapolicyd"):
         why = f"is running, and none of its rules names {OPT}, so it will keep Kafka and the exporters from starting"
         yield Problem(name, "fapolicyd", "", why, f"Add the rules in {PAGE} first")
-    if found.get("fips"):
+    if hardening.get("fips"):
         why = "is on, and the collection is not tested with it; Java may refuse Kafka's key files, and SCRAM passwords under 32 characters"
         yield Problem(name, "FIPS mode", "", why, f"Use longer passwords, and try it on a test cluster first ({PAGE})")

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
 
 from .._base.addresses import normalize_host
 from .._base.next_step import AGAIN, NO_LIMIT, NextStep
@@ -19,18 +18,20 @@ from .._config.listener import read_listeners
 from .._config.listeners import CLIENT, CONTROLLER, name_listener
 from .._host.installation import find_predecessor
 from .._model.model import Cluster, Node
+from .._results.host_report import HostReport, PortListener
+from .._results.installations import KafkaProcess, OtherProcess
 
-Report = Mapping[str, Any]
-Process = dict[str, Any]
 UNIT = "kafka.service"
 
 
-def find_strangers(report: Report) -> list[Process]:
+def find_strangers(report: HostReport) -> list[OtherProcess]:
     """Return the other processes, on a host that this collection has not set up."""
-    return [] if report["manifest"] else [other for other in report["others"] if other != find_predecessor(report)]
+    return (
+        [] if report["manifest"] else [other for other in report.get("others", []) if other != find_predecessor(report)]
+    )
 
 
-def is_held_by(listener: Mapping[str, Any], others: Iterable[Process]) -> bool:
+def is_held_by(listener: PortListener, others: Iterable[OtherProcess]) -> bool:
     """Return whether one of these processes listens, by its user if the process is not visible."""
     return any(
         listener["pid"] == other["pid"] or (not listener["pid"] and listener["user"] == other["user"])
@@ -38,7 +39,9 @@ def is_held_by(listener: Mapping[str, Any], others: Iterable[Process]) -> bool:
     )
 
 
-def check_takeover(cluster: Cluster, node: Node, report: Report, allowed: bool, bare: Sequence[str]) -> list[Problem]:
+def check_takeover(
+    cluster: Cluster, node: Node, report: HostReport, allowed: bool, bare: Sequence[str]
+) -> list[Problem]:
     """Return why a run cannot take a node over; none if it can, or if there is nothing to take over.
 
     `bare` are the nodes outside of the run that this collection has never set up.
@@ -61,7 +64,7 @@ def check_takeover(cluster: Cluster, node: Node, report: Report, allowed: bool, 
     return problems
 
 
-def check_unit(process: Mapping[str, Any]) -> Iterable[tuple[str, str]]:
+def check_unit(process: KafkaProcess) -> Iterable[tuple[str, str]]:
     """Yield why a node could not be rolled back to its previous service, and what to do."""
     if not process["unit"]:
         why = "runs the node without a service, so it could not be started again"
@@ -70,7 +73,7 @@ def check_unit(process: Mapping[str, Any]) -> Iterable[tuple[str, str]]:
         yield "runs the node, and its unit belongs to a package", f"Copy the unit to /etc/systemd/system/{UNIT} first"
 
 
-def _find_obstacles(cluster: Cluster, node: Node, process: Process) -> Iterable[tuple[str, str]]:
+def _find_obstacles(cluster: Cluster, node: Node, process: OtherProcess) -> Iterable[tuple[str, str]]:
     """Yield why, and what to do."""
     yield from check_unit(process)
     if node.is_broker and sorted(map(posixpath.normpath, process["log_dirs"])) != sorted(node.log_dirs):
@@ -84,16 +87,16 @@ def _find_obstacles(cluster: Cluster, node: Node, process: Process) -> Iterable[
         yield from _compare_listeners(cluster, node, process)
 
 
-def _compare_listeners(cluster: Cluster, node: Node, process: Process) -> Iterable[tuple[str, str]]:
+def _compare_listeners(cluster: Cluster, node: Node, process: OtherProcess) -> Iterable[tuple[str, str]]:
     advertised = find_advertised_hosts(process["network"], process.get("host_name", ""), bool(cluster.quorum_voters))
     for host in dict.fromkeys(
         host for host in advertised.values() if normalize_host(host) != normalize_host(node.address)
     ):
         yield f"advertises {host}, but the node would advertise {node.address}", f"Set kafka_address: {host}"
-    found = {listener.name: listener.bound.port for listener in read_listeners(process["network"])}
+    opened = {listener.name: listener.bound.port for listener in read_listeners(process["network"])}
     wanted = list_listeners(cluster, node)
-    if found != wanted:
-        why = f"listens as {describe_listeners(found)}, but the inventory says {describe_listeners(wanted)}"
+    if opened != wanted:
+        why = f"listens as {describe_listeners(opened)}, but the inventory says {describe_listeners(wanted)}"
         yield (
             why,
             "Other nodes could not reach it. Correct kafka_listener_names and the ports, or change the node first",
@@ -110,10 +113,10 @@ def describe_listeners(ports: Mapping[str, int]) -> str:
     return " and ".join(f"{name} ({port})" for name, port in ports.items())
 
 
-def check_quorum(cluster: Cluster, node: Node, report: Report) -> list[Problem]:
+def check_quorum(cluster: Cluster, node: Node, report: HostReport) -> list[Problem]:
     """Return problems of a node in a static quorum, whose controllers are listed in every node's file (kraft.version 0)."""
     metadata = next(item for item in report["directories"] if item["path"] == node.metadata_log_dir)
-    if metadata["static_quorum"] and not cluster.quorum_voters:
+    if metadata.get("static_quorum") and not cluster.quorum_voters:
         why = "missing, but the quorum is static: the node would start without voters"
         fix = "Set it to controller.quorum.voters of the nodes, as kraftops.kafka.adopt writes it"
         return [Problem(node.name, "kafka_quorum_voters", "", why, fix)]

@@ -5,12 +5,11 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Any
 
 from .._base.next_step import AGAIN, NO_TAGS, NextStep
 from .._base.problems import Obstacle, Problem
-
-Report = dict[str, Any]
+from .._model.model import Node
+from .._results.host_report import HostGroup, HostReport, HostUser
 
 KAFKA = "kafka"
 # As the role host creates it.
@@ -19,12 +18,12 @@ NO_LOGIN = ("nologin", "false", "sync", "true")
 KEEP = "Rename or remove it, or set host_keep_kafka_user: true to run Kafka as this user, unchanged"
 
 
-def check_kafka_user(node: dict[str, Any], report: Report) -> tuple[list[Problem], list[Problem]]:
+def check_kafka_user(node: Node, report: HostReport) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings about the user and the group kafka. On a host that is already set up, only wrong ids are problems."""
-    name, user, group = node["name"], report["users"].get(KAFKA), report["groups"].get(KAFKA)
+    name, user, group = node.name, report.get("users", {}).get(KAFKA), report.get("groups", {}).get(KAFKA)
     fixed = compare_ids(node, user, group)
     other = describe_oddities(user) if user else []
-    keep = node.get("keep_kafka_user", False)
+    keep = node.keep_kafka_user
     problems, warnings = [], []
     if (fixed or (other and not report["manifest"])) and not keep:
         why = f"already exists with settings that differ from this collection's: {', '.join(fixed + other)}"
@@ -38,45 +37,54 @@ def check_kafka_user(node: dict[str, Any], report: Report) -> tuple[list[Problem
     return problems, warnings
 
 
-def check_tags(name: str, report: Report, run: Collection[str], skipped: Collection[str]) -> list[Problem]:
+def check_tags(name: str, report: HostReport, run: Collection[str], skipped: Collection[str]) -> list[Problem]:
     """Return a problem if the tags of a run leave out the role host on a host without its user kafka, which the other roles need."""
     chosen = bool({"all", "host"} & {*run}) and "host" not in skipped
-    if chosen or report["users"].get(KAFKA) or "kafka" in skipped or not {"all", "kafka"} & {*run}:
+    if (
+        chosen
+        or "users" not in report
+        or report["users"].get(KAFKA)
+        or "kafka" in skipped
+        or not {"all", "kafka"} & {*run}
+    ):
         return []
     why = "does not exist yet, and the tags of this run leave out the role that creates it"
     step = NextStep("Run again without tags", AGAIN, tags=NO_TAGS)
     return [Obstacle(name, "user", KAFKA, why, "Run again without --tags, or add the tag host", step)]
 
 
-def compare_ids(node: dict[str, Any], user: Any, group: Any) -> list[str]:
+def compare_ids(node: Node, user: HostUser | None, group: HostGroup | None) -> list[str]:
     """Describe ids that differ from the declared ones. They cannot change while files belong to them."""
-    wanted_user, wanted_group = node.get("kafka_uid", 0), node.get("kafka_gid", 0)
-    found = []
+    wanted_user, wanted_group = node.kafka_uid, node.kafka_gid
+    differences = []
     if user and user["uid"] == 0:
-        found.append("uid 0 (root)")
+        differences.append("uid 0 (root)")
     elif user and wanted_user and user["uid"] != wanted_user:
-        found.append(f"uid {user['uid']}, but host_kafka_uid is {wanted_user}")
+        differences.append(f"uid {user['uid']}, but host_kafka_uid is {wanted_user}")
     if group and wanted_group and group["gid"] != wanted_group:
-        found.append(f"gid {group['gid']}, but host_kafka_gid is {wanted_group}")
-    return found
+        differences.append(f"gid {group['gid']}, but host_kafka_gid is {wanted_group}")
+    return differences
 
 
-def describe_oddities(user: dict[str, Any]) -> list[str]:
+def describe_oddities(user: HostUser) -> list[str]:
     """Describe how a user kafka differs from ours."""
-    found = [] if user["group"] == KAFKA else [f"uid {user['uid']} with the primary group {user['group']}"]
-    found += [] if user["home"] == HOME else [f"home {user['home']}"]
-    return found + ([] if user["shell"] == SHELL else [f"shell {user['shell']}"])
+    oddities = [] if user["group"] == KAFKA else [f"uid {user['uid']} with the primary group {user['group']}"]
+    oddities += [] if user["home"] == HOME else [f"home {user['home']}"]
+    return oddities + ([] if user["shell"] == SHELL else [f"shell {user['shell']}"])
 
 
-def check_other_users(name: str, users: list[str], report: Report) -> tuple[list[Problem], list[Problem]]:
+def check_other_users(name: str, users: list[str], report: HostReport) -> tuple[list[Problem], list[Problem]]:
     """Return problems and warnings about the users of exporters and monitoring; packages create some of them too."""
     problems, warnings = [], []
-    for user, found in ((user, report["users"][user]) for user in users if user in report["users"] and user != KAFKA):
-        if found["uid"] == 0 or found["group"] != user:
-            kind = "uid 0" if found["uid"] == 0 else f"the primary group {found['group']}"
+    for user in users:
+        account = report.get("users", {}).get(user)
+        if account is None or user == KAFKA:
+            continue
+        if account["uid"] == 0 or account["group"] != user:
+            kind = "uid 0" if account["uid"] == 0 else f"the primary group {account['group']}"
             why = f"already exists with {kind}; the service needs a dedicated user with a group of the same name"
             problems.append(Problem(name, "user", user, why, "Rename or remove it"))
-        elif found["shell"].rsplit("/", 1)[-1] not in NO_LOGIN:
-            why = f"already exists with the shell {found['shell']}; left unchanged, and the service runs as this user"
+        elif account["shell"].rsplit("/", 1)[-1] not in NO_LOGIN:
+            why = f"already exists with the shell {account['shell']}; left unchanged, and the service runs as this user"
             warnings.append(Problem(name, "user", user, why, "Rename or remove it if it is a person's account"))
     return problems, warnings

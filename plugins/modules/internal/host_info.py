@@ -213,7 +213,7 @@ report:
 
 import os
 import platform
-from typing import Any
+from typing import Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -233,24 +233,33 @@ from ...module_utils._host.old_files import describe_old_files
 from ...module_utils._host.operating_systems import System, choose_system
 from ...module_utils._host.packages import ask_manager, find_missing
 from ...module_utils._host.systemd import show_unit
+from ...module_utils._results.host_report import (
+    CertificateQuestion,
+    CertificateTexts,
+    Hardening,
+    MissingPackages,
+    ModuleReport,
+    RareFacts,
+    UnitFlags,
+)
 from ...module_utils._run.node_status import read_status
 
 UNIT = "kafka.service"
 EXPORTER_UNIT = "/etc/systemd/system/node_exporter.service"
 
 
-def unit(module: AnsibleModule) -> dict[str, bool]:
+def unit(module: AnsibleModule) -> UnitFlags:
     """Return whether the unit has a process (running, starting or stopping, but not waiting for a restart) and whether it is masked."""
     if not module.get_bin_path("systemctl"):
         return {"kafka_active": False, "kafka_masked": False}
-    found = show_unit(UNIT, "MainPID,LoadState")
+    state = show_unit(UNIT, "MainPID,LoadState")
     return {
-        "kafka_active": found.get("MainPID", "0") not in ("", "0"),
-        "kafka_masked": _node_report.is_masked(UNIT, found.get("LoadState", "")),
+        "kafka_active": state.get("MainPID", "0") not in ("", "0"),
+        "kafka_masked": _node_report.is_masked(UNIT, state.get("LoadState", "")),
     }
 
 
-def read_certificate(item: dict[str, Any], running: bool) -> dict[str, Any]:
+def read_certificate(item: CertificateQuestion, running: bool) -> CertificateTexts:
     """Return a certificate with the texts on this host, without the private key, and which files Kafka has not loaded."""
     paths = (item["path"], item["trust"])
     texts = ["\n".join(list_certificates(_node_report.read_text(path))) for path in paths]
@@ -258,10 +267,13 @@ def read_certificate(item: dict[str, Any], running: bool) -> dict[str, Any]:
     return {**item, "certificate": texts[0], "trusted": texts[1], "changed": changed}
 
 
-def read_packages(system: System, names: list[str]) -> dict[str, Any]:
+def read_packages(system: System, names: list[str]) -> MissingPackages:
     """Return what the package manager says about the missing packages; nothing if none is missing."""
-    own = {found: name for name in names if name not in system.lacks for found in system.name_packages([name])}
-    wanted = {name: own[name] for name in find_missing(system.manager, list(own))}
+    role_names = {}
+    for name in names:
+        if name not in system.lacks:
+            role_names.update(dict.fromkeys(system.name_packages([name]), name))
+    wanted = {name: role_names[name] for name in find_missing(system.manager, list(role_names))}
     return {"manager": system.manager, "wanted": wanted, **ask_manager(system.manager, list(wanted))} if wanted else {}
 
 
@@ -273,31 +285,56 @@ def try_options(java_home: str, options: list[str]) -> dict[str, str]:
         return {}
 
 
-def report(module: AnsibleModule) -> dict[str, Any]:
+def read_rare_facts(
+    module: AnsibleModule, system: Optional[System], java_home: str, held: str, hardening: Hardening
+) -> RareFacts:
+    """Read the parts of the report that are left out if they are empty."""
+    params = module.params
+    facts: RareFacts = {}
+    if params["system"]:
+        facts["system"] = params["system"]
+    if params["roles"]:
+        facts["roles"] = params["roles"]
+    if held:
+        facts["kafka_held"] = held
+    if map_count := _node_report.read_map_count():
+        facts["max_map_count"] = map_count
+    facts.update(read_leftovers(params["directories"]))
+    if system and (packages := read_packages(system, params["packages"])):
+        facts["packages"] = packages
+    if firewall := report_firewalls(params["sources"]):
+        facts["firewall"] = firewall
+    if refused := try_options(java_home, params["java_options"]):
+        facts["java_refuses"] = refused
+    if any(hardening.values()):
+        facts["hardening"] = hardening
+    return facts
+
+
+def read_leftovers(directories: list[str]) -> RareFacts:
+    """Read what remains of another installation, or of an earlier layout of the directories."""
+    facts: RareFacts = {}
+    if kept := list_kept_files():
+        facts["found"] = kept
+    if old_files := describe_old_files():
+        facts["old_files"] = old_files
+    if logs := _storage.find_metadata_logs(directories):
+        facts["metadata_logs"] = logs
+    return facts
+
+
+def report(module: AnsibleModule) -> ModuleReport:
     """Read everything."""
     table, state, log_dir = _storage.read_mounts(), unit(module), module.params["log_dir"]
     others, held = find_others(), read_hold()
     running = state["kafka_active"] and not held
-    before = [other for other in others if other["metadata_log_dir"] in module.params["directories"]]
+    predecessors = [other for other in others if other["metadata_log_dir"] in module.params["directories"]]
     release, hardening = _node_report.operating_system(), read_hardening(table)
     system = choose_system(release, module.params["system"])
     java_home = module.params["java_home"] or (system.java_home(platform.machine()) if system else "")
-    special = {
-        "system": module.params["system"],
-        "roles": module.params["roles"],
-        "kafka_held": held,
-        "max_map_count": _node_report.read_map_count(),
-        "found": list_kept_files(),
-        "old_files": describe_old_files(),
-        "metadata_logs": _storage.find_metadata_logs(module.params["directories"]),
-        "packages": read_packages(system, module.params["packages"]) if system else {},
-        "firewall": report_firewalls(module.params["sources"]),
-        "java_refuses": try_options(java_home, module.params["java_options"]),
-        "hardening": hardening if any(hardening.values()) else {},
-    }
     return {
         "os": release,
-        **{name: found for name, found in special.items() if found},
+        **read_rare_facts(module, system, java_home, held, hardening),
         "machine": platform.machine(),
         "identity": _node_report.machine_identity(),
         "users": _node_report.find_users(module.params["users"]),
@@ -314,10 +351,10 @@ def report(module: AnsibleModule) -> dict[str, Any]:
         "log_filesystem": _log_filesystem.log_filesystem(log_dir) if log_dir else None,
         "manifest": _storage.read_manifest(),
         **state,
-        "kafka_active": running or bool(before),
-        "kafka_version": before[0]["version"] if before else _loaded_state.kafka_version(running),
+        "kafka_active": running or bool(predecessors),
+        "kafka_version": predecessors[0]["version"] if predecessors else _loaded_state.kafka_version(running),
         "others": others,
-        "network": before[0]["network"] if before else _loaded_state.read_network(running),
+        "network": predecessors[0]["network"] if predecessors else _loaded_state.read_network(running),
         "clients": _node_report.find_clients(module.params["plaintext_port"]),
         "trust": "".join(f"{item}\n" for item in list_certificates(_node_report.read_text(TRUST_FILE))),
         "certificates": [read_certificate(item, running) for item in module.params["certificates"]],

@@ -87,6 +87,7 @@ from ...module_utils._host.node_exporter import find_node_exporters
 from ...module_utils._host.old_files import find_old_programs
 from ...module_utils._host.recorded_resources import read_resources
 from ...module_utils._host.systemd import show_unit
+from ...module_utils._results.installations import Installation, InstallationInfoResult
 
 
 def find_unit_path(module: AnsibleModule, unit: str) -> str:
@@ -94,26 +95,35 @@ def find_unit_path(module: AnsibleModule, unit: str) -> str:
     return show_unit(unit, "FragmentPath").get("FragmentPath", "") if unit and module.get_bin_path("systemctl") else ""
 
 
+def describe_installation(module: AnsibleModule, pid: int, words: list[str]) -> Installation:
+    """Describe one process with its security, its quorum and its unit."""
+    process = describe_process(pid, words)
+    return {
+        **process,
+        "security": describe_security(pid, words),
+        "time": time.time(),
+        **describe_quorum(process),
+        "unit_path": find_unit_path(module, process["unit"]),
+    }
+
+
 def main() -> None:
     """Run the module."""
     module = AnsibleModule(argument_spec={"resources": {"type": "bool", "default": False}}, supports_check_mode=True)
     try:
-        found = [
-            {**describe_process(pid, words), "security": describe_security(pid, words), "time": time.time()}
-            for pid, words in find_processes().items()
-        ]
-        processes = [
-            {**process, **describe_quorum(process), "unit_path": find_unit_path(module, process["unit"])}
-            for process in found
-        ]
+        processes = [describe_installation(module, pid, words) for pid, words in find_processes().items()]
     except OSError as problem:
         module.fail_json(msg=f"Cannot read Kafka's files: {problem}")
     for process in processes if module.params["resources"] else ():
         if "controller" in process["properties"].get("process.roles", ""):
             process["resources"] = read_resources(process["metadata_log_dir"])
-    module.exit_json(
-        changed=False, processes=processes, old_programs=find_old_programs(), node_exporters=find_node_exporters()
-    )
+    result: InstallationInfoResult = {
+        "changed": False,
+        "processes": processes,
+        "old_programs": find_old_programs(),
+        "node_exporters": find_node_exporters(),
+    }
+    module.exit_json(**result)
 
 
 if __name__ == "__main__":

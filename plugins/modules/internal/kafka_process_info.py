@@ -106,16 +106,17 @@ from ...module_utils._admin.requested_configs import read_configs
 from ...module_utils._base.secrets import use_key
 from ...module_utils._host import process_state
 from ...module_utils._host.process_report import report_process
+from ...module_utils._results.process_info import ProcessInfoResult
 from ...module_utils._steps.step import report_errors
 
 
-def read_process(module: KafkaModule) -> dict[str, Any]:
+def read_process(module: KafkaModule) -> ProcessInfoResult:
     """Return the module's result."""
     params = module.params
     use_key(params["digest_key"])
     with report_errors(module):
         state = report_process(module, process_state.FOLDER, process_state.CONFIG_FOLDER, params["secrets"])
-    result = {"changed": False, "state": state}
+    result: ProcessInfoResult = {"changed": False, "state": state}
     if params["address"] and state["running"]:
         keys = {*params["keys"], *state["disk"]["properties"], *(state["properties"] or ())}
         result["live"] = read_configs(module.read_address(), params["node_id"], keys, params["secrets"])

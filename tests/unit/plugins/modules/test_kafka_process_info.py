@@ -112,7 +112,8 @@ def test_copies_that_do_not_count(
     shown[key] = value
     found = state()
     assert (found["running"], found["known"], found["why"]) == (running, False, why)
-    assert [found[one] for one in (*process_report.LOADED, "changed_files")] == [None] * 7
+    keys = ("properties", "jvm_options", "log_config", "java", "kafka", "files", "changed_files")
+    assert [found[key] for key in keys] == [None] * 7
     assert found["unit"]["process_read_older"] is None
 
 
