@@ -44,6 +44,7 @@ from ...module_utils._adoption.plan import plan_adoption
 from ...module_utils._base.untag import untag_value
 from ...module_utils._inventory.check import inventory_check
 from ...module_utils._model.results import read_results
+from ...module_utils._results.inventory import InventoryCheck
 from ...plugin_utils._artifact_components import components
 from ...plugin_utils._role_specs import read_role_defaults, read_role_specs
 
@@ -51,7 +52,7 @@ from ...plugin_utils._role_specs import read_role_defaults, read_role_specs
 UNNAMED = "kafka"
 
 
-def check_inventory(groups: Mapping[str, Any], variables: Mapping[str, Any]) -> dict[str, Any]:
+def check_inventory(groups: Mapping[str, list[str]], variables: Mapping[str, Any]) -> InventoryCheck:
     """Check an inventory as validate.yml does."""
     return inventory_check(groups, variables, read_role_defaults(), read_role_specs(), components)
 

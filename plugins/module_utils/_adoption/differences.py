@@ -28,7 +28,7 @@ NO_DEFAULT = ("(none)", "(null)", "")
 
 
 @dataclass(frozen=True)
-class Change:
+class TakeoverChange:
     """A property that would change. A value that is not set is shown with Kafka's default, if it has one."""
 
     host: str
@@ -38,7 +38,7 @@ class Change:
     why: str = ""
 
 
-def compare_installation(node: FoundNode, version: str, app_log_dir: str) -> list[Change]:
+def compare_installation(node: FoundNode, version: str, app_log_dir: str) -> list[TakeoverChange]:
     """Return what would change besides the properties: who runs Kafka, which version, and with which files."""
     config = next(filter(None, map(node.find_option, LOG_CONFIGS)), None)
     logs = node.find_option("-Dkafka.logs.dir=") or ABSENT
@@ -51,12 +51,14 @@ def compare_installation(node: FoundNode, version: str, app_log_dir: str) -> lis
         ("logs", logs, app_log_dir, ""),
         ("metrics", find_metrics_agent(node.process["jvm_options"]) or ABSENT, OWN_RULES, METRICS),
     ]
-    return [Change(node.host, what, before, after, why) for what, before, after, why in pairs if before != after]
+    return [
+        TakeoverChange(node.host, what, before, after, why) for what, before, after, why in pairs if before != after
+    ]
 
 
 def compare_properties(
     node: FoundNode, desired: Mapping[str, str], reasons: Mapping[str, str], version: str
-) -> list[Change]:
+) -> list[TakeoverChange]:
     """Return what would change on a node; `reasons` say why the collection does not keep a property."""
     # The provider for the secrets changes nothing that a client or a node sees.
     desired = {key: value for key, value in desired.items() if not key.startswith(f"config.providers.{PROVIDER}.")}
@@ -65,13 +67,15 @@ def compare_properties(
         desired |= {key: value for key, value in node.properties.items() if key == "config.providers"}
     # The model hides values that may be secret. The inventory has them from the node.
     desired |= {key: value for key, value in node.properties.items() if reference_of(desired.get(key))}
-    changes = [Change(node.host, key, HIDDEN, ABSENT, reasons[key]) for key in node.secrets if key in reasons]
+    changes = [TakeoverChange(node.host, key, HIDDEN, ABSENT, reasons[key]) for key in node.secrets if key in reasons]
     for key in sorted({head_of(name) for name in (*node.properties, *desired)} - {*node.secrets}):
         before, after = (stated_value(key, properties) for properties in (node.properties, desired))
         default = _find_default(key, version)
         if _order_map(key, before or default) != _order_map(key, after or default):
             why = next((reasons[name] for name in reasons if head_of(name) == key), "")
-            changes.append(Change(node.host, key, _show_value(before, default), _show_value(after, default), why))
+            changes.append(
+                TakeoverChange(node.host, key, _show_value(before, default), _show_value(after, default), why)
+            )
     return changes
 
 
@@ -96,7 +100,7 @@ def _show_value(value: Optional[str], default: Optional[str]) -> str:
     return ABSENT if default is None else f"{default} (Kafka's default)"
 
 
-def format_changes(changes: Iterable[Change]) -> list[str]:
+def format_changes(changes: Iterable[TakeoverChange]) -> list[str]:
     """Return changes as lines; hosts with the same change share a line."""
     hosts: dict[tuple[str, str, str, str], list[str]] = {}
     for change in changes:

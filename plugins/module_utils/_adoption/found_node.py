@@ -16,6 +16,8 @@ from .._base.secrets import DIGEST
 from .._config.foreign_listeners import PLAINTEXT, find_advertised_hosts, find_losses
 from .._config.listener import CONTROLLERS, Listener, name_broker_listener, read_listeners
 from .._config.property_types import split_list
+from .._results.directories import MetaProperties
+from .._results.installations import Installation, NodeExporter, Security
 
 BETWEEN = "inter.broker.listener.name"
 
@@ -25,13 +27,13 @@ class FoundNode:
     """One node. `connection` has the variables with which Ansible reaches its host."""
 
     host: str
-    process: Mapping[str, Any]
+    process: Installation
     connection: Mapping[str, Any]
     keeps_security: bool = False
     """Whether its cluster is taken over with kafka_security: found."""
     old_programs: str = ""
     """The real path of another installation's Kafka at or in /opt/kafka on its host."""
-    node_exporter: Optional[Mapping[str, Any]] = None
+    node_exporter: Optional[NodeExporter] = None
 
     @property
     def homes(self) -> list[str]:
@@ -44,16 +46,21 @@ class FoundNode:
         return any(re.search(rf"(?<![\w.-]){re.escape(home)}(/|$)", text) for home in self.homes)
 
     @property
-    def security(self) -> Mapping[str, Any]:
-        """What its host reports about listeners, logins and stores."""
-        found: Mapping[str, Any] = self.process["security"]
-        return found
+    def security(self) -> Security:
+        """What its host reports about listeners, logins and stores. Only a node that `keeps_security` is sure to have it."""
+        return self.process["security"]
+
+    @property
+    def listener_properties(self) -> dict[str, str]:
+        """The properties with its listeners. Earlier releases reported them only among all others."""
+        security = self.process.get("security")
+        return security["properties"] if security else self.process["properties"]
 
     @property
     def needs_own_security(self) -> bool:
         """Whether the collection's plaintext listeners would change what its clients or the other nodes see."""
         hosts = {normalize_host(host) for host in self.advertised_hosts.values()}
-        return len(hosts) > 1 or any(find_losses(self.security["properties"]))
+        return len(hosts) > 1 or any(find_losses(self.listener_properties))
 
     @cached_property
     def properties(self) -> dict[str, str]:
@@ -97,27 +104,27 @@ class FoundNode:
         return "controller" in self.roles
 
     @property
-    def metas(self) -> dict[str, dict[str, Any]]:
+    def metas(self) -> dict[str, MetaProperties]:
         """What the formatted ones of its directories say about their cluster and node."""
         return {path: meta for path, meta in self.process["directories"].items() if meta}
 
     @property
     def node_id(self) -> int:
         """Its id, or -1 if neither its directories nor its properties have one."""
-        found = [meta["node_id"] for meta in self.metas.values() if meta["node_id"] is not None]
+        stored = [meta["node_id"] for meta in self.metas.values() if meta["node_id"] is not None]
         given = self.properties["node.id"]
-        return int(found[0]) if found else int(given) if given.isdecimal() else -1
+        return int(stored[0]) if stored else int(given) if given.isdecimal() else -1
 
     @cached_property
     def listeners(self) -> list[Listener]:
         """Its listeners."""
-        return read_listeners(self.security["properties"])
+        return read_listeners(self.listener_properties)
 
     @cached_property
     def advertised_hosts(self) -> dict[str, str]:
         """The hosts that its listeners advertise, by their name."""
         return find_advertised_hosts(
-            self.security["properties"], self.process.get("host_name", ""), self.process["static_quorum"]
+            self.listener_properties, self.process.get("host_name", ""), self.process["static_quorum"]
         )
 
     @property
@@ -138,5 +145,5 @@ class FoundNode:
 
     def find_option(self, prefix: str) -> Optional[str]:
         """Return the value of the last JVM option that begins with a prefix, as Java does."""
-        found = [option[len(prefix) :] for option in self.process["jvm_options"] if option.startswith(prefix)]
-        return found[-1] if found else None
+        values = [option[len(prefix) :] for option in self.process["jvm_options"] if option.startswith(prefix)]
+        return values[-1] if values else None

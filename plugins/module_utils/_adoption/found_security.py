@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.endpoint import AS_CONTROLLER
 from .._base.identity import FOUND_FOLDER
@@ -27,7 +27,7 @@ def list_options(node: FoundNode) -> list[str]:
     return others + ([jaas.FILE_OPTION + JAAS_FILE] if node.security["jaas_file"] else [])
 
 
-def describe_exporter(node: FoundNode) -> dict[str, Any]:
+def describe_exporter(node: FoundNode) -> dict[str, str | int]:
     """Return the variables that switch the lag exporter on, if a listener lets it in without any login."""
     listener = _find_open_listener(node)
     return (

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from typing import Any, Optional
+from typing import Optional, TypedDict
 
 from .._base.secrets import DIGEST
 from .._base.units import BINARY, write_java_size
@@ -21,18 +21,28 @@ COLLECTOR = re.compile(r"-XX:.*(GC|G1|InitiatingHeapOccupancy).*")
 HEAP = re.compile(r"-Xmx(\d+)([kKmMgGtT]?)")
 
 
-def find_java_variables(options: Sequence[str]) -> dict[str, Any]:
+class JavaVariables(TypedDict, total=False):
+    """The variables of an inventory that stand for JVM options."""
+
+    kafka_heap: str
+    kafka_gc_options: list[str]
+    kafka_java_options: list[str]
+    jmx_exporter_port: int
+
+
+def find_java_variables(options: Sequence[str]) -> JavaVariables:
     """Return the variables for these options. One that contains a secret is left out; see find_hidden."""
     own = [option for option in _without_class_path(options) if not OWNED.fullmatch(option)]
-    agents = [found for found in map(JMX_AGENT.fullmatch, own) if found]
+    agents = [match for match in map(JMX_AGENT.fullmatch, own) if match]
     rest = [option for option in own if not JMX_AGENT.fullmatch(option) and not DIGEST.search(option)]
-    heap = find_heap(options)
-    return {
-        **({"kafka_heap": heap} if heap else {}),
-        "kafka_gc_options": [option for option in rest if COLLECTOR.fullmatch(option)],
-        "kafka_java_options": [option for option in rest if not COLLECTOR.fullmatch(option)],
-        **({"jmx_exporter_port": int(agents[-1].group(1))} if agents else {}),
-    }
+    variables: JavaVariables = {}
+    if heap := find_heap(options):
+        variables["kafka_heap"] = heap
+    variables["kafka_gc_options"] = [option for option in rest if COLLECTOR.fullmatch(option)]
+    variables["kafka_java_options"] = [option for option in rest if not COLLECTOR.fullmatch(option)]
+    if agents:
+        variables["jmx_exporter_port"] = int(agents[-1].group(1))
+    return variables
 
 
 def find_metrics_agent(options: Iterable[str]) -> Optional[str]:
@@ -47,10 +57,10 @@ def find_hidden(options: Iterable[str]) -> list[str]:
 
 def find_heap(options: Iterable[str]) -> Optional[str]:
     """Return the maximum size of the heap as kafka_heap, or None if no option sets it."""
-    found = [match for match in map(HEAP.fullmatch, options) if match]
-    if not found:
+    matches = [match for match in map(HEAP.fullmatch, options) if match]
+    if not matches:
         return None
-    number, unit = found[-1].groups()
+    number, unit = matches[-1].groups()
     if unit in ("m", "M", "g", "G"):
         return f"{number}{unit.lower()}"
     return write_java_size(int(number) * BINARY[unit.upper()])

@@ -5,10 +5,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 from .._base.addresses import ip_of
 from .._base.program_dirs import APART
+from .._results.installations import NodeExporter
 from .differences import OWN_RULES
 from .found_node import FoundNode
 from .found_security import list_options
@@ -19,9 +19,9 @@ OPEN_FILES = 100_000
 TEXTFILE_OPTION = "--collector.textfile.directory=/var/lib/node_exporter/textfile"
 
 
-def describe_neighbors(node: FoundNode) -> dict[str, Any]:
+def describe_neighbors(node: FoundNode) -> dict[str, str | int]:
     """Return the variables that keep the collection out of the old programs' folder, and let it use an existing node exporter."""
-    variables: dict[str, Any] = {"kafka_program_dir": APART} if node.old_programs else {}
+    variables: dict[str, str | int] = {"kafka_program_dir": APART} if node.old_programs else {}
     if exporter := node.node_exporter:
         variables |= {"node_exporter_install": exporter["own"], "node_exporter_port": exporter["port"]}
         if exporter["textfile_dir"]:
@@ -48,7 +48,7 @@ def ask_about_neighbors(node: FoundNode, kept: Mapping[str, str]) -> Iterator[st
         yield f"{node.homes[0]}: has the old programs, which you can delete after the takeover (docs/adopt.md)."
 
 
-def _ask_about_exporter(exporter: Mapping[str, Any]) -> Iterator[str]:
+def _ask_about_exporter(exporter: NodeExporter) -> Iterator[str]:
     yield f"the one on port {exporter['port']} stays. To use the collection's instead, stop it and remove node_exporter_install."
     if not exporter["textfile_dir"]:
         yield f"start it with {TEXTFILE_OPTION}, or the alerts that need the collection's own metrics cannot fire."

@@ -3,7 +3,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
@@ -13,7 +13,10 @@ from .._base.values import BadValueError, cluster_name
 from .._config.properties import complete_properties
 from .._inventory.components import BROKERS, CONTROLLERS, KAFKA
 from .._model.model import from_plain
-from .differences import Change, compare_installation, compare_properties, format_changes
+from .._preflight.found_takeover import refuse_old_report
+from .._results.installations import InstallationInfoResult
+from .._results.inventory import InventoryCheck
+from .differences import TakeoverChange, compare_installation, compare_properties, format_changes
 from .found_node import FoundNode
 from .found_security import describe_kept
 from .inventory_files import Variables, arrange_files
@@ -24,7 +27,7 @@ from .sorted_properties import SortedProperties, sort_properties
 from .variables import describe_cluster, describe_node, find_voters, split_properties
 
 # Checks an inventory: groups and the variables of each host, as `inventory_check` takes them.
-Check = Callable[[Mapping[str, list[str]], Mapping[str, Variables]], Mapping[str, Any]]
+Check = Callable[[Mapping[str, list[str]], Mapping[str, Variables]], InventoryCheck]
 # For a takeover these variables must match the nodes, so editing the inventory cannot fix a problem with them.
 OF_THE_NODES = ("kafka_log_dirs", "kafka_metadata_log_dir", "kafka_listener_names", "kafka_quorum_voters")
 
@@ -39,26 +42,28 @@ class Adoption:
 
 
 def plan_adoption(
-    name: str, answers: Mapping[str, Mapping[str, Any]], connections: Mapping[str, Variables], check: Check
+    name: str, answers: Mapping[str, InstallationInfoResult], connections: Mapping[str, Variables], check: Check
 ) -> Adoption:
     """Return the inventory of a cluster that will have this name, or all problems that prevent its adoption."""
-    problems = _check_name(name) + [
-        problem for host, answer in answers.items() for problem in check_answer(host, answer)
-    ]
-    nodes = [
-        FoundNode(
+    problems, nodes = _check_name(name), []
+    for host, answer in answers.items():
+        if unusable := check_answer(host, answer):
+            problems += unusable
+            continue
+        node = FoundNode(
             host,
             answer["processes"][0],
             connections[host],
             old_programs=answer.get("old_programs", ""),
             node_exporter=next(iter(answer.get("node_exporters", ())), None),
         )
-        for host, answer in answers.items()
-        if not check_answer(host, answer)
-    ]
+        nodes.append(node)
     if any(node.needs_own_security for node in nodes):
-        nodes = [replace(node, keeps_security=True) for node in nodes]
-    problems += [problem for node in nodes for problem in check_node(node)] + check_cluster(nodes)
+        problems += [refuse_old_report(node.host) for node in nodes if "security" not in node.process]
+        nodes = [replace(node, keeps_security="security" in node.process) for node in nodes]
+    for node in nodes:
+        problems += check_node(node)
+    problems += check_cluster(nodes)
     if problems or not nodes:
         return Adoption([format_finding(asdict(problem)) for problem in problems])
     return _describe(name, sorted(nodes, key=lambda node: node.node_id), check)
@@ -76,8 +81,8 @@ def _check_name(name: str) -> list[Problem]:
 def _describe(name: str, nodes: Sequence[FoundNode], check: Check) -> Adoption:
     common = describe_cluster(name, nodes)
     names = {"client": "CLIENT", "controller": "CONTROLLER", **common.get("kafka_listener_names", {})}
-    found = {node.host: sort_properties(node, common["kafka_version"], tuple(names.values())) for node in nodes}
-    own, voters = split_properties(nodes, found), find_voters(nodes)
+    properties = {node.host: sort_properties(node, common["kafka_version"], tuple(names.values())) for node in nodes}
+    own, voters = split_properties(nodes, properties), find_voters(nodes)
     hosts = {node.host: {**common, **describe_node(node, voters), **own[node.host]} for node in nodes}
     groups = {
         KAFKA: [node.host for node in nodes],
@@ -88,7 +93,7 @@ def _describe(name: str, nodes: Sequence[FoundNode], check: Check) -> Adoption:
     lasting = [problem for problem in checked["problems"] if problem["variable"] in OF_THE_NODES]
     if lasting:
         return Adoption([format_finding({**problem, "fix": "Change it on the nodes first"}) for problem in lasting])
-    changes = _find_changes(nodes, found, checked["model"], common["kafka_version"])
+    changes = _find_changes(nodes, properties, checked["model"], common["kafka_version"])
     export = export_resources(nodes, from_plain(checked["model"]))
     lines = [
         _describe_cluster(nodes),
@@ -96,7 +101,7 @@ def _describe(name: str, nodes: Sequence[FoundNode], check: Check) -> Adoption:
         *_list_section("What would change if this collection managed these nodes", format_changes(changes)),
         *_list_section("What the inventory declares as it is now", export.describe_files()),
         *_list_section("What the inventory does not declare, and runs leave unchanged", export.describe_left_out()),
-        *_list_section("What you need to decide or fill in", find_questions(name, nodes, found)),
+        *_list_section("What you need to decide or fill in", find_questions(name, nodes, properties)),
         *_list_section(
             "What kraftops.kafka.validate will ask you to correct", map(format_finding, checked["problems"])
         ),
@@ -113,13 +118,13 @@ def _without_questions(variables: Variables) -> Variables:
 
 
 def _find_changes(
-    nodes: Sequence[FoundNode], found: Mapping[str, SortedProperties], model: Any, version: str
-) -> list[Change]:
+    nodes: Sequence[FoundNode], properties: Mapping[str, SortedProperties], model: Any, version: str
+) -> list[TakeoverChange]:
     typed, changes = from_plain(model), []
     for node in nodes:
         desired, _findings = complete_properties(typed, node.host)
         changes += compare_installation(node, version, typed.nodes[node.host].app_log_dir)
-        changes += compare_properties(node, desired, found[node.host].refused, version)
+        changes += compare_properties(node, desired, properties[node.host].refused, version)
     return sorted(changes, key=lambda change: change.key)
 
 
@@ -129,6 +134,6 @@ def _describe_cluster(nodes: Sequence[FoundNode]) -> str:
     return f"Cluster {cluster_id} has {count_things(len(nodes), 'node')} with Kafka {nodes[0].process['version']}: {members}."
 
 
-def _list_section(title: str, lines: Any) -> list[str]:
+def _list_section(title: str, lines: Iterable[str]) -> list[str]:
     listed = [f"  {line}" for line in lines]
     return ["", f"{title}:", *listed] if listed else []

@@ -5,8 +5,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Iterable
 
 from .._base.problems import Problem, list_hosts
 from .._base.versions import LINES, SUPPORTED, to_stay_on
@@ -15,6 +14,7 @@ from .._config.links import find_disagreements, read_links
 from .._config.property_types import split_list
 from .._preflight import found_takeover
 from .._preflight.takeover import check_unit
+from .._results.installations import InstallationInfoResult
 from .found_node import FoundNode
 
 # Confluent's version numbers: 7.9 is Kafka 3.9, 8.0 is Kafka 4.0.
@@ -34,7 +34,7 @@ def find_version(running: str) -> str:
     return to_stay_on(running)
 
 
-def check_answer(host: str, answer: Mapping[str, Any]) -> list[Problem]:
+def check_answer(host: str, answer: InstallationInfoResult) -> list[Problem]:
     """Return the problems of a host whose report does not show exactly one Kafka node."""
     if "processes" not in answer:
         why = " ".join(str(answer.get("msg") or "it was not read").split())
@@ -101,9 +101,9 @@ def _check_version(node: FoundNode) -> list[Problem]:
 
 def check_cluster(nodes: Iterable[FoundNode]) -> list[Problem]:
     """Return why nodes are not one whole cluster."""
-    found = [node for node in nodes if node.metas]
+    formatted = [node for node in nodes if node.metas]
     clusters: dict[str, list[str]] = {}
-    for node in found:
+    for node in formatted:
         for cluster_id in sorted({meta["cluster_id"] for meta in node.metas.values()}):
             clusters.setdefault(cluster_id, []).append(node.host)
     if len(clusters) > 1:
@@ -111,7 +111,7 @@ def check_cluster(nodes: Iterable[FoundNode]) -> list[Problem]:
         return [
             Problem("", "kafka_adopt_hosts", "", f"belong to several clusters: {listed}", "Adopt one cluster at a time")
         ]
-    return [*_check_versions(found), *_check_voters(found), *_check_links(found)]
+    return [*_check_versions(formatted), *_check_voters(formatted), *_check_links(formatted)]
 
 
 def _check_links(nodes: list[FoundNode]) -> list[Problem]:

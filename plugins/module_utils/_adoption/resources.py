@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, TypedDict
 
 from .._access.declared import ALLOW, DENY, Access, Acl
 from .._admin.access import DEFAULT, AclEntry, QuotaEntity
@@ -21,13 +21,23 @@ from .._inventory.principals import find_renamed
 from .._inventory.users import ACLS, QUOTAS, USERS, Declaration
 from .._model.model import Cluster, Model, Node
 from .._recovery.description import describe_acl
+from .._results.installations import RecordedTopic
 from .._topics.declared import MIN_ISR, parse_topics, unknown_problems, value_problems
 from .found_node import FoundNode
-from .sorted_properties import simplify_value
+from .sorted_properties import Value, simplify_value
 
 TOPICS = "kafka_topics"
 FILES = {"kafka_topics.yml": (TOPICS,), "kafka_users.yml": (USERS, ACLS, QUOTAS)}
 NOUNS = {TOPICS: "topic", USERS: "user", ACLS: "ACL", QUOTAS: "quota"}
+
+
+class DeclaredTopic(TypedDict, total=False):
+    """An entry of kafka_topics."""
+
+    name: str
+    partitions: int
+    replication_factor: int
+    config: dict[str, Value]
 
 
 @dataclass
@@ -43,11 +53,11 @@ class Export:
     @property
     def files(self) -> dict[str, Any]:
         """The data of each file. They are beside hosts.yml, so that a thousand topics do not bury the settings in group_vars."""
-        found = {}
+        files = {}
         for path, names in FILES.items():
             if variables := {name: self.variables[name] for name in names if name in self.variables}:
-                found[path] = {KAFKA: {"vars": variables}}
-        return found
+                files[path] = {KAFKA: {"vars": variables}}
+        return files
 
     def describe_files(self) -> Iterator[str]:
         """Yield what each file declares."""
@@ -74,25 +84,25 @@ def export_resources(nodes: Sequence[FoundNode], model: Model) -> Export:
         for host, copy in copies.items():
             export.leave_out(f"{host} ({copy['error']})", "everything, because no metadata log could be read")
         return export
-    found = max(readable, key=lambda copy: copy["end"])
-    for topic in (topic for topic in found["topics"] if topic["name"] not in INTERNAL_TOPICS):
+    newest = max(readable, key=lambda copy: copy["end"])
+    for topic in (topic for topic in newest["topics"] if topic["name"] not in INTERNAL_TOPICS):
         _add_topic(export, topic)
-    for user in found["users"]:
+    for user in newest["users"]:
         _add_user(export, user)
-    acls = {AclEntry(*acl) for acl in found["acls"]}
+    acls = {AclEntry(*acl) for acl in newest["acls"]}
     for acl in sorted(acls):
         if acl.permission == ALLOW and acl._replace(permission=DENY) in acls:
             export.leave_out(str(Acl(*acl)), "ACLs that a denial cancels")
         else:
             _add_acl(export, acl)
-    for quota in found["quotas"]:
+    for quota in newest["quotas"]:
         _add_quota(export, quota["entity"], quota["quota"])
     return export
 
 
-def _add_topic(export: Export, topic: Mapping[str, Any]) -> None:
+def _add_topic(export: Export, topic: RecordedTopic) -> None:
     name, factor = topic["name"], topic["replication_factor"] or 0
-    entry = {"name": name, "partitions": topic["partitions"]}
+    entry: DeclaredTopic = {"name": name, "partitions": topic["partitions"]}
     if 0 < factor <= len(export.brokers):
         entry["replication_factor"] = factor
     else:
@@ -143,7 +153,7 @@ def _add_acl(export: Export, acl: AclEntry) -> None:
         _reject(export, ACLS, str(Acl(*acl)))
 
 
-def _add_quota(export: Export, parts: Mapping[str, Any], limits: Mapping[str, float]) -> None:
+def _add_quota(export: Export, parts: Mapping[str, str | None], limits: Mapping[str, float]) -> None:
     names = {kind: DEFAULT if name is None else name for kind, name in parts.items()}
     entity = QuotaEntity(**names)
     entry = {**names, "quota": {key: int(value) if value % 1 == 0 else value for key, value in sorted(limits.items())}}

@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
-from typing import Any, Union
+from typing import Union
 
 from .._base.values import BadValueError
 from .._inventory.reserved_properties import Beyond, accept_property, allowed_beyond
@@ -28,7 +28,7 @@ class SortedProperties:
 
 def sort_properties(node: FoundNode, version: str, listeners: tuple[str, ...]) -> SortedProperties:
     """Return the properties of a node, sorted; `listeners` are the names of those that the collection keeps."""
-    found = SortedProperties()
+    properties = SortedProperties()
     if node.keeps_security:
         listeners = tuple(listener.name for listener in node.listeners)
     beyond = replace(allowed_beyond((), node.properties, listeners), is_found=node.keeps_security)
@@ -37,14 +37,14 @@ def sort_properties(node: FoundNode, version: str, listeners: tuple[str, ...]) -
         # A name that is a pattern for itself is accepted if it is only unknown.
         is_extra = bool(why) and not _find_reason(key, value, version, replace(beyond, patterns=(key,)))
         if why and not is_extra:
-            found.refused[key] = why
+            properties.refused[key] = why
         elif key in node.secrets:
-            found.secret.append(key)
+            properties.secret.append(key)
         else:
-            found.kept[key] = value
+            properties.kept[key] = value
         if is_extra:
-            found.extra.append(key)
-    return found
+            properties.extra.append(key)
+    return properties
 
 
 def _find_reason(key: str, value: str, version: str, beyond: Beyond) -> str:
@@ -58,5 +58,5 @@ def _find_reason(key: str, value: str, version: str, beyond: Beyond) -> str:
 
 def simplify_value(value: str) -> Value:
     """Return a property's value as a person writes it in YAML: numbers and booleans without quotes."""
-    words: dict[str, Any] = {"true": True, "false": False}
+    words: dict[str, Value] = {"true": True, "false": False}
     return int(value) if value.isdecimal() and str(int(value)) == value else words.get(value, value)

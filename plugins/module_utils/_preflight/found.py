@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 from .._base.identity import FOUND_FOLDER
 from .._base.problems import Problem
@@ -15,14 +14,15 @@ from .._config.links import read_links
 from .._config.listener import BOUND, read_listeners
 from .._host.installation import find_predecessor
 from .._model.model import FOUND, Cluster, Node
-from .found_takeover import check_node, check_rights
+from .._results.host_report import HostReport, KeptFiles
+from .._results.installations import Security
+from .found_takeover import check_node, check_rights, refuse_old_report
 
-Report = Mapping[str, Any]
 VARIABLE = "kafka_security"
 FIRST = "Take the node over with the inventory that kraftops.kafka.adopt writes, and change this afterwards"
 
 
-def check_found(cluster: Cluster, nodes: Mapping[str, Node], reports: Mapping[str, Report]) -> list[Problem]:
+def check_found(cluster: Cluster, nodes: Mapping[str, Node], reports: Mapping[str, HostReport]) -> list[Problem]:
     """Return the problems of one cluster, whatever its kafka_security is."""
     processes = {host: process for host, report in reports.items() if (process := find_predecessor(report))}
     own = {host: report for host, report in reports.items() if host not in processes}
@@ -30,6 +30,8 @@ def check_found(cluster: Cluster, nodes: Mapping[str, Node], reports: Mapping[st
     if not cluster.is_found:
         why = "this node keeps the listeners of another installation, and the change would cut off all its clients"
         return [Problem(host, VARIABLE, cluster.security, why, f"Set {VARIABLE}: {FOUND} again") for host in marked]
+    if unread := [host for host, process in processes.items() if "security" not in process]:
+        return [refuse_old_report(host) for host in unread]
     problems = list(_check_origin(cluster, own, marked, bool(processes)))
     for host, process in processes.items():
         problems += check_node(host, process["security"], nodes[host].is_broker, reports[host]["clock"]["time"])
@@ -55,7 +57,7 @@ def refuse_own_security(cluster: Cluster) -> Problem:
 
 
 def _check_origin(
-    cluster: Cluster, own: Mapping[str, Report], marked: list[str], has_others: bool
+    cluster: Cluster, own: Mapping[str, HostReport], marked: list[str], has_others: bool
 ) -> Iterator[Problem]:
     """Report a cluster that was never taken over as it was found."""
     for host in (
@@ -71,7 +73,7 @@ def _check_origin(
         yield Problem(cluster.name, VARIABLE, FOUND, why, "For a new cluster, use tls+scram")
 
 
-def _compare_settings(node: Node, security: Mapping[str, Any]) -> Iterator[Problem]:
+def _compare_settings(node: Node, security: Security) -> Iterator[Problem]:
     """Report differences between the inventory and the node that is taken over. Secrets are references on both sides."""
     running, declared = security["properties"], node.found_properties
     for key in sorted(key for key in {*running, *declared} if running.get(key) != declared.get(key)):
@@ -85,7 +87,7 @@ def _compare_settings(node: Node, security: Mapping[str, Any]) -> Iterator[Probl
         yield Problem(node.name, "kafka_java_options", "", why, wanted)
 
 
-def _check_files(node: Node, kept: Mapping[str, list[str]]) -> Iterator[Problem]:
+def _check_files(node: Node, kept: KeptFiles) -> Iterator[Problem]:
     """Report stores and secrets that a node needs for its next start, but that its host does not have."""
     values = [*node.found_properties.values(), node.jaas_file]
     files = {value for value in values if value.startswith(f"{FOUND_FOLDER}/")} - {*kept.get("files", ())}

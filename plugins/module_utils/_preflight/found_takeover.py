@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Collection, Iterator, Mapping
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.endpoint import AS_BROKER
 from .._base.mapping_rules import RULES, map_subject
@@ -18,14 +18,20 @@ from .._config.found_limits import NO_KERBEROS, ONLY_MONITOR
 from .._config.links import MECHANISM_KEYS, read_links
 from .._config.listener import find_setting, read_listeners
 from .._config.security import ANONYMOUS
+from .._results.installations import Security
 
-Security = Mapping[str, Any]
 RESTART = "restart the node with its present service"
 
 
 def check_node(host: str, security: Security, is_broker: bool, now: float) -> list[Problem]:
     """Return the problems of a node's files and logins; `now` is the time on its host."""
     return [Problem(host, *found) for found in (*_check_files(security, now), *_check_logins(security, is_broker))]
+
+
+def refuse_old_report(host: str) -> Problem:
+    """Return the problem of a node whose report has no `security`."""
+    why = "was read by an earlier release of the collection, which did not report its logins and key stores"
+    return Problem(host, "", "", why, "Read the host again with this release")
 
 
 def _check_files(security: Security, now: float) -> Iterator[tuple[str, str, str, str]]:
