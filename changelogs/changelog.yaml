@@ -101,4 +101,4 @@ releases:
         servers, and backups leave out the key files of other installations.
     fragments:
     - 0.2.0.yml
-    release_date: '2026-12-30'
+    release_date: '2026-12-31'

@@ -21,7 +21,7 @@ from tools.record.releases import (
     NAMES_FILE,
     ROOT,
     add_names,
-    read_public_names,
+    read_names,
     start_playbook,
     unpack_release,
 )
@@ -108,12 +108,12 @@ def record_files(work: Path, release: Path, target: Path) -> None:
 
 
 def main() -> None:
-    """Record the public names of a release, and its files."""
+    """Record the names of a release, and its files."""
     [commit] = sys.argv[1:]
     subprocess.run([ROOT / "tools/prepare"], check=True)
     with tempfile.TemporaryDirectory() as folder:
         release = unpack_release(commit, Path(folder))
-        add_names(NAMES_FILE, read_public_names(Path(folder)))
+        add_names(NAMES_FILE, read_names(Path(folder)))
         record_files(Path(folder), release, FIXTURES / commit / "stored")
 
 

@@ -1,4 +1,7 @@
-"""The releases of the collection, and the names that they offered. `python -m tools.record.releases <commit> site` runs a playbook of one."""
+"""The releases of the collection, and the names that they offered.
+
+`python -m tools.record.releases <commit> site` runs a playbook of a release.
+"""
 
 from __future__ import annotations
 
@@ -21,10 +24,12 @@ from tools.hosts.docker_cli import CACHE
 
 ROOT = Path(__file__).resolve().parents[2]
 FIXTURES = ROOT / "tests/fixtures/releases"
-# Every name that must keep working. It includes the internal roles and plugins from the time when those were promised too.
+# Every name that must keep working, including the internal roles and plugins.
 NAMES_FILE = FIXTURES / "names.json"
-# Oldest first.
-RELEASES = ("66ae3f4", "99717142", "ada10789", "83f46d82", "7d460eab")
+# The commit of each version in the changelog, oldest first.
+VERSIONS = {"0.1.0": "ada10789", "0.2.0": "61e2ec0a"}
+# Every commit whose names and stored files are recorded, oldest first. Those without a version are development builds.
+RELEASES = ("66ae3f4", "99717142", "ada10789", "83f46d82", "7d460eab", "61e2ec0a")
 PREFIX = "kraftops.kafka."
 IN_COLLECTIONS = "ansible_collections/kraftops/kafka"
 
@@ -92,6 +97,20 @@ def read_documented(collections: Path) -> Names:
     return names
 
 
+def follow_redirects(root: Path, documented: Names) -> Names:
+    """Return the names as plays write them. ansible-doc lists only the target of a redirect, such as `internal.refuse`."""
+    routing = yaml.safe_load((root / "meta/runtime.yml").read_text(encoding="utf-8")).get("plugin_routing", {})
+    names = {name: signature for name, signature in documented.items() if " internal." not in name}
+    for kind, section in (("module", "modules"), ("filter", "filter"), ("lookup", "lookup")):
+        routes = routing.get(section, {})
+        for name in routes:
+            target = name
+            while "redirect" in routes.get(target, {}):
+                target = routes[target]["redirect"].removeprefix(PREFIX)
+            names[f"{kind} {name}"] = documented[f"{kind} {target}"]
+    return names
+
+
 def read_names(collections: Path) -> Names:
     """Return everything that a user's files may name."""
     root = collections / IN_COLLECTIONS
@@ -101,16 +120,8 @@ def read_names(collections: Path) -> Names:
         *(f"{kind} {name}" for kind, name in re.findall(r"- (alert|record): ['\"]?([\w:]+)", rules)),
         *(f"dashboard {json.loads(path.read_bytes())['uid']}" for path in root.glob("templates/dashboards/*.json")),
     ]
-    found = {**read_documented(collections), **{name: {} for name in bare}}
-    return {name: {key: words for key, words in found[name].items() if words} for name in sorted(found)}
-
-
-def read_public_names(collections: Path) -> Names:
-    """Return the names without the internal roles and plugins. Variables are set in the inventory, so those of all roles are public."""
-    surface = collections / IN_COLLECTIONS / "meta/surface.yml"
-    listed = yaml.safe_load(surface.read_text(encoding="utf-8"))["internal"] if surface.exists() else {}
-    internal = {f"{kind} {name}" for kind, names in listed.items() for name in names}
-    return {name: parts for name, parts in read_names(collections).items() if name.partition("/")[0] not in internal}
+    names = follow_redirects(root, read_documented(collections)) | {name: {} for name in bare}
+    return {name: {key: words for key, words in names[name].items() if words} for name in sorted(names)}
 
 
 def find_newly_required(then: Signature, now: Signature) -> set[str]:

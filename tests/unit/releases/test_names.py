@@ -3,23 +3,11 @@
 from __future__ import annotations
 
 import json
-import shutil
 
 import pytest
-import yaml
 
-from tools.record.releases import (
-    IN_COLLECTIONS,
-    NAMES_FILE,
-    PREFIX,
-    ROOT,
-    add_names,
-    find_newly_required,
-    read_names,
-    read_public_names,
-)
+from tools.record.releases import NAMES_FILE, ROOT, add_names, find_newly_required, read_names
 
-ROUTES = yaml.safe_load((ROOT / "meta/runtime.yml").read_text(encoding="utf-8"))["plugin_routing"]["modules"]
 # In the first release, these were parts of other playbooks. They could not run alone, and no page named them.
 STAGES = "answered change cluster levels levels_after_restart lock plan_changes preflight report settle shipping unlock"
 # The releases differ in the order of these filters' arguments, and a page can show only one order. test_old_filters.py uses the other.
@@ -29,9 +17,6 @@ TWO_ORDERS = {"filter lock_hosts", "filter log_levels_report"}
 @pytest.fixture(scope="module")
 def today():
     names = read_names(ROOT / ".collections")
-    for old, route in ROUTES.items():
-        if "redirect" in route:
-            names[f"module {old}"] = names[f"module {route['redirect'].removeprefix(PREFIX)}"]
     return {f"role {path.parts[-3]}/{path.stem}": {} for path in ROOT.glob("roles/*/tasks/*.yml")} | names
 
 
@@ -76,15 +61,8 @@ def test_recording_a_release_keeps_the_earlier_promises(tmp_path, first, second,
     assert json.loads(path.read_text()) == {"filter both": merged, "filter earlier": {}, "filter later": second}
 
 
-def test_recording_a_release_leaves_out_its_internal_roles_and_plugins(tmp_path):
-    root = tmp_path / IN_COLLECTIONS
-    shutil.copytree(ROOT / "plugins/doc_fragments", root / "plugins/doc_fragments")
-    copied = ["galaxy.yml", "meta/surface.yml", "playbooks/site.yml"]
-    copied += [f"plugins/modules/{module}.py" for module in ("kafka_configs", "alertmanager_silence")]
-    copied += [f"roles/{role}/meta/argument_specs.yml" for role in ("kafka", "mtail")]
-    for name in copied:
-        (root / name).parent.mkdir(parents=True, exist_ok=True)
-        shutil.copy(ROOT / name, root / name)
-    public = read_public_names(tmp_path).keys()
-    assert {"module alertmanager_silence", "role mtail/main", "playbook site", "variable kafka_version"} <= public
-    assert read_names(tmp_path).keys() - public == {"module kafka_configs", "role kafka/main"}
+def test_internal_plugins_are_recorded_as_plays_name_them(today):
+    assert "next_steps" in today["module refuse"]["takes"]
+    assert "_input" in today["filter adoption_plan"]["takes"]
+    assert today["module node_report"] == today["module host_info"]
+    assert [name for name in today if "internal." in name] == []
