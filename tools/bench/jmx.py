@@ -75,7 +75,7 @@ class Jvm:
             into.write("\n")
             into.flush()
         if not out or out.readline() != "ready\n":
-            sys.exit(f"bench_jmx: {self.name}: the JVM ended with {self.process.wait()}")
+            sys.exit(f"{self.name}: the JVM ended with {self.process.wait()}")
 
     def scrape(self) -> float:
         """Scrape once; return the processor time that it took."""
@@ -87,7 +87,7 @@ class Jvm:
         used = self._used() - before
         lines = [line for line in text.splitlines() if line and not line.startswith("#")]
         if "jmx_scrape_error 0.0" not in lines:
-            sys.exit(f"bench_jmx: {self.name}: the exporter failed to read the beans")
+            sys.exit(f"{self.name}: the exporter failed to read the beans")
         self.series = len(lines)
         return used
 

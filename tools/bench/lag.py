@@ -1,4 +1,4 @@
-"""Measure the built-in lag exporter on its monitoring host: python3 bench_lag.py SETTINGS_FILE [URL ...].
+"""Measure the built-in lag exporter on its monitoring host: python3 lag.py SETTINGS_FILE [URL ...].
 
 It times complete readings with their page, in turn with scrapes of other exporters of the same cluster at the URLs. It then replays
 the brokers' answers, once as they were and once with ten copies of every topic and group. The groups must have no members.

@@ -29,10 +29,7 @@ LISTENERS = {
     "kafka_controller_port": "Kafka nodes",
 }
 ONLY = {(): "", WITH_TLS: "; only with TLS", ("plaintext",): "; only without TLS"}
-PROMISE = (
-    "Internal roles and plugins that were added after version 0.1.0 are not an interface, and may change in any release. "
-    "Those that version 0.1.0 offered keep working"
-)
+PROMISE = "Every name that a release has offered keeps working, including the internal ones"
 
 
 def write_versions() -> list[str]:
@@ -89,20 +86,20 @@ def write_surface() -> list[str]:
     )
     lines = [
         "You can use the public roles and plugins in your own plays, and `ansible-doc` shows examples for them. The internal ones are",
-        "parts of the collection's playbooks, which prepare their input.",
+        "parts of the collection's playbooks, which prepare their input; `meta/surface.yml` lists them.",
         "",
-        f"{PROMISE}, as do all public names ([upgrading.md](upgrading.md#what-keeps-working)).",
+        f"{PROMISE} ([upgrading.md](upgrading.md#what-keeps-working)).",
         "",
-        "| kind | public | internal |",
-        "| --- | --- | --- |",
+        "| kind | public names |",
+        "| --- | --- |",
     ]
-    for kind in ("role", "module", "filter", "lookup", "callback"):
-        public, internal = (_list_names(surface[audience].get(kind, [])) for audience in ("public", "internal"))
-        lines.append(f"| {kind} | {public} | {internal} |")
+    for kind, names in surface["public"].items():
+        lines.append(f"| {kind} | {_list_names(names)} |")
     lines += [
         "",
         "Run the modules that talk to Kafka on a node of the cluster, with `become`. The public filters take the fact `kafka_model`, which",
-        "the playbook `kraftops.kafka.validate` sets. To set the connection once for a whole play, use these groups in `module_defaults`:",
+        "the playbook `kraftops.kafka.validate` sets; `quorum` and `placement` also take [plain data](kraft.md).",
+        "To set the connection once for a whole play, use these groups in `module_defaults`:",
         "",
         "| group | sets the option | for the public modules |",
         "| --- | --- | --- |",
@@ -118,7 +115,8 @@ def write_surface() -> list[str]:
         "| --- | --- |",
     ]
     for name, route in runtime["plugin_routing"]["modules"].items():
-        lines.append(f"| module `{name}` | {route['deprecation']['warning_text']} |")
+        if "deprecation" in route:
+            lines.append(f"| module `{name}` | {route['deprecation']['warning_text']} |")
     for name, successor in surface["deprecated"]["filter"].items():
         lines.append(f"| filter `{name}` | Use kraftops.kafka.{successor}. |")
     return lines

@@ -6,7 +6,7 @@ import pytest
 
 from tools.generate import role_docs
 
-ROLES = sorted(path.name for path in role_docs.ROLES.iterdir() if path.is_dir())
+ROLES = role_docs.list_roles()
 
 
 @pytest.mark.parametrize("role", ROLES)
@@ -23,6 +23,12 @@ def test_the_reference_is_up_to_date_and_has_every_variable_and_port():
     ports = page.partition("## Ports")[2].partition("\n## ")[0]
     unlisted = [name for name in names if name.endswith("_port") and f"| `{name}` |" not in ports]
     assert unlisted == ["kafka_external_port"]  # the collection does not open it
+
+
+def test_the_index_is_up_to_date_and_has_every_role_once():
+    page = role_docs.read_page(role_docs.INDEX)
+    assert page == role_docs.write_index(), "python -m tools.generate.role_docs"
+    assert [role for role in ROLES if page.count(f"({role}/README.md)") != 1] == []
 
 
 def test_text() -> None:
