@@ -18,7 +18,7 @@ WITHOUT_CONNECTION = {
     *(f"ansible.builtin.{name}" for name in ("assert", "debug", "fail", "set_fact")),
     *(
         f"kraftops.kafka.{path.stem}"
-        for path in ROOT.glob("plugins/action/*.py")
+        for path in ROOT.glob("plugins/action/**/*.py")
         if "_requires_connection = False" in path.read_text(encoding="utf-8")
     ),
 }

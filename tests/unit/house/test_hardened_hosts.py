@@ -22,5 +22,5 @@ def test_packages_are_installed_with_system_packages() -> None:
 
 def test_directories_are_created_with_make_directory() -> None:
     """No umask takes anything from 0700."""
-    found = find(r"os\.makedirs\((?!.*0o700)", "plugins/module_utils/**/*.py", "plugins/modules/*.py")
+    found = find(r"os\.makedirs\((?!.*0o700)", "plugins/module_utils/**/*.py", "plugins/modules/**/*.py")
     assert [path for path in found if not path.endswith(CONTROL_NODE)] == []

@@ -7,15 +7,20 @@ import re
 import pytest
 
 from tests.lab.pages import GETTING_STARTED, ROOT, read_blocks
+from tests.unit.plugins.files import FOLDERS, find_plugins
 from tools.generate import role_docs
 
 README = ROOT / "README.md"
 GUIDES = sorted(ROOT.glob("docs/*.md"))
-OUTSIDE_DOCS = [README, ROOT / "CONTRIBUTING.md", ROOT / "packaging/README.md"]
+OUTSIDE_DOCS = [
+    README,
+    ROOT / "CONTRIBUTING.md",
+    *(ROOT / name / "README.md" for name in ("packaging", "roles", "tools")),
+]
 PAGES = {str(path.relative_to(ROOT)): path for path in [*OUTSIDE_DOCS, *ROOT.glob("docs/**/*.md")]}
 PLAYBOOKS = {path.stem for path in ROOT.glob("playbooks/*.yml")}
-PLUGINS = {path.stem for path in ROOT.glob("plugins/*/*.py")}
-ROLES = {path.name for path in role_docs.ROLES.iterdir() if path.is_dir()}
+PLUGINS = set().union(*map(find_plugins, FOLDERS))
+ROLES = set(role_docs.list_roles())
 VARIABLES = {name for role in ROLES for name in role_docs.read_spec(role)["options"]}
 GROUPS = {"kafka_brokers", "kafka_controllers"}
 PREFIXES = "kafka|host|grafana|prometheus|alertmanager|monitoring|mtail|log_shipper|jmx_exporter|node_exporter"
@@ -52,7 +57,7 @@ def test_playbooks_exist_and_are_named_as_installed(name):
 def is_other_file(stem):
     """Return whether a YAML file of this name is part of the collection, or is written by it."""
     folders = ("roles", "templates", "packaging", "inventories", "playbooks/stages")
-    return stem == "vars" or any(any((ROOT / folder).rglob(f"{stem}.yml*")) for folder in folders)
+    return stem in ("vars", "galaxy") or any(any((ROOT / folder).rglob(f"{stem}.yml*")) for folder in folders)
 
 
 @pages
@@ -84,9 +89,15 @@ def test_the_readme_lists_every_page():
     assert [path.name for path in GUIDES if f"(docs/{path.name})" not in table] == []
 
 
+def test_the_index_of_the_tools_lists_each_of_them():
+    listed = re.findall(r"^\| `([\w.-]+)/?` \|", read("tools/README.md"), re.MULTILINE)
+    assert set(listed) == {path.name for path in ROOT.glob("tools/[a-z]*")}
+
+
 def test_getting_started_contains_the_quick_start():
-    """The scenario getting_started runs only the guide, so the guide must contain every block of the README."""
-    *set_up, change_level = read_blocks(read("README.md"))
+    """The scenario getting_started runs only the guide, so the guide must contain every block of the quick start."""
+    quick_start = read("README.md").partition("## Quick start")[2].partition("\n## ")[0]
+    *set_up, change_level = read_blocks(quick_start)
     guide = read_blocks(GETTING_STARTED.read_text(encoding="utf-8"))
     assert [block.path for block in set_up] == ["", "ansible.cfg", "inventory/hosts.yml", ""]
     assert guide[: len(set_up)] == set_up

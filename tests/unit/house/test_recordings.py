@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import ast
 import importlib.util
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -12,18 +11,18 @@ import yaml
 
 from tests.lab.answers import FOLDER, Record, read_recording
 from tests.unit.playbooks.operations import ANSWERS
+from tests.unit.plugins.files import find_plugins
 
-MODULES = Path(__file__).resolve().parents[3] / "plugins/modules"
+MODULES = find_plugins("module")
 RECORDINGS = sorted(path.stem for path in FOLDER.glob("*.json"))
 MOST_BYTES = 300_000
 
 
 def read_returns(module: str) -> dict[str, Any]:
     """Return the RETURN documentation of a module of this collection; of Ansible's own, which change without us, nothing."""
-    path = MODULES / f"{module}.py"
-    if not path.exists():
+    if module not in MODULES:
         return {}
-    for node in ast.parse(path.read_text(encoding="utf-8")).body:
+    for node in ast.parse(MODULES[module].read_text(encoding="utf-8")).body:
         if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == "RETURN":
             return dict(yaml.safe_load(ast.literal_eval(node.value)) or {})
     return {}

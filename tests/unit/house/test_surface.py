@@ -7,12 +7,14 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tools.generate.role_docs import write_role_lists
+from tests.unit.plugins.files import FOLDERS, find_plugins
+from tools.generate.role_docs import list_roles, write_role_lists
 
 ROOT = Path(__file__).resolve().parents[3]
 SURFACE = yaml.safe_load((ROOT / "meta/surface.yml").read_text(encoding="utf-8"))
 RUNTIME = yaml.safe_load((ROOT / "meta/runtime.yml").read_text(encoding="utf-8"))
-FOLDERS = {"module": "modules", "filter": "filter", "lookup": "lookup", "callback": "callback"}
+ROUTES = RUNTIME["plugin_routing"]
+FILES = {kind: find_plugins(kind) for kind in FOLDERS}
 PLUGINS = [
     (kind, name, audience)
     for audience in ("public", "internal")
@@ -22,7 +24,7 @@ PLUGINS = [
 
 
 def read_block(kind, name, block="DOCUMENTATION"):
-    text = (ROOT / "plugins" / FOLDERS[kind] / f"{name}.py").read_text(encoding="utf-8")
+    text = FILES[kind][name].read_text(encoding="utf-8")
     return text.split(f'{block} = r"""')[1].split('"""')[0]
 
 
@@ -30,12 +32,21 @@ def read_fragments(kind, name):
     return yaml.safe_load(read_block(kind, name)).get("extends_documentation_fragment", [])
 
 
-@pytest.mark.parametrize("kind", ["role", *FOLDERS])
+@pytest.mark.parametrize("kind", ["role", "module", "filter", "lookup", "callback"])
 def test_every_name_is_listed_once(kind):
-    paths = (ROOT / "roles").iterdir() if kind == "role" else (ROOT / "plugins" / FOLDERS[kind]).glob("*.py")
-    deprecated = RUNTIME.get("plugin_routing", {}).get(FOLDERS.get(kind), {})
+    present = list_roles() if kind == "role" else FILES[kind]
+    deprecated = {name for name, route in ROUTES.get(FOLDERS.get(kind), {}).items() if "deprecation" in route}
     listed = [name for names in SURFACE.values() for name in names.get(kind, [])]
-    assert sorted(listed) == sorted(path.stem for path in paths if path.stem not in deprecated), "edit meta/surface.yml"
+    assert sorted(listed) == sorted(set(present) - deprecated), "edit meta/surface.yml"
+
+
+@pytest.mark.parametrize("kind", ["module", "action", "filter"])
+def test_an_internal_plugin_is_in_its_folder_and_has_its_redirect(kind):
+    internal = FILES[kind].keys() & SURFACE["internal"]["module" if kind == "action" else kind]
+    assert {name for name, path in FILES[kind].items() if path.parent.name == "internal"} == internal
+    prefix = "kraftops.kafka.internal._" if kind == "filter" else "kraftops.kafka.internal."
+    routes = {name: route for name, route in ROUTES[FOLDERS[kind]].items() if ".internal." in route.get("redirect", "")}
+    assert routes == {name: {"redirect": prefix + name} for name in internal}, "edit meta/runtime.yml"
 
 
 @pytest.mark.parametrize(("kind", "name", "audience"), PLUGINS)
@@ -46,7 +57,7 @@ def test_the_page_of_a_plugin_says_whom_it_is_for(kind, name, audience):
 
 @pytest.mark.parametrize(("kind", "name"), [(kind, name) for kind, name, audience in PLUGINS if audience == "public"])
 def test_a_public_page_needs_no_private_name(kind, name):
-    text = (ROOT / "plugins" / FOLDERS[kind] / f"{name}.py").read_text(encoding="utf-8")
+    text = FILES[kind][name].read_text(encoding="utf-8")
     assert "__kafka" not in text
 
 
@@ -59,10 +70,11 @@ def test_an_action_group_has_the_modules_that_take_its_option(group):
 
 def test_an_old_name_reaches_the_action_plugin_of_its_successor():
     """Without it, the module would run alone: the lock without its owner, the moves of partitions without their supervision."""
-    routes = RUNTIME["plugin_routing"]
-    actions = {f"kraftops.kafka.{path.stem}" for path in (ROOT / "plugins/action").glob("*.py")}
-    needed = {name: route["redirect"] for name, route in routes["modules"].items() if route.get("redirect") in actions}
-    assert {name: route["redirect"] for name, route in routes["action"].items()} == needed
+    actions = {f"kraftops.kafka.{name}" for name in FILES["action"]}
+    needed = {name: route["redirect"] for name, route in ROUTES["modules"].items() if route.get("redirect") in actions}
+    assert {
+        name: route["redirect"] for name, route in ROUTES["action"].items() if name not in FILES["action"]
+    } == needed
 
 
 def test_the_roles_are_listed_as_their_descriptions_declare():

@@ -8,6 +8,7 @@ import pytest
 import yaml
 
 from tests.unit.playbooks.conftest import ROOT
+from tests.unit.plugins.files import find_plugins
 
 EXAMPLE = ROOT / "inventories/example"
 LINE = "[2026-01-01T00:00:10.000+0000] ERROR It broke (kafka.server.Thing)\n"
@@ -59,9 +60,26 @@ def test_a_play_without_old_names_gets_no_warning(play):
     assert "DEPRECATION" not in play([check("(kafka_model | kraftops.kafka.quorum).clusters.orders.tolerated == 1")])
 
 
-def test_the_action_group_reaches_a_module_behind_an_action_plugin(play):
+def test_every_filter_is_found_by_its_short_name(play):
+    play([check(*(f"'kraftops.kafka.{name}' is filter" for name in find_plugins("filter")))])
+
+
+@pytest.mark.parametrize("name", ["host_info", "node_report"])
+def test_the_defaults_of_an_internal_module_apply_under_both_its_names(play, tmp_path, name):
+    tasks = []
+    for called in ("host_info", "node_report"):
+        tasks += [{f"kraftops.kafka.{called}": {}, "register": "host"}, check("'set-once' in host.report | to_json")]
+    play(tasks, module_defaults={f"kraftops.kafka.{name}": {"directories": [str(tmp_path / "set-once")]}})
+
+
+def test_the_action_group_reaches_a_module_behind_an_action_plugin_or_a_redirect(play):
     """Also by its old name. The address is invalid, so each module names it without connecting."""
-    calls = {"kafka_topics": {"topics": []}, "kafka_partition_balance": {}, "partition_balance": {}}
+    calls = {
+        "kafka_topics": {"topics": []},
+        "kafka_offline_info": {},
+        "kafka_partition_balance": {},
+        "partition_balance": {},
+    }
     tasks = [
         task
         for name, options in calls.items()

@@ -11,8 +11,11 @@ from typing import Any
 import pytest
 import yaml
 
+from tests.unit.plugins.files import find_plugins
+
 ROOT = Path(__file__).resolve().parents[3]
 PREFIX = "kraftops.kafka."
+MODULE_FILES, ACTION_FILES = find_plugins("module"), find_plugins("action")
 LISTED = yaml.safe_load((ROOT / "meta/surface.yml").read_text(encoding="utf-8"))
 SURFACE = [LISTED["public"], LISTED["internal"]]
 MODULES = sorted(name for names in SURFACE for name in names["module"])
@@ -80,14 +83,14 @@ def passed() -> dict[str, set[str]]:
 
 def texts_of(path: Path) -> set[str]:
     """Return all texts and keywords in a Python file."""
-    nodes = list(ast.walk(ast.parse(path.read_text(encoding="utf-8")))) if path.exists() else []
+    nodes = list(ast.walk(ast.parse(path.read_text(encoding="utf-8"))))
     texts = {node.value for node in nodes if isinstance(node, ast.Constant) and isinstance(node.value, str)}
     return texts | {node.arg for node in nodes if isinstance(node, ast.keyword) and node.arg}
 
 
 def options_of(module: str) -> set[str]:
     """Return the options that a module documents; ansible-test holds them together with its argument_spec."""
-    tree = ast.parse((ROOT / f"plugins/modules/{module}.py").read_text(encoding="utf-8"))
+    tree = ast.parse(MODULE_FILES[module].read_text(encoding="utf-8"))
     (text,) = (
         ast.literal_eval(node.value)
         for node in tree.body
@@ -102,11 +105,9 @@ def options_of(module: str) -> set[str]:
 def test_every_option_is_passed(module: str) -> None:
     known = passed()
     assert module in known, f"no playbook and no role calls {module}"
-    given = (
-        known[module]
-        | texts_of(ROOT / f"plugins/action/{module}.py")
-        | texts_of(ROOT / "plugins/plugin_utils/_supplied.py")
-    )
+    given = known[module] | texts_of(ROOT / "plugins/plugin_utils/_supplied.py")
+    if module in ACTION_FILES:
+        given |= texts_of(ACTION_FILES[module])
     assert options_of(module) - given - LEFT.get(module, set()) == set()
 
 

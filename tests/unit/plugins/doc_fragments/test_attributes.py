@@ -9,8 +9,9 @@ import pytest
 import yaml
 
 from ansible_collections.kraftops.kafka.plugins.doc_fragments.attributes import ModuleDocFragment
+from tests.unit.plugins.files import PLUGINS, find_plugins
 
-MODULES = sorted((Path(__file__).parents[4] / "plugins/modules").glob("[!_]*.py"))
+MODULES = list(find_plugins("module").values())
 FRAGMENTS = {
     "kraftops.kafka.attributes": ModuleDocFragment.DOCUMENTATION,
     "kraftops.kafka.attributes.diff": ModuleDocFragment.DIFF,
@@ -29,7 +30,7 @@ def attributes(path: Path) -> dict[str, Any]:
 
 def shows_diff(path: Path) -> bool:
     """Return whether a module, the step that it runs, or its action plugin returns a diff."""
-    others = (path.parents[1] / folder / path.name for folder in ("module_utils/_steps", "action"))
+    others = (PLUGINS / folder / path.name for folder in ("module_utils/_steps", "action", "action/internal"))
     code = "".join(file.read_text() for file in (path, *others) if file.exists())
     return "diff=" in code or '"diff":' in code or '["diff"] =' in code
 

@@ -111,7 +111,7 @@ def test_hosts_that_are_told_different_things(inventory: Any) -> None:
 
 
 @pytest.mark.parametrize("name", [OVERRIDE, TTL, MAX, "kafka_log_levels_serial", "kafka_log_levels_apply"])
-def test_they_are_known_and_a_slip_of_the_pen_is_not(inventory: Any, name: str) -> None:
+def test_options_are_accepted_and_a_misspelled_one_gets_a_suggestion(inventory: Any, name: str) -> None:
     value = {OVERRIDE: {}, TTL: "1h", MAX: "2h", "kafka_log_levels_serial": 1, "kafka_log_levels_apply": "live"}[name]
     assert inventory.set("all", **{name: value}).check()["warnings"] == []
     wrong = inventory.set("all", **{f"{name}s"[:-2] + "x": value}).check()["warnings"]

@@ -7,6 +7,7 @@ import importlib
 import pytest
 from ansible.utils.display import Display
 
+from tests.unit.plugins.files import PLUGINS, find_plugins
 from tests.unit.plugins.filter.test_cluster_plans import SENT, Site
 from tests.unit.plugins.filter.test_log_levels_report import HOSTS, Run
 
@@ -14,8 +15,9 @@ DATA = "/var/lib/kafka/data"
 
 
 def call(name, *given, **named):
-    plugin = importlib.import_module(f"ansible_collections.kraftops.kafka.plugins.filter.{name}")
-    return plugin.FilterModule().filters()[name](*given, **named)
+    path = find_plugins("filter")[name].relative_to(PLUGINS).with_suffix("")
+    plugin = importlib.import_module(f"ansible_collections.kraftops.kafka.plugins.{'.'.join(path.parts)}")
+    return plugin.FilterModule().filters()[path.name](*given, **named)
 
 
 @pytest.fixture(autouse=True)

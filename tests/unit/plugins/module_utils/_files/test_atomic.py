@@ -124,7 +124,7 @@ def test_nothing_else_replaces_files_by_hand() -> None:
     }
     whole_folders = {
         *("module_utils/_artifact/install.py", "module_utils/_artifact/wheel.py"),
-        *("module_utils/_host/cut_copies.py", "modules/kafka_metadata_restore.py"),
+        *("module_utils/_host/cut_copies.py", "modules/internal/kafka_metadata_restore.py"),
     }
     assert found - whole_folders == {
         "module_utils/_files/atomic.py",

@@ -1,0 +1,13 @@
+"""Find the files of plugins, public and internal."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+PLUGINS = Path(__file__).resolve().parents[3] / "plugins"
+FOLDERS = {"module": "modules", "action": "action", "filter": "filter", "lookup": "lookup", "callback": "callback"}
+
+
+def find_plugins(kind: str) -> dict[str, Path]:
+    """Return the files of one kind of plugin, by the names that playbooks use."""
+    return {path.stem.removeprefix("_"): path for path in sorted((PLUGINS / FOLDERS[kind]).rglob("*.py"))}
