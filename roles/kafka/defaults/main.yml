@@ -10,8 +10,8 @@ kafka_version: "4.3.2"
 
 # tls+scram: certificates for nodes, users with passwords and ACLs for clients (docs/security.md).
 # tls: the same, but clients have certificates too. plaintext: no protection; use it only
-# inside a trusted network. A running cluster changes only with security.yml.
-# found: the listeners and the security that adopt.yml has found, described by the properties (docs/adopt.md).
+# inside a trusted network. A running cluster changes only with kraftops.kafka.security.
+# found: the listeners and the security that kraftops.kafka.adopt has found, described by the properties (docs/adopt.md).
 kafka_security: tls+scram
 
 # How clients log in to the main listener: SCRAM-SHA-512, SCRAM-SHA-256, PLAIN or OAUTHBEARER (docs/logins.md).
@@ -53,7 +53,7 @@ kafka_controller_tls_port: 9095
 # An entry may also have advertised_port, bind_address, mechanisms, oauth, certificate and key (docs/logins.md).
 kafka_listeners: {}
 
-# For clusters that adopt.yml has found: the names of their listeners without TLS, such as {client: PLAINTEXT}, and the controllers of a static
+# For clusters that kraftops.kafka.adopt has found: the names of their listeners without TLS, such as {client: PLAINTEXT}, and the controllers of a static
 # quorum (controller.quorum.voters). Never change them; a quorum that has become dynamic no longer needs the latter.
 kafka_listener_names: {}
 kafka_quorum_voters: ""

@@ -18,5 +18,5 @@
   ansible.builtin.reboot:
     reboot_timeout: "{{ kafka_reboot_timeout }}"
     boot_time_command: systemctl show --property=UserspaceTimestampMonotonic --property=UserspaceTimestamp
-    msg: Rebooted by reboot.yml
+    msg: Rebooted by kraftops.kafka.reboot
   register: __kafka_rebooted

@@ -3,7 +3,7 @@
 kafka_start_timeout: 600
 kafka_start_stall_timeout: 120
 
-# Maximum seconds for the reboot of a host by reboot.yml, and whether it upgrades the system's packages before (-e kafka_reboot_upgrade=true).
+# Maximum seconds for the reboot of a host by kraftops.kafka.reboot, and whether it upgrades the system's packages before (-e kafka_reboot_upgrade=true).
 kafka_reboot_timeout: 900
 kafka_reboot_upgrade: false
 

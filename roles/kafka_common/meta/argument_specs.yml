@@ -16,11 +16,11 @@ argument_specs:
         type: int
         default: 120
       kafka_reboot_timeout:
-        description: Maximum seconds for the reboot of a host by playbooks/reboot.yml.
+        description: Maximum seconds for the reboot of a host by kraftops.kafka.reboot.
         type: int
         default: 900
       kafka_reboot_upgrade:
-        description: Whether playbooks/reboot.yml upgrades the system's packages before it reboots a host. For use on the command line (-e).
+        description: Whether kraftops.kafka.reboot upgrades the system's packages before it reboots a host. For use on the command line (-e).
         type: bool
         default: false
       kafka_confirm_data_loss:
@@ -43,7 +43,7 @@ argument_specs:
             description: Number of partitions, which is never reduced. New topics default to C(num.partitions).
             type: int
           replication_factor:
-            description: Number of replicas. For existing topics, playbooks/balance.yml changes it.
+            description: Number of replicas. For existing topics, kraftops.kafka.balance changes it.
             type: int
           config:
             description: Configs by Kafka's own names; null removes one from the topic.

@@ -10,4 +10,4 @@ kafka_log_levels_apply: live
 # How many nodes change together in each step; numbers or percentages of all nodes.
 kafka_log_levels_serial: [1, 25%, 100%]
 
-# kafka_log_report_file: levels.json   # File on the control node for the report of playbooks/log_report.yml as JSON.
+# kafka_log_report_file: levels.json   # File on the control node for the report of kraftops.kafka.log_report as JSON.

@@ -3,7 +3,7 @@ argument_specs:
   main:
     short_description: (Internal) Sets log levels on running nodes
     description:
-      - Options for one run of playbooks/log_levels.yml, usually set on the command line. Declare permanent levels in C(kafka_log_levels) and
+      - Options for one run of kraftops.kafka.log_levels, usually set on the command line. Declare permanent levels in C(kafka_log_levels) and
         the related variables.
       - The options are checked together with the inventory.
       - Internal. Run the playbook C(kraftops.kafka.log_levels).
@@ -31,5 +31,5 @@ argument_specs:
         type: raw
         default: [1, 25%, 100%]
       kafka_log_report_file:
-        description: File on the control node for the report of playbooks/log_report.yml as JSON.
+        description: File on the control node for the report of kraftops.kafka.log_report as JSON.
         type: str

@@ -2,7 +2,7 @@
 # What to do about unmanaged dynamic properties, which were set outside the inventory: report or remove.
 kafka_foreign_overrides: report
 
-# Name of the cluster that playbooks/upgrade.yml may upgrade although its brokers have seen clients that are too old.
+# Name of the cluster that kraftops.kafka.upgrade may upgrade although its brokers have seen clients that are too old.
 kafka_confirm_old_clients: ""
 
 # Combined nodes that may give up their vote and become brokers, after they were taken out of kafka_controllers.

@@ -14,7 +14,7 @@ argument_specs:
           - report
           - remove
       kafka_confirm_old_clients:
-        description: Name of the cluster that playbooks/upgrade.yml may upgrade although its brokers have seen clients that are too old.
+        description: Name of the cluster that kraftops.kafka.upgrade may upgrade although its brokers have seen clients that are too old.
         type: str
         default: ''
       kafka_change_roles:

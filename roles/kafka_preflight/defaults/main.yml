@@ -2,9 +2,9 @@
 # Directories to confirm as new or replaced, each as host:/directory. For use on the command line (-e).
 kafka_accept_new_disk: []
 
-# Name of the cluster for which security.yml may open a secured cluster, or cut off clients without TLS. For use on the command line (-e).
+# Name of the cluster for which kraftops.kafka.security may open a secured cluster, or cut off clients without TLS. For use on the command line (-e).
 kafka_confirm_security: ""
 
-# Comma-separated inventory names of the nodes that replace.yml starts with new disks, or on new hosts, under their old ids.
+# Comma-separated inventory names of the nodes that kraftops.kafka.replace starts with new disks, or on new hosts, under their old ids.
 # For use on the command line (-e).
 kafka_replace: ""

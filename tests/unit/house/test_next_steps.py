@@ -12,6 +12,8 @@ ROOT = Path(__file__).resolve().parents[3]
 PLAYBOOKS = {path.stem for path in (ROOT / "playbooks").glob("*.yml")}
 NAMES = "|".join(PLAYBOOKS)
 ADVICE = re.compile(rf"\b({NAMES})\.yml|kraftops\.kafka\.({NAMES})\b|[Rr]un (it )?again|-e kafka_")
+# As a word of a sentence, where the name may also come from a variable.
+AS_FILE = re.compile(rf"(?:^|[\s(`])(?:playbooks/)?(?:{NAMES}|\{{[^}}]*\}}+)\.yml\b(?!\.j2)")
 IN_PROSE = {
     "Validate | Find hosts in group kafka": "the inventory has no cluster, so it may be the wrong one to repeat",
     "Replace | Check the name of the node": "only the operator knows which node is meant",
@@ -52,6 +54,29 @@ def test_the_playbook_of_every_step_exists():
             given = [*node.args[1:2], *(word.value for word in node.keywords if word.arg == "playbook")]
             named |= {item.value for item in given if isinstance(item, ast.Constant)}
     assert {"site", "upgrade", "again"} <= named <= {*PLAYBOOKS, "again"}
+
+
+def find_python_texts(source):
+    """Yield the strings of a Python file, except for docstrings and for the comments of files that it writes."""
+    nodes = list(ast.walk(ast.parse(source)))
+    docstrings = {node.value for node in nodes if isinstance(node, ast.Expr)}
+    for node in nodes:
+        if isinstance(node, ast.JoinedStr):
+            yield "".join(part.value if isinstance(part, ast.Constant) else "{}" for part in node.values)
+        elif isinstance(node, ast.Constant) and isinstance(node.value, str) and node not in docstrings:
+            yield re.sub(r"(?m)^#.*", "", node.value)
+
+
+def test_no_message_names_a_playbook_by_its_file():
+    """Users of an installed collection can type kraftops.kafka.site, but not site.yml."""
+    lines = []
+    for path in ROOT.glob("plugins/**/*.py"):
+        if ".yml" in (source := path.read_text("utf-8")):
+            lines += "\n".join(find_python_texts(source)).splitlines()
+    for folder in ("playbooks", "roles", "templates"):
+        for path in (ROOT / folder).rglob("*.yml"):
+            lines += re.sub(r"(#|import_playbook:|_tasks:|tasks_from:) .*", "", path.read_text("utf-8")).splitlines()
+    assert [line for line in lines if " " in line and AS_FILE.search(line)] == []
 
 
 def test_no_message_advises_a_start_past_the_guard():
