@@ -23,7 +23,7 @@ ROOT = Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT))
 
 from tools.hosts.docker_cli import CACHE
-from tools.install import interpreters
+from tools.install import interpreters, programs
 
 HOME = CACHE / "sanity"
 # ansible-test wants `#!/usr/bin/env python`, which Debian does not have. Tools are for developers, never for Ansible.
@@ -99,12 +99,13 @@ def copy_checkout(target: Path) -> list[str]:
 def environment() -> dict[str, str]:
     """Variables for ansible-test: its own home, and real interpreters before pyenv's launchers of missing ones."""
     folders = [str(python.parent) for python in (Path(sys.executable), *map(interpreters.provide, HOST_PYTHONS))]
+    folders.append(str(programs.provide("shellcheck")))
     folders += [folder for folder in os.environ["PATH"].split(os.pathsep) if not folder.endswith("/shims")]
     kept = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
     return {**kept, "HOME": str(HOME), "PATH": os.pathsep.join(folders)}
 
 
-def unneeded(names: Iterable[str]) -> list[str]:
+def unneeded(names: Iterable[str], path: str) -> list[str]:
     """Which tests have nothing to do here or lack their program."""
     suffixes = {Path(name).suffix for name in names}
     return [
@@ -112,7 +113,7 @@ def unneeded(names: Iterable[str]) -> list[str]:
         if suffixes.intersection(kinds)
         else f"not run: {test}: the collection has no {' or '.join(kinds)} file"
         for test, (program, kinds) in PROGRAMS.items()
-        if not suffixes.intersection(kinds) or not shutil.which(program)
+        if not suffixes.intersection(kinds) or not shutil.which(program, path=path)
     ]
 
 
@@ -136,7 +137,7 @@ def main() -> int:
             print(f"{ignored.relative_to(checkout)}: the collection wants no exceptions")
             return 1
         variables = environment()
-        for line in unneeded(names):
+        for line in unneeded(names, variables["PATH"]):
             print(line)
         passed = [
             sanity(checkout, variables, ["--skip-test", "shebang"]),

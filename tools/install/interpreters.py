@@ -5,14 +5,11 @@ from __future__ import annotations
 import os
 import shutil
 import subprocess
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 
-from tools.hosts.docker_cli import CACHE
-from tools.install.cache_folder import fill_once
+from tools.install import programs
 
-_TOOLS = Path(__file__).resolve().parents[1]
 _PYENV = Path(os.environ.get("PYENV_ROOT") or Path.home() / ".pyenv") / "versions"
 _UV = Path(os.environ.get("UV_PYTHON_INSTALL_DIR") or Path.home() / ".local/share/uv/python")
 
@@ -35,13 +32,7 @@ def _real(candidate: Path) -> Path | None:
 
 def install(version: str) -> Path:
     """Return the folder of the cache's own Python of a version. It brings its libraries along, so it can be copied into an image."""
-
-    def fill(folder: Path) -> None:
-        print(f"Python {version}: installing into {folder}", file=sys.stderr)
-        venv = subprocess.check_output([_TOOLS / "venv", _TOOLS / "pins/pythons.txt"], text=True).strip()
-        subprocess.run([f"{venv}/bin/python", _TOOLS / "install/install_python.py", version, folder], check=True)
-
-    return fill_once(CACHE / f"python-{version}", fill)
+    return programs.install("python", version)
 
 
 def provide(version: str) -> Path:

@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 
+from tools.install import programs
 from tools.install.cache_folder import fill_once
 
 TOOLS = Path(__file__).resolve().parents[3] / "tools"
@@ -40,7 +41,7 @@ def test_a_python_environment_is_built_once(tmp_path):
 
 def test_npm_packages_are_installed_once(tmp_path):
     # Node.js comes from the usual cache, so that the test downloads nothing more.
-    node = Path(subprocess.check_output([TOOLS / "venv", TOOLS / "pins/node.txt"], text=True).strip())
+    node = programs.provide("nodejs").parent
     (tmp_path / "kraftops.kafka").mkdir()
     (tmp_path / "kraftops.kafka" / node.name).symlink_to(node)
     shutil.copy(TOOLS / "grafana/.npmrc", tmp_path)
