@@ -7,8 +7,8 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: cluster_health
-short_description: Report whether Kafka nodes can be restarted, or are back after a restart
-version_added: 0.1.0
+short_description: (Deprecated) Report whether Kafka nodes can be restarted, or are back after a restart
+version_added: 0.2.0
 deprecated:
   removed_in: 2.0.0
   why: Its successor fails at a closed gate, so that no play goes on by mistake.
@@ -88,7 +88,7 @@ from ..module_utils._admin.topics import BrokerNode
 from ..module_utils._base.endpoint import Endpoint
 from ..module_utils._base.errors import InputError
 from ..module_utils._rolling.collect import AFTER, BEFORE, NoViewError, Peers, Probe
-from ..module_utils._rolling.gates import Finding, Question, Target, Verdict
+from ..module_utils._rolling.gates import GateFinding, Question, Target, Verdict
 from ..module_utils._rolling.summary import summarize_snapshot
 from ..module_utils._rolling.waiting import Look, describe_look, wait_for_gate
 
@@ -120,7 +120,7 @@ def look_once(probe: Probe) -> Look:
     try:
         return Look(probe.sample(), Verdict())
     except NoViewError as problem:
-        return Look(None, Verdict((Finding("no_view", str(problem)),)))
+        return Look(None, Verdict((GateFinding("no_view", str(problem)),)))
 
 
 def read_disks(endpoint: Endpoint, peers: Peers) -> dict[str, Any]:

@@ -39,7 +39,6 @@ reason: {description: Why no broker answered; empty if one did., returned: alway
 """
 
 from contextlib import suppress
-from typing import Any
 
 from ..module_utils._admin.features import list_controllers
 from ..module_utils._admin.module import NODES, KafkaModule
@@ -47,12 +46,13 @@ from ..module_utils._admin.node import AdminError
 from ..module_utils._admin.registration import UNREGISTERS_CONTROLLERS
 from ..module_utils._admin.tiered import read_tiered_use
 from ..module_utils._base.versions import METADATA
+from ..module_utils._results.health import ClusterInfoResult, ClusterSummary
 from ..module_utils._rolling.collect import NoViewError, Peers, Probe
 from ..module_utils._rolling.gates import Question
 from ..module_utils._rolling.summary import summarize_snapshot
 
 
-def read_cluster(module: KafkaModule) -> dict[str, Any]:
+def read_cluster(module: KafkaModule) -> ClusterInfoResult:
     """Ask a broker about the cluster, unavailable ones last."""
     unavailable = frozenset(node["node_id"] for node in module.params["nodes"] if not node["available"])
     try:
@@ -62,7 +62,7 @@ def read_cluster(module: KafkaModule) -> dict[str, Any]:
             tiered = read_tiered_use(probe.broker, snapshot.partitions) if probe.broker else None
     except (AdminError, NoViewError) as problem:
         return {"changed": False, "summary": {}, "features": {}, "reason": str(problem)}
-    summary = {**summarize_snapshot(snapshot), "tiered": tiered}
+    summary: ClusterSummary = {**summarize_snapshot(snapshot), "tiered": tiered}
     if features.get(METADATA, 0) >= UNREGISTERS_CONTROLLERS:  # before that, nothing can be done about a registration
         controllers = module.read_listeners("controller")
         with suppress(AdminError):

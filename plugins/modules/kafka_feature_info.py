@@ -44,7 +44,6 @@ min_insync_replicas:
 reason: {description: Why the cluster did not answer; empty if it did., returned: always, type: str}
 """
 
-from typing import Any
 
 from ..module_utils._admin.configs import live_configs
 from ..module_utils._admin.features import FeaturesNode, list_controllers
@@ -53,6 +52,7 @@ from ..module_utils._admin.node import AdminError, ask_all, first_current
 from ..module_utils._base.endpoint import Endpoint
 from ..module_utils._config.property_types import TOPIC, definitions_of
 from ..module_utils._config.synonyms import FROM_FILE, find_override, live_properties
+from ..module_utils._results.health import FeatureInfoResult, Registrations
 
 MIN_ISR = "min.insync.replicas"
 # Configs of topics whose rules have changed.
@@ -64,7 +64,7 @@ def read_min_isr(node_id: int, endpoint: Endpoint) -> str:
     return find_override(MIN_ISR, live_properties(live_configs(endpoint, node_id, [MIN_ISR])), FROM_FILE) or ""
 
 
-def read_features(module: KafkaModule) -> dict[str, Any]:
+def read_features(module: KafkaModule) -> FeatureInfoResult:
     """Ask a broker, available ones first, and the controllers."""
     available = {node["node_id"] for node in module.params["nodes"] if node["available"]}
     brokers, controllers = (
@@ -74,13 +74,16 @@ def read_features(module: KafkaModule) -> dict[str, Any]:
     try:
         with first_current(FeaturesNode, brokers.values()) as node:
             registered = {*node.registered(), *node.known_metadata().brokers}
-            found = {"finalized": node.features(), "topic_configs": node.own_topic_configs(CHANGED)}
-        ids = {"brokers": sorted(registered), "controllers": list_controllers(controllers.values())}
+            from_broker: FeatureInfoResult = {
+                "finalized": node.features(),
+                "topic_configs": node.own_topic_configs(CHANGED),
+            }
+        ids: Registrations = {"brokers": sorted(registered), "controllers": list_controllers(controllers.values())}
     except AdminError as problem:
-        nothing: dict[str, Any] = {"finalized": {}, "topic_configs": {}, "min_insync_replicas": {}}
+        nothing: FeatureInfoResult = {"finalized": {}, "topic_configs": {}, "min_insync_replicas": {}}
         return {"changed": False, **nothing, "registered": {"brokers": [], "controllers": []}, "reason": str(problem)}
     values, _silent = ask_all({key: controllers[key] for key in controllers if key in available}, read_min_isr)
-    return {"changed": False, **found, "registered": ids, "min_insync_replicas": values, "reason": ""}
+    return {"changed": False, **from_broker, "registered": ids, "min_insync_replicas": values, "reason": ""}
 
 
 def main() -> None:

@@ -33,13 +33,13 @@ failed_partitions:
   type: dict
 """
 
-from typing import Any
 
 from ..module_utils._admin.module import ADDRESS, KafkaModule
 from ..module_utils._admin.topics import BrokerNode
+from ..module_utils._results.turns import LeaderElectionResult
 
 
-def elect_leaders(module: KafkaModule) -> dict[str, Any]:
+def elect_leaders(module: KafkaModule) -> LeaderElectionResult:
     """Find the preferred partitions with another leader, and elect."""
     wanted = module.params["node_id"]
     with BrokerNode(module.read_address()) as node:

@@ -54,6 +54,7 @@ status:
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._results.node_status import NodeInfoResult
 from ..module_utils._run.node_status import read_status
 from ..module_utils._steps.step import report_errors
 
@@ -69,7 +70,8 @@ def main() -> None:
     )
     with report_errors(module):
         status = read_status(module.params["directories"], module.params["log_dir"])
-    module.exit_json(changed=False, status=status)
+    result: NodeInfoResult = {"changed": False, "status": status}
+    module.exit_json(**result)
 
 
 if __name__ == "__main__":

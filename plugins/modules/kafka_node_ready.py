@@ -68,7 +68,6 @@ recovery:
 
 import os
 import time
-from typing import Any
 
 from ..module_utils._admin.module import LISTENERS, KafkaModule
 from ..module_utils._admin.node import BROKERS, CONTROLLERS, AdminError, AdminNode
@@ -78,6 +77,7 @@ from ..module_utils._base.waiting import Wait
 from ..module_utils._host import recovery as _recovery
 from ..module_utils._host.journal import read_messages
 from ..module_utils._host.systemd import show_unit
+from ..module_utils._results.node_status import NodeReadyResult
 from ..module_utils._steps.step import report_errors
 
 RUNNING = ("active", "activating")
@@ -94,7 +94,7 @@ class NotReadyError(Exception):
     """The node is not ready yet; the message says what is missing."""
 
 
-def check_controller(endpoint: Endpoint, node_id: int) -> dict[str, Any]:
+def check_controller(endpoint: Endpoint, node_id: int) -> NodeReadyResult:
     """Return the state of the quorum; raise NotReadyError while this voter does not participate."""
     with AdminNode(endpoint) as node:
         view = node.cluster(CONTROLLERS)
@@ -118,7 +118,7 @@ def check_controller(endpoint: Endpoint, node_id: int) -> dict[str, Any]:
     }
 
 
-def check_broker(endpoint: Endpoint, node_id: int) -> dict[str, Any]:
+def check_broker(endpoint: Endpoint, node_id: int) -> NodeReadyResult:
     """Return the state of the cluster; raise NotReadyError while this broker is fenced."""
     with AdminNode(endpoint) as node:
         view = node.cluster(BROKERS)
@@ -136,9 +136,9 @@ def check_broker(endpoint: Endpoint, node_id: int) -> dict[str, Any]:
     }
 
 
-def check_node(module: KafkaModule) -> dict[str, Any]:
+def check_node(module: KafkaModule) -> NodeReadyResult:
     """Check every role of the node; a combined node must be ready in both."""
-    result: dict[str, Any] = {}
+    result: NodeReadyResult = {}
     controller, broker = module.read_endpoint("controller"), module.read_endpoint("broker")
     if controller:
         result = check_controller(controller, module.params["node_id"])
@@ -178,7 +178,7 @@ def cut_last_lines(text: str, count: int) -> str:
     return "\n".join(lines[-count:])
 
 
-def wait_until_ready(module: KafkaModule) -> dict[str, Any]:
+def wait_until_ready(module: KafkaModule) -> NodeReadyResult:
     """Poll until the node is ready; raise NotReadyError if its process ends or makes no progress."""
     params = module.params
     start, wait = time.monotonic(), Wait(params["timeout"], stall=params["stall_timeout"])
@@ -186,7 +186,7 @@ def wait_until_ready(module: KafkaModule) -> dict[str, Any]:
     size, restarts = read_log_size(params["log"]), read_unit_state(module)[1]
     for _attempt in wait:
         try:
-            result = {**check_node(module), "waited_seconds": round(time.monotonic() - since, 1)}
+            result: NodeReadyResult = {**check_node(module), "waited_seconds": round(time.monotonic() - since, 1)}
             return {**result, "recovery": _recovery.read_recovery(params["log"])}
         except (AdminError, NotReadyError) as problem:
             why = str(problem)
@@ -208,7 +208,7 @@ def is_recovering(module: KafkaModule) -> bool:
     return bool(recovery and recovery["recovering"]) and read_unit_state(module)[0] in RUNNING
 
 
-def await_node(module: KafkaModule) -> dict[str, Any]:
+def await_node(module: KafkaModule) -> NodeReadyResult:
     """Wait for the node according to the options; fail with its last messages if it does not become ready."""
     params = module.params
     if not (params["controller"] or params["broker"]):
@@ -223,7 +223,9 @@ def await_node(module: KafkaModule) -> dict[str, Any]:
         if params["only_recovery"]:
             return {"changed": False, "recovering": True}
         module.fail_json(msg=f"node {params['node_id']} is not ready: {problem}. {read_last_lines(module)}")
-    return {"changed": False, **result, **({"recovering": False} if params["only_recovery"] else {})}
+    if params["only_recovery"]:
+        result["recovering"] = False
+    return {"changed": False, **result}
 
 
 def main() -> None:

@@ -112,11 +112,13 @@ leader_id: {description: The active controller; -1 if unknown., returned: always
 """
 
 import time
-from typing import Any
+from typing import Optional, TypedDict
 
 from ..module_utils._admin.module import NODES, KafkaModule
 from ..module_utils._base.errors import InputError
 from ..module_utils._base.problems import list_hosts
+from ..module_utils._results.gates import GateResult
+from ..module_utils._results.preflight import GuardedNode
 from ..module_utils._rolling.collect import AFTER, BEFORE, Peers, Probe
 from ..module_utils._rolling.gates import Question, Target
 from ..module_utils._rolling.waiting import describe_look, wait_for_gate
@@ -127,7 +129,20 @@ CLOSED = {
 }
 
 
-def build_question(params: dict[str, Any]) -> Question:
+class GateOptions(TypedDict):
+    """The module's options."""
+
+    nodes: list[GuardedNode]
+    gate: str
+    targets: list[str]
+    recovering: bool
+    new_process: Optional[bool]
+    strict: bool
+    unsafe_topics: str
+    stall_timeout: int
+
+
+def build_question(params: GateOptions) -> Question:
     """Build the question from the options; raise InputError for a target that is not in `nodes`."""
     nodes = {node["name"]: node for node in params["nodes"]}
     unknown = [name for name in params["targets"] if name not in nodes]
@@ -143,14 +158,19 @@ def build_question(params: dict[str, Any]) -> Question:
     return Question(targets, unavailable, params["strict"], params["unsafe_topics"] == "refuse")
 
 
-def pass_gate(module: KafkaModule) -> dict[str, Any]:
+def pass_gate(module: KafkaModule) -> GateResult:
     """Wait for the gate, show notes as warnings, and fail if it stays closed."""
-    params, started = module.params, time.monotonic()
+    params: GateOptions = module.params
+    started = time.monotonic()
     gate, targets = params["gate"], list_hosts(params["targets"])
     peers = Peers(module.read_listeners("broker"), module.read_listeners("controller"))
     with Probe(peers, build_question(params)) as probe:
         look = wait_for_gate(probe, gate, params["stall_timeout"])
-    result = {"changed": False, **describe_look(look), "waited_seconds": round(time.monotonic() - started, 1)}
+    result: GateResult = {
+        "changed": False,
+        **describe_look(look),
+        "waited_seconds": round(time.monotonic() - started, 1),
+    }
     for note in result["notes"]:
         module.warn(f"{targets}: {note['text']}")
     if not look.verdict.allowed:

@@ -15,6 +15,7 @@ from ansible import constants, context
 from ansible.errors import AnsibleActionFail, AnsibleError
 from ansible.plugins.action import ActionBase
 
+from ...module_utils._results.lock import LockResult
 from ...module_utils._run import lease as _lease
 from ...module_utils._run.lock import describe_lock
 from ...module_utils._run.owner import has_ended, is_gone, is_over, this_run
@@ -27,7 +28,7 @@ class ActionModule(ActionBase):
 
     _requires_connection = True
 
-    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> LockResult:
         """Return the module's result, with `text` for people."""
         super().run(tmp, task_vars)
         owner = this_run(context.CLIARGS.get("args") or ())
@@ -41,9 +42,9 @@ class ActionModule(ActionBase):
         other = result.get("refused")
         if other and has_ended(other, owner):
             result = self._module({**arguments, "replace": other["run"]}, task_vars)
-        for key in ("refused", "replaced"):
-            if result.get(key):
-                result["text"] = describe_lock(result[key])
+        for lock in (result.get("refused"), result.get("replaced")):
+            if lock:
+                result["text"] = describe_lock(lock)
         if result.get("held") and not self._task.check_mode:
             again = partial(self._again, arguments, task_vars)
             _lease.keep_lock(
@@ -54,8 +55,8 @@ class ActionModule(ActionBase):
             )
         return result
 
-    def _module(self, arguments: dict[str, Any], task_vars: dict[str, Any] | None) -> dict[str, Any]:
-        result: dict[str, Any] = self._execute_module(MODULE, module_args=arguments, task_vars=task_vars)
+    def _module(self, arguments: dict[str, Any], task_vars: dict[str, Any] | None) -> LockResult:
+        result: LockResult = self._execute_module(MODULE, module_args=arguments, task_vars=task_vars)
         return result
 
     def _lease(self, task_vars: dict[str, Any]) -> str:

@@ -33,7 +33,7 @@ _value:
   type: dict
 """
 
-from typing import Any
+from typing import Any, TypedDict, Union
 
 from ...module_utils._model.model import WHOLE_RACK, from_plain
 from ...module_utils._model.results import find_decision, read_results
@@ -41,7 +41,17 @@ from ...module_utils._monitoring.scrape_targets import find_exporters, scrape_ta
 from ...module_utils._preflight.answers import find_unchanged_exporters
 
 
-def batch_question(model: Any, hostvars: Any, candidates: Any) -> dict[str, Any]:
+class BatchQuestion(TypedDict):
+    """The filter's result."""
+
+    cluster: str
+    unavailable: list[str]
+    size: Union[int, str]
+    exporters: dict[str, str]
+    observer: str
+
+
+def batch_question(model: Any, hostvars: Any, candidates: Any) -> BatchQuestion:
     """Return the options; see DOCUMENTATION."""
     typed, first = from_plain(model), str(candidates[0])
     cluster = typed.clusters[typed.nodes[first].cluster]

@@ -40,22 +40,24 @@ from typing import Any
 
 from ...module_utils._logging import config as _log_config
 from ...module_utils._model.model import Model, from_plain
-from ...module_utils._model.results import read_results
+from ...module_utils._model.results import RunResults, read_results
 from ...module_utils._run import status as _status
 
 
-def seen(model: Model, name: str, facts: dict[str, dict[str, Any]], bound: float) -> _status.Seen:
-    """Collect the data of one cluster; `facts` are those of the hosts that were asked."""
+def seen(model: Model, name: str, results: RunResults, bound: float) -> _status.Seen:
+    """Collect the data of one cluster; `results` are those of the hosts that were asked."""
     nodes = model.nodes_of(name)
-    asked = {node.name: facts[node.name] for node in nodes if node.name in facts}
-    health = [answer["health"] for answer in asked.values() if answer["health"] and "skipped" not in answer["health"]]
+    own = {node.name: results[node.name] for node in nodes if node.name in results}
+    answers = {host: result.status for host, result in own.items()}
+    views = (result.status_cluster for result in own.values())
+    health = [view for view in views if view and "skipped" not in view]
     return _status.Seen(
         cluster=model.clusters[name],
         nodes=nodes,
         health=health[0] if health else {},
-        statuses={host: answer["node"]["status"] for host, answer in asked.items() if "status" in answer["node"]},
-        silent=frozenset(host for host, answer in asked.items() if "status" not in answer["node"]),
-        pending={host: answer["waiting"][host] for host, answer in asked.items() if host in answer["waiting"]},
+        statuses={host: answer["status"] for host, answer in answers.items() if "status" in answer},
+        silent=frozenset(host for host, answer in answers.items() if "status" not in answer),
+        pending={host: result.status_waiting[host] for host, result in own.items() if host in result.status_waiting},
         log_bounds={node.name: sum(_log_config.compute_log_limits(node).values()) for node in nodes},
         disk_bound=bound,
     )
@@ -64,15 +66,14 @@ def seen(model: Model, name: str, facts: dict[str, dict[str, Any]], bound: float
 def cluster_status(model: Any, hostvars: Any, hosts: Any, disk_bound: Any = _status.DISK_BOUND) -> dict[str, list[str]]:
     """Return the screen; see DOCUMENTATION."""
     parsed = from_plain(model)
-    facts = {
-        host: {"node": results.status, "health": results.status_cluster, "waiting": results.status_waiting}
-        for host, results in read_results(hostvars, hosts).items()
-    }
-    clusters = [seen(parsed, name, facts, float(disk_bound)) for name in sorted(parsed.clusters)]
-    return {
-        "lines": [line for cluster in clusters for line in _status.render_status(cluster)],
-        "silent": sorted(host for cluster in clusters for host in cluster.silent),
-    }
+    results = read_results(hostvars, hosts)
+    lines: list[str] = []
+    silent: list[str] = []
+    for name in sorted(parsed.clusters):
+        cluster = seen(parsed, name, results, float(disk_bound))
+        lines += _status.render_status(cluster)
+        silent += cluster.silent
+    return {"lines": lines, "silent": sorted(silent)}
 
 
 class FilterModule:

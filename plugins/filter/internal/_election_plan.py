@@ -47,7 +47,7 @@ _value:
 """
 
 from dataclasses import replace
-from typing import Any
+from typing import Any, TypedDict
 
 from ...module_utils._base.confirmations import select_confirmed, split_items
 from ...module_utils._base.next_step import NextStep, list_steps
@@ -61,19 +61,36 @@ from ...module_utils._model.model import Model, from_plain
 from ...module_utils._model.results import RunResults, read_results
 from ...module_utils._planning.starts import is_held
 from ...module_utils._recovery.partitions import Election, plan_election
+from ...module_utils._results.next_steps import PlainNextStep
+from ...module_utils._results.starts import OfflineInfoResult
+
+
+class ElectionPlan(TypedDict):
+    """The filter's result."""
+
+    lines: list[str]
+    problems: list[str]
+    cluster: str
+    leaders: dict[str, int]
+    without: list[int]
+    held: list[str]
+    after: str
+    next_steps: list[PlainNextStep]
+    is_undone: bool
 
 
 def read_view(model: Model, cluster: str, results: RunResults) -> Known:
     """Return what a broker of the cluster has said about its offline partitions."""
     answers = [results[host].offline for host in model.clusters[cluster].brokers if host in results]
-    answer: dict[str, Any] = next((found for found in answers if "reason" in found), {"reason": "no broker was asked"})
+    unasked: OfflineInfoResult = {"reason": "no broker was asked"}
+    answer = next((answer for answer in answers if "reason" in answer), unasked)
     return parse_known(answer, model.nodes_of(cluster))
 
 
 def plan_cluster(model: Model, cluster: str, results: RunResults, given_up: list[int], confirmed: Any) -> Election:
     """Plan one cluster from the answers of its brokers."""
-    found = {node.node_id: results[node.name].replicas for node in model.brokers_of(cluster) if node.name in results}
-    disks = {node: parse_disks(answer) for node, answer in found.items() if "ends" in answer}
+    answers = {node.node_id: results[node.name].replicas for node in model.brokers_of(cluster) if node.name in results}
+    disks = {node: parse_disks(answer) for node, answer in answers.items() if "ends" in answer}
     lost = select_confirmed("kafka_confirm_data_loss", confirmed, cluster)
     return plan_election(read_view(model, cluster, results), disks, given_up, lost)
 
@@ -81,7 +98,7 @@ def plan_cluster(model: Model, cluster: str, results: RunResults, given_up: list
 def advise_rest(model: Model, cluster: str, results: RunResults, planned: list[NextStep]) -> list[NextStep]:
     """Return the planned steps, or else how to start the brokers that are still stopped. site.yml refuses blank directories."""
     known = read_view(model, cluster, results)
-    removed = {host for host, found in results.items() if found.read_part("report", "report", "manifest", "removed")}
+    removed = {host for host, result in results.items() if result.read_part("report", "report", "manifest", "removed")}
     brokers = [node for node in model.brokers_of(cluster) if node.name not in removed]
     stopped = [node.name for node in brokers if node.node_id not in known.unfenced]
     start = NextStep(
@@ -110,7 +127,7 @@ def find_brokers(model: Model, clusters: list[str], names: list[str]) -> tuple[s
     return next(iter(meant), ""), [*(node.node_id for node in hosts), *ids], problems
 
 
-def election_plan(model: Any, hostvars: Any, hosts: Any, without: Any = (), confirmed: Any = ()) -> dict[str, Any]:
+def election_plan(model: Any, hostvars: Any, hosts: Any, without: Any = (), confirmed: Any = ()) -> ElectionPlan:
     """Return the plan; see DOCUMENTATION."""
     parsed, names = from_plain(model), split_items(untag_value(without))
     results = read_results(hostvars, hosts)

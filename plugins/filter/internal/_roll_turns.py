@@ -41,49 +41,57 @@ from typing import Any
 
 from ...module_utils._base.untag import untag_value
 from ...module_utils._model.results import RunResults, find_decision, read_results
+from ...module_utils._results.turns import BatchChoice, RollTurns
 from ...module_utils._rolling.batch_plan import describe_turns, explain_singles
 from ...module_utils._rolling.turns import plan_turns
 
 
-def roll_turns(model: Any, hostvars: Any, restart: Any, most: Any = 0, reboot: Any = False) -> dict[str, list[Any]]:
+def roll_turns(model: Any, hostvars: Any, restart: Any, most: Any = 0, reboot: Any = False) -> RollTurns:
     """Divide the nodes; see DOCUMENTATION."""
     clusters, limit = untag_value(model["clusters"]), int(most)
     left = limit
     order = [str(host) for host in untag_value(restart)]
     results = read_results(hostvars, order)
     running = [host for host in order if results[host].report["report"]["kafka_active"]]
-    result: dict[str, list[Any]] = {"first": [], "last": [], "pending": [], "may_defer": []}
-    choices, lines = [], []
+    result: RollTurns = {"first": [], "last": [], "pending": [], "may_defer": []}
+    choices: list[BatchChoice] = []
+    lines = []
     for name, cluster in clusters.items():
         members = [host for host in running if host in cluster["nodes"]]
         # Once the maximum is reached, all other nodes wait; passing 0 would mean no limit.
-        found = vars(plan_turns(members, cluster["controllers"], left)) if left or not limit else {"pending": members}
-        for key, hosts in found.items():
-            result[key] += hosts
-        now, size = [*found.get("first", []), *found.get("last", [])], cluster.get("batch_size", 1)
+        if limit and not left:
+            result["pending"] += members
+            continue
+        turns = plan_turns(members, cluster["controllers"], left)
+        result["first"] += turns.first
+        result["last"] += turns.last
+        result["pending"] += turns.pending
+        result["may_defer"] += turns.may_defer
+        now, size = turns.first + turns.last, cluster.get("batch_size", 1)
         left = max(left - len(now), 0)
         if now and size != 1:
             singles = find_singles(name, now, results, bool(reboot))
             candidates = [host for host in now if host not in singles]
-            choices += [{"cluster": name, "size": size, "singles": singles, "candidates": candidates}] * bool(
-                candidates
-            )
-            lines += [] if candidates else describe_turns(name, size, singles, [])
+            if candidates:
+                choices.append({"cluster": name, "size": size, "singles": singles, "candidates": candidates})
+            else:
+                lines += describe_turns(name, size, singles, [])
     lines += pending_lines(result["pending"], limit)
     return {**result, "choices": choices, "batches": [], "together": [], "lines": lines}
 
 
 def find_singles(cluster: str, hosts: list[str], results: RunResults, reboot: bool) -> dict[str, str]:
     """Return the nodes that go alone whatever the placement is, each with the reason."""
-    if (
-        reboot
-    ):  # Kafka stays stopped from before the upgrade of the packages until the reboot, even if the run is killed
+    # Kafka stays stopped from before the upgrade of the packages until the reboot, even if the run is killed.
+    if reboot:
         return dict.fromkeys(hosts, "hosts reboot alone")
     plan = find_decision(results, "plan")
     places = {restart["host"]: restart["place"] for restart in plan["clusters"][cluster]["phases"][0]["restart"]}
     reasons = {
         **dict.fromkeys(plan["disks"], "a broker whose directories change goes alone"),
-        **dict.fromkeys(find_decision(results, "preflight")["predecessors"], "a node that is taken over goes alone"),
+        **dict.fromkeys(
+            find_decision(results, "preflight").get("predecessors", {}), "a node that is taken over goes alone"
+        ),
     }
     return explain_singles(hosts, places, reasons)
 

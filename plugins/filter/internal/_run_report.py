@@ -50,6 +50,7 @@ from ...module_utils._base.next_step import list_steps
 from ...module_utils._base.untag import untag_value
 from ...module_utils._model.results import find_decision, read_results
 from ...module_utils._planning.resume import advise_rest, advise_turn
+from ...module_utils._results.run_report import ClusterReport, NodeReport, ReportDocument, RunRemarks, RunReport
 from ...module_utils._run import change_report as reports
 from ...module_utils._run.report import (
     alone_lines,
@@ -78,18 +79,18 @@ class Run:
         self.model, self.check = model, check
         every = read_results(hostvars, [*model["nodes"], *model.get("monitoring", [])])
         self.results = {host: every[host] for host in model["nodes"]}
-        self.plan, self.turns = (find_decision(self.results, name) for name in ("plan", "turns"))
+        self.plan = find_decision(self.results, "plan")
+        self.turns = find_decision(self.results, "turns")
         self.left_alone: dict[str, str] = find_decision(self.results, "preflight").get("left_alone", {})
         self.beside = beside_lines(every)
         self.levels = next((why for result in self.results.values() if (why := result.failure("levels"))), "")
         # A group, because the second turn of such a node overwrites the results of the first one.
         self.put_off = [host for host, result in self.results.items() if PUT_OFF in result.groups]
 
-    def cluster(self, name: str) -> dict[str, Any]:
+    def cluster(self, name: str) -> ClusterReport:
         """Return the report of one cluster."""
         hosts = self.model["clusters"][name]["nodes"]
         plan = self.plan.get("clusters", {}).get(name, {})
-        # A run executes the first phase of a plan.
         restart = plan["phases"][0]["restart"] if plan else []
         why = {item["host"]: item["reasons"] for item in restart}
         nodes = {host: self._node(host, why.get(host, [])) for host in hosts}
@@ -102,17 +103,17 @@ class Run:
             "nodes": nodes,
         }
 
-    def _node(self, host: str, why: list[str]) -> dict[str, Any]:
-        found = reports.node_report(self.results[host], why, self.left_alone.get(host, ""), self._waiting(host))
-        found["deferred"] = host in self.put_off
-        return reports.without_times(found) if self.check else found
+    def _node(self, host: str, why: list[str]) -> NodeReport:
+        report = reports.node_report(self.results[host], why, self.left_alone.get(host, ""), self._waiting(host))
+        report["deferred"] = host in self.put_off
+        return reports.without_times(report) if self.check else report
 
     def _waiting(self, host: str) -> str:
         if host in self.turns.get("pending", []):
             return reports.PENDING
         return reports.NOT_REACHED if host in (*self.turns.get("first", []), *self.turns.get("last", [])) else ""
 
-    def _order(self, nodes: dict[str, Any]) -> list[str]:
+    def _order(self, nodes: dict[str, NodeReport]) -> list[str]:
         """Return a cluster's nodes in the order of their turns."""
         first = self.turns.get("first", [])
         put_off = [host for host in first if host in self.put_off]
@@ -130,29 +131,37 @@ def run_report(
     lost: Any = (),
     requested: Any = False,
     stopped_at: Any = "",
-) -> dict[str, Any]:
+) -> RunReport:
     """Collect the report; see DOCUMENTATION."""
     model, took_part = untag_value(model), [str(host) for host in untag_value(hosts)]
     run = Run(model, hostvars, bool(check))
     clusters = {name: run.cluster(name) for name in model["clusters"]}
-    nodes = {host: node for cluster in clusters.values() for host, node in cluster["nodes"].items()}
+    nodes: dict[str, NodeReport] = {}
+    for cluster in clusters.values():
+        nodes.update(cluster["nodes"])
     ready = {host: reports.find_view(run.results[host]) for host in took_part}
-    asked = {host: run.results[host].report for host in model["nodes"] if host not in run.left_alone}
-    stopped = [] if check else find_unstarted(nodes, asked, run.plan.get("restart", []))
+    host_reports = {host: run.results[host].report for host in model["nodes"] if host not in run.left_alone}
+    stopped = [] if check else find_unstarted(nodes, host_reports, run.plan.get("restart", []))
     beside = [*([run.levels] if run.levels else []), *run.beside, *lost_lines(untag_value(lost), took_part)]
     beside += unsettled_lines(run.results)
-    steps = advise_rest(find_silent(asked), stopped, bool(beside), bool(requested))
+    steps = advise_rest(find_silent(host_reports), stopped, bool(beside), bool(requested))
     if stopped_at:
         steps = advise_turn(run.results, model["clusters"][model["nodes"][stopped_at]["cluster"]]["nodes"])
-    found = {
-        "undone": silent_lines(asked) + stopped_lines(stopped) + beside,
+    remarks: RunRemarks = {
+        "undone": silent_lines(host_reports) + stopped_lines(stopped) + beside,
         "notes": unknown_lines(model, ready) + alone_lines(run.left_alone) + pending_lines(run.turns),
     }
-    document = {"format": FORMAT, "check_mode": bool(check), "finished": bool(finished), "clusters": clusters, **found}
+    document: ReportDocument = {
+        "format": FORMAT,
+        "check_mode": bool(check),
+        "finished": bool(finished),
+        "clusters": clusters,
+        **remarks,
+    }
     touched = {host: node for host, node in nodes.items() if node["result"] not in QUIET}
     outcomes = {host: reports.in_words(host, node, bool(check)) for host, node in touched.items()}
     screen = reports.in_lines(touched, bool(check))
-    return {**found, "lines": outcomes, "screen": screen, "document": document, "next_steps": list_steps(steps)}
+    return {**remarks, "lines": outcomes, "screen": screen, "document": document, "next_steps": list_steps(steps)}
 
 
 class FilterModule:

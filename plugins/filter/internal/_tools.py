@@ -33,19 +33,27 @@ _value:
   type: dict
 """
 
-from dataclasses import asdict
-from typing import Any
+from typing import Any, TypedDict
 
 from ...module_utils._model.model import from_plain
 from ...module_utils._run.tool_connection import find_routes
 from ...module_utils._run.tools import FOLDER, MARK, relay_files, tool_files
 
 
-def tools(model: Any, host: str, java: str, sudo_folder: str = "") -> dict[str, Any]:
+class ToolScripts(TypedDict):
+    """The filter's result."""
+
+    problems: list[str]
+    warnings: list[str]
+    files: list[dict[str, str]]
+    stale: dict[str, str]
+
+
+def tools(model: Any, host: str, java: str, sudo_folder: str = "") -> ToolScripts:
     """Return the tool scripts of one node; see DOCUMENTATION."""
     typed = from_plain(model)
     node = typed.nodes[str(host)]
-    files = tool_files(asdict(node), asdict(typed.clusters[node.cluster]), str(java), find_routes(typed, node))
+    files = tool_files(node, typed.clusters[node.cluster], str(java), find_routes(typed, node))
     files += relay_files(str(sudo_folder), typed.clusters[node.cluster].version) if sudo_folder else []
     stale = {f"{folder}/kafka-*": MARK for folder in (FOLDER, sudo_folder) if folder}
     return {"problems": [], "warnings": [], "files": files, "stale": stale}

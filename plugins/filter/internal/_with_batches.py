@@ -32,21 +32,25 @@ _value:
   type: dict
 """
 
-from dataclasses import asdict
 from typing import Any
 
 from ...module_utils._base.untag import untag_value
-from ...module_utils._rolling.batch_plan import NO_PARTNER, describe_turns, read_batches
+from ...module_utils._results.turns import BatchChoice, BatchesResult, RollTurns
+from ...module_utils._rolling.batch_plan import NO_PARTNER, describe_turns, read_batches, write_batch
 
 
-def with_batches(turns: Any, choice: Any, answer: Any, forks: Any = 0) -> dict[str, Any]:
+def with_batches(turns: RollTurns, choice: BatchChoice, answer: BatchesResult, forks: Any = 0) -> RollTurns:
     """Return the turns; see DOCUMENTATION."""
     turns, choice = untag_value(turns), untag_value(choice)
     formed = read_batches(untag_value(answer), choice["candidates"])
     batches = [batch for batch in formed if batch.hosts[1:]]
     singles = {batch.hosts[0]: batch.why or NO_PARTNER for batch in formed if not batch.hosts[1:]}
-    every = [*turns["batches"], *({"cluster": choice["cluster"], **asdict(batch)} for batch in batches)]
-    together = [host for batch in every for host in batch["hosts"]]
+    all_batches = list(turns["batches"])
+    for batch in batches:
+        all_batches.append({"cluster": choice["cluster"], **write_batch(batch)})
+    together = []
+    for planned in all_batches:
+        together += planned["hosts"]
     lines = describe_turns(choice["cluster"], choice["size"], {**choice["singles"], **singles}, batches)
     if 0 < int(forks) < (largest := max((len(batch.hosts) for batch in batches), default=0)):
         lines.append(
@@ -56,7 +60,7 @@ def with_batches(turns: Any, choice: Any, answer: Any, forks: Any = 0) -> dict[s
         **turns,
         "last": [*(host for host in turns["last"] if host not in together), *together],
         "together": together,
-        "batches": every,
+        "batches": all_batches,
         "lines": [*turns["lines"], *lines],
     }
 

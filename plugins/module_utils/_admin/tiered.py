@@ -5,18 +5,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TypedDict
 
+from .._results.health import TieredUse
 from .topics import BrokerNode, Partition
 
 REMOTE, METADATA_TOPIC = "remote.storage.enable", "__remote_log_metadata"
-
-
-class TieredUse(TypedDict):
-    """The tiered topics, and the number of partitions of Kafka's topic about their segments, or 0 without that topic."""
-
-    topics: list[str]
-    metadata_partitions: int
 
 
 def read_tiered_use(broker: BrokerNode, partitions: Sequence[Partition]) -> TieredUse:

@@ -65,7 +65,10 @@ def _describe_changes(present: list[Replicas], changed: dict[int, Replicas]) -> 
 
 def _describe_shortage(placed: list[Replicas], factor: int) -> list[str]:
     short = [f"{TOPIC}-{number}" for number, replicas in enumerate(placed) if len(replicas) < factor]
-    why = f"fewer replicas than kafka_replication_factor {factor}. kraftops.kafka.site adds the missing replicas when all brokers are serving"
+    why = (
+        f"fewer replicas than kafka_replication_factor {factor}. kraftops.kafka.site adds the missing "
+        "replicas when all brokers are serving"
+    )
     return [f"{shorten_names(short)}: {why}"] if short else []
 
 

@@ -7,10 +7,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from .._results.host_report import OsRelease
+
 PACKAGES = {"klag_exporter": {"12": ["libssl3", "libsasl2-2", "zlib1g"], "13": ["libssl3t64", "libsasl2-2", "zlib1g"]}}
 
 
-def find_packages(params: Mapping[str, Any], system: Mapping[str, str]) -> list[str]:
+def find_packages(params: Mapping[str, Any], system: OsRelease) -> list[str]:
     """Return the Debian packages that a program needs on this release; the caller's own catalogue counts first."""
     own = params["catalogue"].get(params["component"]) or {}
     version = (own.get("versions") or {}).get(params["version"]) or {}

@@ -5,14 +5,21 @@
 from __future__ import annotations
 
 import hashlib
-from typing import Any
+from typing import TypedDict
 
 from .._files.java_properties import parse_properties
 
 LOGGER = "log4j.logger."
 
 
-def describe_log_config(file: str, text: str) -> dict[str, Any]:
+class LogConfigDetails(TypedDict, total=False):
+    """The keys that loaded_state adds to `log_config`."""
+
+    loggers: dict[str, str]
+    sha256: str
+
+
+def describe_log_config(file: str, text: str) -> LogConfigDetails:
     """Return the digest of a log configuration of this collection, and the loggers that have a level of their own."""
     loggers = _parse_log4j(text) if file == "log4j.properties" else _parse_log4j2(text)
     return {"loggers": loggers, "sha256": hashlib.sha256(text.encode()).hexdigest() if file else ""}

@@ -4,11 +4,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any
 
 OLD_NAMES = {"reason": "why", "missing_loggers": "unlisted"}
 
 
-def with_old_names(result: dict[str, Any]) -> dict[str, Any]:
+def with_old_names(result: Mapping[str, Any]) -> dict[str, Any]:
     """Return a module's result with each renamed value under its old name too."""
     return {**result, **{old: result[name] for name, old in OLD_NAMES.items() if name in result}}

@@ -10,6 +10,7 @@ from typing import Any
 from .._admin.snapshot import Replication, read_replication
 from .._admin.topics import BrokerNode
 from .._model.model import Node
+from .._results.starts import OfflineInfoResult, PartitionCopies
 from .actions import Copies, Known
 
 
@@ -35,10 +36,26 @@ def list_copies(
     return tuple(found)
 
 
-def describe_known(known: Known, chosen: Sequence[Copies]) -> dict[str, Any]:
+def _describe_copies(copies: Copies) -> PartitionCopies:
+    return {
+        "topic": copies.topic,
+        "number": copies.number,
+        "leader": copies.leader,
+        "replicas": copies.replicas,
+        "isr": copies.isr,
+        "min_isr": copies.min_isr,
+        "adding": copies.adding,
+        "elr": copies.elr,
+        "last_known": copies.last_known,
+        "offline": copies.offline,
+        "is_moving": copies.is_moving,
+    }
+
+
+def describe_known(known: Known, chosen: Sequence[Copies]) -> OfflineInfoResult:
     """Return what is known as the result of a module, with only the chosen partitions."""
     return {
-        "partitions": [partition._asdict() for partition in chosen],
+        "partitions": [_describe_copies(partition) for partition in chosen],
         "names": [partition.name for partition in chosen],
         "unfenced": sorted(known.unfenced),
         "holders": sorted({node for partition in known.partitions or () for node in partition.replicas}),
@@ -47,7 +64,7 @@ def describe_known(known: Known, chosen: Sequence[Copies]) -> dict[str, Any]:
     }
 
 
-def parse_known(answer: Mapping[str, Any], nodes: Collection[Node]) -> Known:
+def parse_known(answer: OfflineInfoResult, nodes: Collection[Node]) -> Known:
     """Return what such a result says about the cluster of these nodes."""
     names = {node.node_id: node.name for node in nodes}
     if answer["reason"]:

@@ -41,8 +41,8 @@ def advise_replacement(hosts: str, disks: str = "") -> NextStep:
     It keeps what the refused run has named. Otherwise, two hosts would take turns in being refused.
     """
     text = (
-        "Mount the disks that are missing. If they were replaced, run kraftops.kafka.replace. To continue without a dead data disk, take it out of "
-        "kafka_log_dirs instead"
+        "Mount the disks that are missing. If they were replaced, run kraftops.kafka.replace. "
+        "To continue without a dead data disk, take it out of kafka_log_dirs instead"
     )
     variables = {"kafka_replace": hosts, **({"kafka_accept_new_disk": disks} if disks else {})}
     return NextStep(text, "replace", variables, NO_LIMIT, NO_TAGS, instead=True)

@@ -7,7 +7,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Mapping
-from typing import Any, NamedTuple, Optional
+from typing import Any, NamedTuple, Optional, TypedDict
 
 from .._admin.access import AclEntry, QuotaEntity
 from .._admin.topics import Partition
@@ -23,6 +23,22 @@ OTHER_ACLS = "# kafka_acls cannot express the following ACLs. Create them with k
 CLUSTER = "cluster"
 USER = "User:"
 PREFIXED = "prefixed"
+
+
+class DeclaredTopic(TypedDict, total=False):
+    """A topic in kafka_topics."""
+
+    name: str
+    partitions: int
+    replication_factor: int
+    config: dict[str, Optional[str]]
+
+
+class DeclaredUser(TypedDict, total=False):
+    """A user in kafka_users."""
+
+    password: str
+    quota: dict[str, float]
 
 
 class Access(NamedTuple):
@@ -76,27 +92,33 @@ def _write_text(value: Any) -> str:
 
 def list_topics(
     partitions: Iterable[Partition], configs: Mapping[str, Mapping[str, Optional[str]]]
-) -> list[dict[str, Any]]:
+) -> list[DeclaredTopic]:
     """Return the topics as kafka_topics has them, without those that Kafka creates for itself."""
-    found: dict[str, list[Partition]] = {}
+    by_topic: dict[str, list[Partition]] = {}
     for partition in partitions:
-        found.setdefault(partition.topic, []).append(partition)
-    return [
-        {
-            "name": topic,
-            "partitions": len(found[topic]),
-            "replication_factor": len(found[topic][0].replicas),
-            **({"config": dict(sorted(configs[topic].items()))} if configs.get(topic) else {}),
+        by_topic.setdefault(partition.topic, []).append(partition)
+    topics = []
+    for name in sorted(by_topic):
+        if name.startswith("__"):
+            continue
+        topic: DeclaredTopic = {
+            "name": name,
+            "partitions": len(by_topic[name]),
+            "replication_factor": len(by_topic[name][0].replicas),
         }
-        for topic in sorted(found)
-        if not topic.startswith("__")
-    ]
+        if configs.get(name):
+            topic["config"] = dict(sorted(configs[name].items()))
+        topics.append(topic)
+    return topics
 
 
-def describe_user(name: str, quotas: Mapping[str, float]) -> dict[str, Any]:
+def describe_user(name: str, quotas: Mapping[str, float]) -> DeclaredUser:
     """Return a user as kafka_users has it, with a variable in place of the password."""
     variable = f"vault_{re.sub(r'[^a-z0-9]', '_', name.lower())}_password"
-    return {"password": f"{{{{ {variable} }}}}", **({"quota": dict(quotas)} if quotas else {})}
+    user: DeclaredUser = {"password": f"{{{{ {variable} }}}}"}
+    if quotas:
+        user["quota"] = dict(quotas)
+    return user
 
 
 def describe_acl(acl: AclEntry) -> dict[str, Any]:

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import asdict, dataclass, field
-from typing import Any, Optional
+from typing import Any, Optional, TypedDict
 
 from .._base.majority import count_majority
 from .._base.next_step import AGAIN, NextStep, Refusal, merge_steps
@@ -23,18 +23,30 @@ from .._host.installation import find_predecessor
 from .._host.metadata_log import Position
 from .._model.model import Model, Node
 from .._model.results import HostResults, RunResults
+from .._results.directories import Directory
+from .._results.host_report import HostReport
+from .._results.node_status import MetadataInfoResult
+from .._results.stored_logs import MetadataLog
 
 VARIABLE = "kafka_recover_from"
 LOOK = NextStep("Look at the copies of the metadata log", "recover_quorum")
 
 
+class VoterIdentity(TypedDict):
+    """What the meta.properties of a controller says."""
+
+    cluster_id: str
+    node_id: int
+    directory_id: str
+
+
 @dataclass(frozen=True)
 class Member:
-    """A node as it answered; `report` and `log` are empty if it did not, or has no copy of the metadata log."""
+    """A node as it answered. It has a `report` only if it `has_answered`, and a `log` only if it `has_log`."""
 
     node: Node
-    report: dict[str, Any]
-    log: dict[str, Any]
+    host_report: Optional[HostReport]
+    metadata_log: Optional[MetadataLog]
     leader_id: int
     """The active controller according to this one; -1 if it knows none."""
 
@@ -44,18 +56,47 @@ class Member:
         return self.node.name
 
     @property
+    def has_answered(self) -> bool:
+        """Whether its host has sent a report."""
+        return bool(self.host_report)
+
+    @property
+    def has_log(self) -> bool:
+        """Whether it has a copy of the metadata log."""
+        return bool(self.metadata_log)
+
+    @property
+    def is_running(self) -> bool:
+        """Whether Kafka is known to run there."""
+        return bool(self.host_report and self.host_report.get("kafka_active"))
+
+    @property
+    def report(self) -> HostReport:
+        """The report of its host."""
+        if not self.host_report:
+            raise LookupError(f"{self.name} did not answer")
+        return self.host_report
+
+    @property
+    def log(self) -> MetadataLog:
+        """Its copy of the metadata log."""
+        if not self.metadata_log:
+            raise LookupError(f"{self.name} has no copy of the metadata log")
+        return self.metadata_log
+
+    @property
     def end(self) -> Position:
         """The end of its copy."""
         return Position(self.log["epoch"], self.log["offset"])
 
     @property
-    def disk(self) -> dict[str, Any]:
+    def disk(self) -> Directory:
         """The directory of the metadata log."""
         return next(item for item in self.report["directories"] if item["path"] == self.node.metadata_log_dir)
 
     def is_voter(self, directory_id: str) -> bool:
         """Return whether its disk is that of the voter, with its log."""
-        return bool(self.log and self.disk["meta"] and self.disk["meta"]["directory_id"] == directory_id)
+        return bool(self.has_log and self.disk["meta"] and self.disk["meta"]["directory_id"] == directory_id)
 
     @property
     def empty_data(self) -> list[str]:
@@ -67,7 +108,7 @@ class Member:
     @property
     def is_prepared(self) -> bool:
         """Whether an interrupted recovery has placed the log, but not the identity, which comes last."""
-        return bool(self.log and not self.disk["meta"])
+        return bool(self.has_log and not self.disk["meta"])
 
 
 @dataclass(frozen=True)
@@ -85,11 +126,11 @@ class Recovery:
     """The hosts of all controllers that vote."""
     hosts: list[str] = field(default_factory=list)
     """The hosts of the cluster that answered."""
-    lost: dict[str, dict[str, Any]] = field(default_factory=dict)
-    """The identity of each lost controller: `cluster_id`, `node_id`, `directory_id`."""
+    lost: dict[str, VoterIdentity] = field(default_factory=dict)
+    """The identity of each lost controller."""
     bare: list[str] = field(default_factory=list)
     """The controllers on new hosts, without Kafka."""
-    manifest: dict[str, Any] = field(default_factory=dict)
+    manifest: dict[str, str] = field(default_factory=dict)
     """What their manifests have in common with the others."""
     starting: list[str] = field(default_factory=list)
     """The controllers that are stopped and have Kafka."""
@@ -114,7 +155,7 @@ class Quorum:
     @property
     def copies(self) -> list[Member]:
         """The members with a copy, the best first."""
-        return sorted((item for item in self.members.values() if item.log), key=lambda item: item.end, reverse=True)
+        return sorted((item for item in self.members.values() if item.has_log), key=lambda item: item.end, reverse=True)
 
     @property
     def directory_ids(self) -> dict[int, str]:
@@ -131,13 +172,15 @@ class Quorum:
     def lost(self) -> list[Member]:
         """The voters that answered and do not have their log any more."""
         return [
-            item for item in self.voters if item.report and not item.is_voter(self.directory_ids[item.node.node_id])
+            item
+            for item in self.voters
+            if item.has_answered and not item.is_voter(self.directory_ids[item.node.node_id])
         ]
 
     @property
     def kept(self) -> list[Member]:
         """The voters that have their log."""
-        return [item for item in self.voters if item.report and item not in self.lost]
+        return [item for item in self.voters if item.has_answered and item not in self.lost]
 
     @property
     def has_majority(self) -> bool:
@@ -157,14 +200,14 @@ class Quorum:
     @property
     def is_forgetful(self) -> bool:
         """Whether the leader has never seen what another node has: its quorum began with empty logs."""
-        return bool(self.leader and self.leader.log and self.leader.end.epoch < self.copies[0].end.epoch)
+        return bool(self.leader and self.leader.has_log and self.leader.end.epoch < self.copies[0].end.epoch)
 
 
 def read_member(node: Node, results: Optional[HostResults]) -> Member:
     """Return a node with its answers."""
-    report = results.report.get("report", {}) if results else {}
-    found = results.metadata if results and report else {}
-    return Member(node, report, found.get("log") or {}, found.get("leader_id", -1))
+    report = results.report.get("report") if results else None
+    answer: MetadataInfoResult = results.metadata if results and report else {}
+    return Member(node, report, answer.get("log"), answer.get("leader_id", -1))
 
 
 def plan_recovery(model: Model, results: RunResults, chosen: str) -> Recovery:
@@ -197,7 +240,7 @@ def judge_quorum(quorum: Quorum) -> Recovery:
     is_healthy = bool(quorum.leader) and not lost and not quorum.is_forgetful
     if quorum.leader and is_healthy:
         lines = [f"{name}: {quorum.leader.name} leads the quorum, and no controller has lost its metadata log."]
-        silent = shorten_names(item.name for item in quorum.members.values() if not item.report)
+        silent = shorten_names(item.name for item in quorum.members.values() if not item.has_answered)
         lines += [f"{name}: {silent} did not answer. The quorum needs no recovery for that."] if silent else []
     else:
         lines = [f"{name}: {text}" for text in describe_quorum(quorum)]
@@ -214,12 +257,12 @@ def judge_quorum(quorum: Quorum) -> Recovery:
         source=(quorum.chosen or quorum.copies[0].name) if lost else "",
         epoch=max(epochs) + 1,
         voters=[item.name for item in voters],
-        hosts=[item.name for item in quorum.members.values() if item.report],
+        hosts=[item.name for item in quorum.members.values() if item.has_answered],
         lost={item.name: find_identity(quorum, item) for item in lost},
         bare=[item.name for item in voters if not item.report["kafka_version"]],
         manifest=find_manifest(quorum),
         starting=[item.name for item in voters if item.report["kafka_version"] and not item.report["kafka_active"]],
-        blank=[item.name for item in quorum.voters if item.report and item.empty_data],
+        blank=[item.name for item in quorum.voters if item.has_answered and item.empty_data],
         next_steps=[] if is_healthy else list(find_next(quorum)),
     )
 
@@ -250,24 +293,28 @@ def find_next(quorum: Quorum) -> Iterator[NextStep]:
 
 def describe_restore(quorum: Quorum) -> Restore:
     """Return the recovery as an action for the guard. The cluster's id is the one in the manifests with its name."""
-    members = [item for item in quorum.members.values() if item.report]
+    members = [item for item in quorum.members.values() if item.has_answered]
     manifests = {item.name: item.report["manifest"] for item in members if item.report["manifest"]}
     disks = {item.name: item.disk["meta"]["cluster_id"] for item in members if item.disk["meta"]}
-    ids = {found["cluster_id"] for found in manifests.values() if found["cluster_name"] == quorum.name}
-    ids = ids or {found["cluster_id"] for found in manifests.values()} or set(disks.values())
+    ids = {manifest["cluster_id"] for manifest in manifests.values() if manifest["cluster_name"] == quorum.name}
+    ids = ids or {manifest["cluster_id"] for manifest in manifests.values()} or set(disks.values())
     expected = ids.pop() if len(ids) == 1 else ""
-    foreign = {host: found["cluster_id"] for host, found in manifests.items() if found["cluster_id"] != expected}
+    foreign = {
+        host: manifest["cluster_id"] for host, manifest in manifests.items() if manifest["cluster_id"] != expected
+    }
     return Restore(expected, {**disks, **foreign})
 
 
-def find_manifest(quorum: Quorum) -> dict[str, Any]:
+def find_manifest(quorum: Quorum) -> dict[str, str]:
     """Return what all manifests of the cluster have in common."""
-    manifests = (item.report["manifest"] for item in quorum.members.values() if item.report)
-    found: dict[str, Any] = next(filter(None, manifests), {})
-    return {key: found[key] for key in ("cluster_id", "cluster_name", "initial_controllers") if key in found}
+    manifests = (item.report["manifest"] for item in quorum.members.values() if item.has_answered)
+    manifest = next(filter(None, manifests), None)
+    if manifest is None:
+        return {}
+    return {key: manifest[key] for key in ("cluster_id", "cluster_name", "initial_controllers") if key in manifest}
 
 
-def find_identity(quorum: Quorum, member: Member) -> dict[str, Any]:
+def find_identity(quorum: Quorum, member: Member) -> VoterIdentity:
     """Return what the metadata directory of a lost controller must say."""
     cluster_id = next(item.disk["meta"]["cluster_id"] for item in quorum.copies if item.disk["meta"])
     node_id = member.node.node_id
@@ -278,7 +325,7 @@ def describe_quorum(quorum: Quorum) -> Iterator[str]:
     """Yield what is lost, which copies are left, and what a recovery does."""
     lost, copies = [item.name for item in quorum.lost], quorum.copies
     if not lost and not quorum.leader:
-        stopped = [item.name for item in quorum.voters if not item.report.get("kafka_active")]
+        stopped = [item.name for item in quorum.voters if not item.is_running]
         hint = f" Kafka is stopped on {shorten_names(stopped)}." if stopped else ""
         yield f"no controller leads the quorum, but none that answered has lost its metadata log.{hint}"
     elif lost:
@@ -297,7 +344,7 @@ def describe_quorum(quorum: Quorum) -> Iterator[str]:
 
 def describe_way(quorum: Quorum) -> Iterator[str]:
     """Yield what happens to the nodes, and how to go on."""
-    combined = [item.name for item in quorum.voters if item.node.is_broker and item.report.get("kafka_active")]
+    combined = [item.name for item in quorum.voters if item.node.is_broker and item.is_running]
     if combined:
         yield f"controllers that will restart although they are also brokers: {shorten_names(combined)}."
     blank = [item.name for item in quorum.lost if item.empty_data]
@@ -313,14 +360,14 @@ def by_hand(reason: str, work: str) -> Refusal:
 
 def find_obstacles(quorum: Quorum) -> Iterator[Refusal]:
     """Yield every reason not to recover."""
-    silent = [item.name for item in quorum.members.values() if not item.report]
+    silent = [item.name for item in quorum.members.values() if not item.has_answered]
     if silent:
         yield by_hand(
             f"{shorten_names(silent)} did not answer, and may have a better copy",
             "Make every host reachable: a lost one with its new, empty disk; remove brokers that are gone forever from the inventory",
         )
     for item in quorum.members.values():
-        other = find_predecessor(item.report) if item.report else None
+        other = find_predecessor(item.report) if item.has_answered else None
         if other:
             reason = (
                 f"{item.name} runs as {other['unit'] or 'a process without a unit'}, which this playbook cannot stop"
@@ -376,8 +423,9 @@ def check_disks(quorum: Quorum) -> Iterator[Refusal]:
     """Yield which lost controllers cannot get their log back yet."""
     for item in quorum.lost:
         path, place = item.node.metadata_log_dir, item.disk["mountpoint"]
-        record = (item.report["manifest"] or {}).get("directories", {}).get(path, {})
-        if record.get("mountpoint", place) != place:
+        manifest = item.report["manifest"]
+        record = manifest.get("directories", {}).get(path) if manifest else None
+        if record and record.get("mountpoint", place) != place:
             yield by_hand(
                 f"{item.name}: {path} was on {record['mountpoint']}, and is now on {place}",
                 "Mount the old disk or a new one there",
@@ -390,7 +438,7 @@ def check_choice(quorum: Quorum) -> Iterator[Refusal]:
         return
     chosen, best = quorum.members[quorum.chosen], quorum.copies[0]
     step = NextStep(f"Take that of {best.name}", "recover_quorum", {VARIABLE: best.name})
-    if not chosen.log:
+    if not chosen.has_log:
         yield Refusal(f"{VARIABLE} = {chosen.name}: it has no copy of the metadata log", step)
     elif chosen.end < best.end:
         reason = (

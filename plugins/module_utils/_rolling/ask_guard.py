@@ -4,9 +4,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
-from typing import Any, Union
+from typing import Union
 
 from .._admin.node import AdminError, LibraryError
 from .._admin.snapshot import is_caught_up
@@ -16,6 +15,7 @@ from .._base.waiting import Wait
 from .._guard.actions import Format, Known, Stop
 from .._guard.known import read_known
 from .._guard.verdict import judge_action
+from .._results.preflight import FormatQuestion, GuardedNode
 from .collect import NoViewError, Peers, Probe
 from .gates import Question, Target
 
@@ -23,7 +23,7 @@ from .gates import Question, Target
 SETTLE_SECONDS = 30.0
 
 
-def read_action(question: Mapping[str, Any]) -> Union[Format, Stop]:
+def read_action(question: FormatQuestion) -> Union[Format, Stop]:
     """Return the action in the options of the module kafka_data_guard."""
     controllers, cluster_id = frozenset(map(int, question["controllers"])), question["cluster_id"]
     if question["action"] == "stop":
@@ -32,7 +32,7 @@ def read_action(question: Mapping[str, Any]) -> Union[Format, Stop]:
     return Format(kept, controllers, cluster_id, frozenset(question["confirmed"]))
 
 
-def ask_guard(question: Mapping[str, Any]) -> list[Refusal]:
+def ask_guard(question: FormatQuestion) -> list[Refusal]:
     """Return the refusals. While one may be due to a change that the cluster has not seen yet, ask again."""
     action = read_action(question)
     for _attempt in Wait(SETTLE_SECONDS, pause=1):
@@ -49,13 +49,11 @@ def is_settled(known: Known, action: Union[Format, Stop]) -> bool:
     return known.voters is not None and not known.unfenced & set(action.brokers) and not (late and action.controllers)
 
 
-def read_cluster(nodes: list[dict[str, Any]], action: Union[Format, Stop]) -> Known:
+def read_cluster(nodes: list[GuardedNode], action: Union[Format, Stop]) -> Known:
     """Ask nodes that the action is not about: brokers, or only controllers if it is about no broker."""
     names = {node["node_id"]: node["name"] for node in nodes}
-    brokers, controllers = (
-        {node["node_id"]: Endpoint.parse(node[role]) for node in nodes if node[role]}
-        for role in ("broker", "controller")
-    )
+    brokers = {node["node_id"]: Endpoint.parse(node["broker"]) for node in nodes if node["broker"]}
+    controllers = {node["node_id"]: Endpoint.parse(node["controller"]) for node in nodes if node["controller"]}
     targets = tuple(Target(node, node in action.brokers) for node in sorted({*action.brokers, *action.controllers}))
     unavailable = frozenset(node["node_id"] for node in nodes if not node["available"])
     try:

@@ -5,9 +5,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Union
 
 from .._base.text import count_things
+from .._results.turns import BatchesResult, FormedBatch
 from .batches import Batch
 from .order import BROKER, UNHEALTHY
 
@@ -20,20 +21,33 @@ def explain_singles(hosts: Sequence[str], places: Mapping[str, str], reasons: Ma
 
     `places` are the reasons for their order in the plan, and `reasons` has the brokers whose turn is more than a restart.
     """
-    found = {}
+    singles = {}
     for host in hosts:
         if places[host] == UNHEALTHY:
-            found[host] = "an unhealthy node goes alone"
+            singles[host] = "an unhealthy node goes alone"
         elif not places[host].startswith(BROKER):
-            found[host] = "a controller goes alone"
+            singles[host] = "a controller goes alone"
         elif host in reasons:
-            found[host] = reasons[host]
-        elif FIRST not in found.values():
-            found[host] = FIRST
-    return found
+            singles[host] = reasons[host]
+        elif FIRST not in singles.values():
+            singles[host] = FIRST
+    return singles
 
 
-def read_batches(answer: Mapping[str, Any], candidates: Sequence[str]) -> list[Batch]:
+def write_batch(batch: Batch) -> FormedBatch:
+    """Return a batch as plain data."""
+    return {
+        "hosts": batch.hosts,
+        "rack": batch.rack,
+        "why": batch.why,
+        "partitions": batch.partitions,
+        "unavailable": batch.unavailable,
+        "link_now": batch.link_now,
+        "link_predicted": batch.link_predicted,
+    }
+
+
+def read_batches(answer: BatchesResult, candidates: Sequence[str]) -> list[Batch]:
     """Return the batches in a result of kafka_restart_batches. If the module has failed, each candidate goes alone."""
     if "batches" in answer:
         return [Batch(**batch) for batch in answer["batches"]]
@@ -51,7 +65,9 @@ def describe_batch(batch: Batch) -> str:
     return "; ".join(parts)
 
 
-def describe_turns(cluster: str, size: Any, singles: Mapping[str, str], batches: Sequence[Batch]) -> list[str]:
+def describe_turns(
+    cluster: str, size: Union[int, str], singles: Mapping[str, str], batches: Sequence[Batch]
+) -> list[str]:
     """Return the turns of a cluster as lines for people. Nodes that go alone for the same reason share a line."""
     by_reason: dict[str, list[str]] = {}
     for host, why in singles.items():

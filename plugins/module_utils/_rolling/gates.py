@@ -23,7 +23,7 @@ NEVER_PASSED = frozenset(("quorum", "no_leader", "recovering"))
 
 
 @dataclass(frozen=True)
-class Finding:
+class GateFinding:
     """A reason to stay closed, or a note."""
 
     code: str
@@ -34,8 +34,8 @@ class Finding:
 class Verdict:
     """The verdict of a gate, which is open if there are no reasons."""
 
-    reasons: tuple[Finding, ...] = ()
-    notes: tuple[Finding, ...] = ()
+    reasons: tuple[GateFinding, ...] = ()
+    notes: tuple[GateFinding, ...] = ()
 
     @property
     def allowed(self) -> bool:
@@ -150,7 +150,7 @@ def partitions_gate(snapshot: Snapshot, question: Question) -> Verdict:
     """
     serving = question.ids & snapshot.unfenced
     left = snapshot.unfenced - snapshot.silent - question.ids - question.unavailable
-    reasons: list[Finding] = []
+    reasons: list[GateFinding] = []
     unsafe: dict[str, list[Partition]] = {}
     for partition in snapshot.partitions:
         taken = [node for node in partition.isr if node in serving]
@@ -170,27 +170,27 @@ def partitions_gate(snapshot: Snapshot, question: Question) -> Verdict:
     return Verdict(tuple(reasons), found)
 
 
-def below_minimum(partition: Partition, minimum: int, taken: list[int], down: set[int]) -> Finding:
+def below_minimum(partition: Partition, minimum: int, taken: list[int], down: set[int]) -> GateFinding:
     """Return the reason for a partition."""
     others = f" ({format_ids(down)} unavailable)" if down else ""
     late = set(partition.replicas) - set(partition.isr)
     waits = (
         f", and replica {format_ids(late)} is not in sync yet" if late and len(partition.replicas) <= minimum else ""
     )
-    return Finding(
+    return GateFinding(
         "below_min_isr",
         f"partition {partition.name}: ISR {format_ids(partition.isr)} (min {minimum}) {name_targets(taken)}{others}{waits}",
     )
 
 
-def unsafe_topic(partitions: list[Partition], minimum: int) -> Finding:
+def unsafe_topic(partitions: list[Partition], minimum: int) -> GateFinding:
     """Return the finding for a topic without a spare replica: the restart stops acks=all writes, with one replica everything."""
     replicas, topic = len(partitions[0].replicas), partitions[0].topic
     if replicas == 1:
         design, what = "1 replica", "are unavailable during the restart, for reads too"
     else:
         design, what = f"{replicas} replicas with min ISR {minimum}", "accept no acks=all writes during the restart"
-    return Finding("unsafe_topic", f"topic {topic}: {design}, partitions {_numbers(partitions)} {what}")
+    return GateFinding("unsafe_topic", f"topic {topic}: {design}, partitions {_numbers(partitions)} {what}")
 
 
 def _numbers(partitions: list[Partition]) -> str:
@@ -207,14 +207,14 @@ def elsewhere_gate(snapshot: Snapshot, question: Question) -> Verdict:
     ]
     if weak:
         text = f"{len(weak)} partitions are under-replicated, such as {weak[0].name}: ISR {format_ids(weak[0].isr)}"
-        found.append(Finding("under_replicated", f"{text} of replicas {format_ids(weak[0].replicas)}"))
+        found.append(GateFinding("under_replicated", f"{text} of replicas {format_ids(weak[0].replicas)}"))
     if snapshot.adding:
         text = f"{len(snapshot.adding)} partitions are being reassigned, such as {min(snapshot.adding)}"
-        found.append(Finding("reassignment", text))
+        found.append(GateFinding("reassignment", text))
     lost = {"broker_fenced": set(snapshot.brokers) - snapshot.unfenced, "broker_silent": set(snapshot.silent)}
     words = {"broker_fenced": "fenced brokers", "broker_silent": "brokers that do not follow the active controller"}
     found += [
-        Finding(code, f"{words[code]}: {format_ids(those - targets)}")
+        GateFinding(code, f"{words[code]}: {format_ids(those - targets)}")
         for code, those in lost.items()
         if those - targets
     ]
@@ -227,7 +227,7 @@ def quorum_gate(snapshot: Snapshot, question: Question) -> Verdict:
     if quorum is None or not targets & set(quorum.voters):
         return Verdict()
     if quorum.leader_id not in quorum.voters:
-        return Verdict((Finding("no_leader", "the quorum has no leader"),))
+        return Verdict((GateFinding("no_leader", "the quorum has no leader"),))
     good = {voter.node_id for voter in quorum.voters.values() if is_caught_up(quorum, voter, question.caught_up_ms)}
     taken, left, total = good & targets, good - targets - question.unavailable, len(quorum.voters)
     late = tuple(behind_voters(quorum, set(quorum.voters) - targets - left, question))
@@ -237,22 +237,22 @@ def quorum_gate(snapshot: Snapshot, question: Question) -> Verdict:
     needed = len(set(quorum.voters) - targets) if question.strict else majority
     if len(left) < needed:
         text = f"voters {format_ids(quorum.voters)}: {needed} must stay caught up, but without {format_ids(taken)}"
-        return Verdict((Finding("quorum", f"{text} only {len(left)} would ({format_ids(left)})"), *late))
+        return Verdict((GateFinding("quorum", f"{text} only {len(left)} would ({format_ids(left)})"), *late))
     if total < 3:
         text = f"the quorum has {total} voter{'s' * (total > 1)} and is unavailable during the restart"
-        return Verdict((), (Finding("small_quorum", text),))
+        return Verdict((), (GateFinding("small_quorum", text),))
     return Verdict((), late)
 
 
-def behind_voters(quorum: QuorumView, ids: Iterable[int], question: Question) -> Iterator[Finding]:
+def behind_voters(quorum: QuorumView, ids: Iterable[int], question: Question) -> Iterator[GateFinding]:
     """Return a finding for each voter that a gate did not count."""
     for node_id in sorted(ids):
         if node_id in question.unavailable:
-            yield Finding("voter_behind", f"voter {node_id} is unavailable")
+            yield GateFinding("voter_behind", f"voter {node_id} is unavailable")
             continue
         late = behind_ms(quorum, quorum.voters[node_id])
         words = "has not been seen by the leader" if late is None else f"is {late} ms behind the leader"
-        yield Finding("voter_behind", f"voter {node_id} {words}")
+        yield GateFinding("voter_behind", f"voter {node_id} {words}")
 
 
 def progress_gate(question: Question) -> Verdict:
@@ -261,7 +261,7 @@ def progress_gate(question: Question) -> Verdict:
     for target in question.targets:
         behind = question.now.get(target.node_id, Behind())
         if target.recovering:
-            reasons.append(Finding("recovering", f"node {target.node_id} is recovering its logs"))
+            reasons.append(GateFinding("recovering", f"node {target.node_id} is recovering its logs"))
         elif behind.is_behind and behind.shrinks(question.earlier.get(target.node_id)):
-            reasons.append(Finding("catching_up", f"node {target.node_id} is catching up: {behind.words()}"))
+            reasons.append(GateFinding("catching_up", f"node {target.node_id} is catching up: {behind.words()}"))
     return Verdict(tuple(reasons))

@@ -8,9 +8,11 @@ brokers go rack by rack, so that only one rack is degraded at a time. A combined
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Any, Optional
+from typing import Optional
+
+from .._results.health import ClusterSummary
 
 UNHEALTHY, BROKER = "unhealthy: first", "broker"
 
@@ -26,12 +28,12 @@ class RollNode:
     healthy: bool = True
 
 
-def find_ill(summary: Mapping[str, Any]) -> frozenset[int]:
+def find_ill(summary: ClusterSummary) -> frozenset[int]:
     """Return the ids of running but unhealthy nodes: fenced, out of an ISR, behind the quorum. `summary` is the probe's."""
     brokers, quorum = summary.get("brokers") or [], summary.get("quorum") or {}
-    found = {broker["node_id"] for broker in brokers if broker["fenced"] or broker["out_of_isr"]}
-    found |= {voter["node_id"] for voter in quorum.get("voters") or [] if not voter["caught_up"]}
-    return frozenset(found)
+    unhealthy = {broker["node_id"] for broker in brokers if broker["fenced"] or broker["out_of_isr"]}
+    unhealthy |= {voter["node_id"] for voter in quorum.get("voters") or [] if not voter["caught_up"]}
+    return frozenset(unhealthy)
 
 
 def roll_order(nodes: Iterable[RollNode], active: Optional[str] = None) -> list[str]:

@@ -48,8 +48,8 @@ def choose_step(members: Membership, candidate: Candidate) -> str:
     old = [voter for voter in members.voters if voter.node_id == candidate.node_id]
     if old and not candidate.replaces:
         raise InputError(
-            f"controller {candidate.node_id} is already a voter, with another disk. If this one replaces it, run kraftops.kafka.replace with "
-            "kafka_replace=<host>"
+            f"controller {candidate.node_id} is already a voter, with another disk. If this one replaces it, "
+            "run kraftops.kafka.replace with kafka_replace=<host>"
         )
     own = next(filter(candidate.is_replica, members.observers), None)
     if own is None or not members.keeps_up(own):

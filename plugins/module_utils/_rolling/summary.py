@@ -6,19 +6,19 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable
-from dataclasses import asdict
-from typing import Any
 
 from .._admin.node import QuorumView
 from .._admin.snapshot import Replication, Snapshot, behind_ms, format_ids, is_caught_up
 from .._admin.topics import Partition
 from .._base.text import shorten_names
-from .gates import Finding, Verdict
+from .._results.gates import GateResult
+from .._results.health import BrokerSummary, ClusterSummary, PartitionSummary, QuorumSummary, VoterSummary
+from .gates import GateFinding, Verdict
 
 SHOWN = 20
 
 
-def summarize_snapshot(snapshot: Snapshot) -> dict[str, Any]:
+def summarize_snapshot(snapshot: Snapshot) -> ClusterSummary:
     """Return a snapshot's brokers, voters and partitions at risk."""
     return {
         "asked": snapshot.asked,
@@ -29,9 +29,14 @@ def summarize_snapshot(snapshot: Snapshot) -> dict[str, Any]:
     }
 
 
-def summarize_quorum(view: QuorumView) -> dict[str, Any]:
+def list_voters(summary: ClusterSummary) -> list[VoterSummary]:
+    """Return the voters in a summary; none if the quorum is unknown."""
+    return (summary.get("quorum") or {}).get("voters", [])
+
+
+def summarize_quorum(view: QuorumView) -> QuorumSummary:
     """Return the state of the metadata quorum; times are the leader's, None if it does not know them."""
-    voters = [
+    voters: list[VoterSummary] = [
         {
             "node_id": voter.node_id,
             "directory_id": voter.directory_id,
@@ -50,10 +55,13 @@ def summarize_quorum(view: QuorumView) -> dict[str, Any]:
     }
 
 
-def summarize_brokers(snapshot: Snapshot) -> list[dict[str, Any]]:
+def summarize_brokers(snapshot: Snapshot) -> list[BrokerSummary]:
     """Return every registered broker with its replicas and leaders; `preferred` is how many partitions it should lead."""
-    replicas = Counter(node for partition in snapshot.partitions for node in partition.replicas)
-    in_sync = Counter(node for partition in snapshot.partitions for node in partition.isr)
+    replicas: Counter[int] = Counter()
+    in_sync: Counter[int] = Counter()
+    for partition in snapshot.partitions:
+        replicas.update(partition.replicas)
+        in_sync.update(partition.isr)
     leaders = Counter(partition.leader for partition in snapshot.partitions)
     preferred = Counter(partition.replicas[0] for partition in snapshot.partitions if partition.replicas)
     return [
@@ -71,28 +79,32 @@ def summarize_brokers(snapshot: Snapshot) -> list[dict[str, Any]]:
     ]
 
 
-def summarize_partitions(snapshot: Snapshot) -> dict[str, Any]:
+def summarize_partitions(snapshot: Snapshot) -> PartitionSummary:
     """Return the number of partitions at each risk, and describe the first ones, worst first.
 
     `holders` are the brokers with replicas, registered or not: before Kafka 4.0, nothing else lists a broker that is down. `last_in_sync`
     names by broker the partitions with several replicas of which only its own is in sync.
     """
     risks: dict[str, list[Partition]] = {"offline": [], "under_min_isr": [], "at_min_isr": [], "under_replicated": []}
+    holders: set[int] = set()
     for partition in snapshot.partitions:
+        holders.update(partition.replicas)
         for risk in find_dangers(snapshot, partition):
             risks[risk].append(partition)
     words = {"offline": "no leader", "under_min_isr": "under min ISR", "at_min_isr": "at min ISR"}
-    named = {
-        partition.name: at_risk(partition, words[risk], snapshot.find_min_isr(partition))
-        for risk in words
-        for partition in risks[risk]
-    }
+    named = {}
+    for risk, text in words.items():
+        for partition in risks[risk]:
+            named[partition.name] = at_risk(partition, text, snapshot.find_min_isr(partition))
     return {
         "topics": len({partition.topic for partition in snapshot.partitions}),
         "partitions": len(snapshot.partitions),
-        **{risk: len(partitions) for risk, partitions in risks.items()},
+        "offline": len(risks["offline"]),
+        "under_min_isr": len(risks["under_min_isr"]),
+        "at_min_isr": len(risks["at_min_isr"]),
+        "under_replicated": len(risks["under_replicated"]),
         "most_replicas": max((snapshot.find_factor(partition) for partition in snapshot.partitions), default=0),
-        "holders": sorted({node for partition in snapshot.partitions for node in partition.replicas}),
+        "holders": sorted(holders),
         "last_in_sync": find_last_in_sync(snapshot.partitions),
         "reassigning": len(snapshot.adding),
         "at_risk": list(named.values())[:SHOWN],
@@ -102,11 +114,11 @@ def summarize_partitions(snapshot: Snapshot) -> dict[str, Any]:
 
 def find_last_in_sync(partitions: Iterable[Partition]) -> dict[str, str]:
     """Return, by broker id, the first partitions of which it has the only replica in sync, but not the only replica."""
-    found: dict[str, list[str]] = {}
+    by_broker: dict[str, list[str]] = {}
     for partition in partitions:
         if len(partition.isr) == 1 < len(partition.replicas):
-            found.setdefault(str(partition.isr[0]), []).append(partition.name)
-    return {broker: shorten_names(names, 3) for broker, names in found.items()}
+            by_broker.setdefault(str(partition.isr[0]), []).append(partition.name)
+    return {broker: shorten_names(names, 3) for broker, names in by_broker.items()}
 
 
 def at_risk(partition: Partition, words: str, minimum: int) -> str:
@@ -117,34 +129,34 @@ def at_risk(partition: Partition, words: str, minimum: int) -> str:
 
 def find_dangers(view: Replication, partition: Partition) -> list[str]:
     """Return the risks of a partition. One without a spare replica by design is always at its minimum, which is not a risk."""
-    found = ["under_replicated"] if len(partition.isr) < view.find_factor(partition) else []
+    risks = ["under_replicated"] if len(partition.isr) < view.find_factor(partition) else []
     if partition.leader < 0:
-        found.append("offline")
+        risks.append("offline")
     elif view.is_under_minimum(partition):
-        found.append("under_min_isr")
-    elif found and len(partition.isr) == view.find_minimum(partition):
-        found.append("at_min_isr")
-    return found
+        risks.append("under_min_isr")
+    elif risks and len(partition.isr) == view.find_minimum(partition):
+        risks.append("at_min_isr")
+    return risks
 
 
-def summarize_verdict(verdict: Verdict) -> dict[str, Any]:
+def summarize_verdict(verdict: Verdict) -> GateResult:
     """Return a verdict with its first findings, and the count of each kind."""
     return {
         "allowed": verdict.allowed,
-        "reasons": [asdict(item) for item in shorten_findings(verdict.reasons)],
+        "reasons": [{"code": item.code, "text": item.text} for item in shorten_findings(verdict.reasons)],
         "reason_counts": dict(Counter(item.code for item in verdict.reasons)),
-        "notes": [asdict(item) for item in shorten_findings(verdict.notes)],
+        "notes": [{"code": item.code, "text": item.text} for item in shorten_findings(verdict.notes)],
     }
 
 
-def shorten_findings(findings: Iterable[Finding]) -> list[Finding]:
+def shorten_findings(findings: Iterable[GateFinding]) -> list[GateFinding]:
     """Return the first findings of each kind, and one with the number of omitted ones."""
-    kinds_found: dict[str, list[Finding]] = {}
+    kinds_found: dict[str, list[GateFinding]] = {}
     for finding in findings:
         kinds_found.setdefault(finding.code, []).append(finding)
     kept = []
     for code, same_kind in kinds_found.items():
         kept += same_kind[:SHOWN]
         if len(same_kind) > SHOWN:
-            kept.append(Finding(code, f"and {len(same_kind) - SHOWN} more of this kind"))
+            kept.append(GateFinding(code, f"and {len(same_kind) - SHOWN} more of this kind"))
     return kept

@@ -5,12 +5,12 @@
 from __future__ import annotations
 
 import time
-from dataclasses import asdict
-from typing import Any, NamedTuple, Optional
+from typing import NamedTuple, Optional
 
 from .._base.waiting import Wait
+from .._results.gates import Backlog, GateResult
 from .collect import AFTER, BEFORE, NoViewError, Probe, Sample
-from .gates import Finding, Verdict, is_deadlocked
+from .gates import Behind, GateFinding, Verdict, is_deadlocked
 from .summary import summarize_verdict
 
 # Pause between two samples. A throttled replica, or one that fetches large batches, does not progress every second.
@@ -34,7 +34,7 @@ def take_look(probe: Probe, gate: str, earlier: Optional[Sample]) -> Look:
             earlier, now = now, probe.sample()
         return Look(now, probe.judge(gate, now, earlier))
     except NoViewError as problem:
-        return Look(None, Verdict((Finding("no_view", str(problem)),)), problem.records)
+        return Look(None, Verdict((GateFinding("no_view", str(problem)),)), problem.records)
 
 
 def count_missing(look: Look) -> dict[str, int]:
@@ -60,12 +60,21 @@ def wait_for_gate(probe: Probe, gate: str, stall_timeout: int) -> Look:
     return look
 
 
-def describe_look(look: Look) -> dict[str, Any]:
+def _describe_backlog(behind: Behind) -> Backlog:
+    return {
+        "partitions": behind.partitions,
+        "records": behind.records,
+        "voter_records": behind.voter_records,
+        "epoch": behind.epoch,
+    }
+
+
+def describe_look(look: Look) -> GateResult:
     """Return the module's result for the last sample."""
     quorum = look.sample.snapshot.quorum if look.sample else None
     return {
         **summarize_verdict(look.verdict),
-        "behind": {str(node_id): asdict(replica) for node_id, replica in look.sample.behind.items()}
+        "behind": {str(node_id): _describe_backlog(replica) for node_id, replica in look.sample.behind.items()}
         if look.sample
         else {},
         "offline": sum(partition.leader < 0 for partition in look.sample.snapshot.partitions) if look.sample else 0,

@@ -4,19 +4,23 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any
+from typing import Optional, TypeVar
 
 from .._host import recovery as _recovery
 from .._model.results import HostResults
+from .._results.node_status import NodeReadyResult
+from .._results.plan import LiveChange
+from .._results.run_report import NodeReport
+from .._results.stored_logs import LogRecovery
+from .._results.task import TaskResult
 
-Result = Mapping[str, Any]
+Result = TypeVar("Result", bound=TaskResult)
 RESTARTED, STARTED, CHANGED, UNCHANGED = "restarted", "started", "changed", "unchanged"
 FAILED, REFUSED, PENDING, NOT_REACHED = "failed", "refused", "pending", "not reached"
 LEFT_ALONE, SILENT, OUTSIDE = "skipped", "did not answer", "not in this run"
-MEASURED = ("restart_seconds", "ready_seconds", "back_seconds", "recovery", "leaders_moved")
 
 
-def node_report(results: HostResults, why: list[str], left_alone: str, waiting: str) -> dict[str, Any]:
+def node_report(results: HostResults, why: list[str], left_alone: str, waiting: str) -> NodeReport:
     """Return the report of one node. `why` are the plan's reasons to restart, `waiting` is its result if its turn has not come."""
     gate = read_result(results.gate_before)
     return {
@@ -35,12 +39,12 @@ def node_report(results: HostResults, why: list[str], left_alone: str, waiting: 
     }
 
 
-def find_view(results: HostResults) -> dict[str, Any]:
+def find_view(results: HostResults) -> NodeReadyResult:
     """Return the node's view of its cluster when it became ready, or else the one that the plan is based on."""
-    return dict(read_result(results.turn_ready) or read_result(results.ready) or _planned_view(results))
+    return read_result(results.turn_ready) or read_result(results.ready) or _planned_view(results)
 
 
-def _planned_view(results: HostResults) -> dict[str, list[int]]:
+def _planned_view(results: HostResults) -> NodeReadyResult:
     """Return the live brokers and the voters that the node reported for the plan; empty if another node was asked."""
     summary = read_result(results.health).get("summary") or {}
     return {
@@ -49,7 +53,7 @@ def _planned_view(results: HostResults) -> dict[str, list[int]]:
     }
 
 
-def find_recovery(results: HostResults) -> Any:
+def find_recovery(results: HostResults) -> Optional[LogRecovery]:
     """Return what the node reported about its log recovery, at its turn or when it was started."""
     last = results.ready if read_result(results.started).get("changed") else results.turn_ready
     return read_result(last).get("recovery")
@@ -57,7 +61,7 @@ def find_recovery(results: HostResults) -> Any:
 
 def read_result(result: Result) -> Result:
     """Return the result of a task, empty when it was skipped."""
-    return {} if result.get("skipped") else result
+    return type(result)() if result.get("skipped") else result
 
 
 def describe_outcome(results: HostResults, left_alone: str, waiting: str) -> str:
@@ -84,25 +88,39 @@ def describe_outcome(results: HostResults, left_alone: str, waiting: str) -> str
 def describe_changes(results: HostResults) -> list[str]:
     """Return the changes on a node, one per line; the modules have already hidden secrets."""
     tasks = (results.configured, results.live_claimed, results.live_noted, results.live_written, results.turn)
-    return [file["text"] for task in tasks for file in read_result(task).get("written", [])]
+    lines = []
+    for task in tasks:
+        if not task.get("skipped"):
+            lines += [file["text"] for file in task.get("written", [])]
+    return lines
 
 
-def live_changes(results: Iterable[HostResults]) -> list[dict[str, Any]]:
+def live_changes(results: Iterable[HostResults]) -> list[LiveChange]:
     """Return the changes made through the admin API."""
-    return [change for result in results for change in read_result(result.live_set).get("changes", [])]
+    changes = []
+    for result in results:
+        changes += read_result(result.live_set).get("changes", [])
+    return changes
 
 
-def without_times(report: dict[str, Any]) -> dict[str, Any]:
+def without_times(report: NodeReport) -> NodeReport:
     """Return a report for check mode, without durations and without log recovery, which belongs to an earlier start."""
-    return {**report, **dict.fromkeys(MEASURED)}
+    return {
+        **report,
+        "restart_seconds": None,
+        "ready_seconds": None,
+        "back_seconds": None,
+        "recovery": None,
+        "leaders_moved": None,
+    }
 
 
-def in_words(host: str, report: Mapping[str, Any], check: bool = False) -> str:
+def in_words(host: str, report: NodeReport, check: bool = False) -> str:
     """Return the result for a node as a line for people; in check mode, the expected result."""
     return f"{host}: {', '.join([*_outcome_words(report, check), *_turn_words(report)])}"
 
 
-def in_lines(reports: Mapping[str, Mapping[str, Any]], check: bool = False) -> list[str]:
+def in_lines(reports: Mapping[str, NodeReport], check: bool = False) -> list[str]:
     """Return the results of all nodes; nodes with the same result share a line, followed by the details of each."""
     groups: dict[str, list[str]] = {}
     for host, report in reports.items():
@@ -118,13 +136,13 @@ def in_lines(reports: Mapping[str, Mapping[str, Any]], check: bool = False) -> l
     return lines
 
 
-def _outcome_words(report: Mapping[str, Any], check: bool) -> list[str]:
+def _outcome_words(report: NodeReport, check: bool) -> list[str]:
     would = "would be " if check and report["result"] in (RESTARTED, STARTED, CHANGED) else ""
     why = f" ({'; '.join(report['why'])})" if report["why"] else ""
     return [f"{would}{report['result']}{why}"]
 
 
-def _turn_words(report: Mapping[str, Any]) -> list[str]:
+def _turn_words(report: NodeReport) -> list[str]:
     parts = describe_times(report) if report["result"] in (RESTARTED, FAILED) else []
     if report["deferred"]:
         parts.append("deferred because it led the quorum at its turn")
@@ -135,12 +153,12 @@ def _turn_words(report: Mapping[str, Any]) -> list[str]:
     return parts
 
 
-def describe_times(report: Mapping[str, Any]) -> list[str]:
+def describe_times(report: NodeReport) -> list[str]:
     """Return the duration of each part of a turn."""
-    words = {
-        "gate_seconds": "{:.1f} s at the gate",
-        "restart_seconds": "{:.1f} s to stop and start",
-        "ready_seconds": "{:.1f} s until it was ready",
-        "back_seconds": "{:.1f} s until it was in sync",
-    }
-    return [text.format(report[key]) for key, text in words.items() if report[key] is not None]
+    parts = (
+        (report["gate_seconds"], "at the gate"),
+        (report["restart_seconds"], "to stop and start"),
+        (report["ready_seconds"], "until it was ready"),
+        (report["back_seconds"], "until it was in sync"),
+    )
+    return [f"{seconds:.1f} s {part}" for seconds, part in parts if seconds is not None]

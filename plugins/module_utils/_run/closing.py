@@ -8,7 +8,6 @@ import os
 import shlex
 from collections import Counter
 from collections.abc import Mapping
-from typing import Any
 
 from .._base.endpoint import Endpoint
 from .._base.identity import LISTENER_FILES
@@ -16,12 +15,13 @@ from .._base.text import count_things, shorten_names
 from .._config.listeners import list_listeners
 from .._model.model import Cluster, Model
 from .._model.results import RunResults, find_decision
+from .._results.run_report import ClusterReport, ReportDocument
 from .change_report import CHANGED, RESTARTED, STARTED, read_result
 
 LOGINS = {"SASL_SSL": "SASL_SSL, with the mechanism {}", "SSL": "SSL, with a certificate for each client"}
 
 
-def describe_run(model: Model, report: Mapping[str, Any], results: RunResults) -> list[str]:
+def describe_run(model: Model, report: ReportDocument, results: RunResults) -> list[str]:
     """Return the last lines; `report` is the document of the run."""
     check, lines, access = report["check_mode"], [], []
     # Of these hosts, the report says what went wrong.
@@ -41,7 +41,7 @@ def describe_run(model: Model, report: Mapping[str, Any], results: RunResults) -
     return lines + (addresses if not check and find_set_up(model.monitoring, monitoring) else [])
 
 
-def is_first_start(cluster: Cluster, report: Mapping[str, Any], results: RunResults) -> bool:
+def is_first_start(cluster: Cluster, report: ClusterReport, results: RunResults) -> bool:
     """Return whether this run has started all brokers for the first time; an interrupted one may have started the controllers."""
     if any(report["nodes"][host]["result"] != STARTED for host in cluster.brokers):
         return False
@@ -49,7 +49,7 @@ def is_first_start(cluster: Cluster, report: Mapping[str, Any], results: RunResu
 
 
 def describe_cluster(
-    cluster: Cluster, report: Mapping[str, Any], results: RunResults, check: bool, complete: bool
+    cluster: Cluster, report: ClusterReport, results: RunResults, check: bool, complete: bool
 ) -> list[str]:
     """Return what the run did to a cluster, in one line; nothing if it has compared none of its nodes."""
     hosts = [host for host in cluster.nodes if host in results]
@@ -65,7 +65,7 @@ def describe_cluster(
         parts.append(f"{', '.join(components)} set up{'' if complete else ', except as listed below'}")
     if any(read_result(results[host].users_done).get("changed") for host in hosts):
         parts.append("users changed")
-    if topics := _collect(cluster, results, "topics_created", "created"):
+    if topics := _list_created_topics(cluster, results):
         parts.append(f"{count_things(len(topics), 'topic')} created")
     if not parts:
         return [f"{cluster.name}: no node {'would be' if check else 'was'} set up or restarted."]
@@ -133,11 +133,14 @@ def describe_access(cluster: Cluster, results: RunResults) -> list[str]:
             rows["CA key"] = (
                 f"{os.path.join(cluster.tls_dir, 'ca.key')} (encrypt it and BACK IT UP: without it, no certificate can be renewed)"
             )
-        users = _collect(cluster, results, "users_done", "users")
+        users = []
+        for host in cluster.brokers:
+            if host in results:
+                users += results[host].users_done.get("users", [])
         rows["users"] = shorten_names(users) or "none, so no application can log in: declare kafka_users"
     else:
         rows["protocol"] = "PLAINTEXT: everyone on the network may do everything"
-    topics = _collect(cluster, results, "topics_created", "created")
+    topics = _list_created_topics(cluster, results)
     rows["topics"] = shorten_names(topics) or "none: declare kafka_topics"
     return [f"Cluster {cluster.name} has started.", *_format_rows(rows)]
 
@@ -159,8 +162,12 @@ def describe_addresses(model: Model, results: RunResults) -> list[str]:
     return lines
 
 
-def _collect(cluster: Cluster, results: RunResults, result: str, key: str) -> list[str]:
-    return [name for host in cluster.brokers if host in results for name in results[host].read(result).get(key, [])]
+def _list_created_topics(cluster: Cluster, results: RunResults) -> list[str]:
+    topics = []
+    for host in cluster.brokers:
+        if host in results:
+            topics += results[host].topics_created.get("created", [])
+    return topics
 
 
 def _format_rows(rows: Mapping[str, str]) -> list[str]:

@@ -13,18 +13,18 @@ import os
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.units import format_duration
 from .._files.atomic import replace_file
 from .._files.directories import make_directory
+from .._results.lock import Lock, LockOwner, LockResult, Renewal
 
 # Survives a reboot, which may be part of a run. A host belongs to one cluster, so the path needs no cluster name.
 PATH = "/var/lib/kraftops/lock.json"
 # How long a lock lasts without renewal. A run renews it five times as often (_lease), and at each turn.
 LEASE_SECONDS = 300
 BOOT_ID = "/proc/sys/kernel/random/boot_id"
-Lock = dict[str, Any]
 
 
 def read_lock(path: str = "") -> Optional[Lock]:
@@ -40,10 +40,11 @@ def read_lock(path: str = "") -> Optional[Lock]:
     except FileNotFoundError:
         return None
     try:
-        found = json.loads(text)
+        lock: Lock = json.loads(text)
     except ValueError:
-        found = None
-    lock: Lock = found if isinstance(found, dict) else {}
+        lock = {}
+    if not isinstance(lock, dict):
+        lock = {}
     now = time.time()
     since, left = float(lock.get("since") or written), max(0.0, LEASE_SECONDS - _unrenewed(lock, now - written))
     return {
@@ -82,18 +83,18 @@ def hold_file(path: str) -> Iterator[None]:
         os.close(descriptor)
 
 
-def take_lock(owner: Lock, replace: str, path: str = "") -> dict[str, Optional[Lock]]:
+def take_lock(owner: LockOwner, replace: str, path: str = "") -> LockResult:
     """Take the lock, or renew it. `replace` names a run whose lock may be replaced, `*` any run; expired locks are always replaced.
 
     Return `refused`, the lock of another run that blocks this one, and `replaced`, the lock that was replaced.
     """
     path = path or PATH
     with hold_file(path):
-        found = read_lock(path)
-        other = found if found and found.get("run") != owner["run"] else None
+        current = read_lock(path)
+        other = current if current and current.get("run") != owner["run"] else None
         if other and other["left_seconds"] and replace != "*" and (not replace or replace != other.get("run")):
             return {"refused": other, "replaced": None}
-        _write(owner, found["since"] if found and not other else time.time(), path)
+        _write(owner, current["since"] if current and not other else time.time(), path)
         return {"refused": None, "replaced": other}
 
 
@@ -101,14 +102,11 @@ def renew_lock(run: str, path: str = "") -> bool:
     """Renew the lock if it belongs to this run; return whether it does."""
     path = path or PATH
     with hold_file(path):
-        found = read_lock(path)
-        if not found or found.get("run") != run:
+        current = read_lock(path)
+        if not current or current.get("run") != run:
             return False
-        _write(
-            {key: found[key] for key in found if key not in ("age_seconds", "until", "left_seconds")},
-            found["since"],
-            path,
-        )
+        del current["age_seconds"], current["until"], current["left_seconds"]
+        _write(current, current["since"], path)
         return True
 
 
@@ -118,15 +116,15 @@ def give_back(run: str, path: str = "") -> bool:
     if read_lock(path) is None:
         return False
     with hold_file(path):
-        found = read_lock(path)
-        mine = found is not None and found.get("run") == run
+        current = read_lock(path)
+        mine = current is not None and current.get("run") == run
         if mine:
             os.unlink(path)
         return mine
 
 
-def _write(owner: Lock, since: float, path: str) -> None:
-    renewed = {"boot": _boot(), "seconds": time.clock_gettime(time.CLOCK_BOOTTIME)}
+def _write(owner: LockOwner, since: float, path: str) -> None:
+    renewed: Renewal = {"boot": _boot(), "seconds": time.clock_gettime(time.CLOCK_BOOTTIME)}
     replace_file(path, json.dumps({**owner, "since": since, "renewed": renewed}))
 
 

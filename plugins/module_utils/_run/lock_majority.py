@@ -8,12 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from .._base.majority import count_majority
 from .._base.next_step import AGAIN, NextStep
-
-Result = Mapping[str, Any]
+from .._results.lock import LockResult
 
 
 @dataclass(frozen=True)
@@ -26,7 +24,7 @@ class Verdict:
 
 
 def judge_answers(
-    cluster: str, controllers: Sequence[str], results: Mapping[str, Result], majority: bool = True
+    cluster: str, controllers: Sequence[str], results: Mapping[str, LockResult], majority: bool = True
 ) -> Verdict:
     """Judge the answers of a cluster's controllers.
 
@@ -59,21 +57,21 @@ def judge_answers(
     )
 
 
-def replaced_locks(results: Mapping[str, Result]) -> list[str]:
+def replaced_locks(results: Mapping[str, LockResult]) -> list[str]:
     """Return the owners of the locks that were replaced."""
     return sorted({str(result["text"]) for result in results.values() if result.get("replaced")})
 
 
-def _by_text(hosts: Iterable[str], results: Mapping[str, Result]) -> dict[str, list[str]]:
+def _by_text(hosts: Iterable[str], results: Mapping[str, LockResult]) -> dict[str, list[str]]:
     """Group controllers by run, so that a run with locks on several controllers, whose clocks differ, is named once."""
-    found: dict[str, tuple[str, list[str]]] = {}
+    by_run: dict[str, tuple[str, list[str]]] = {}
     for host in hosts:
-        run = str(results[host]["refused"].get("run", host))
-        found.setdefault(run, (str(results[host].get("text", "another run")), []))[1].append(host)
-    return dict(found.values())
+        run = str((results[host]["refused"] or {}).get("run", host))
+        by_run.setdefault(run, (str(results[host].get("text", "another run")), []))[1].append(host)
+    return dict(by_run.values())
 
 
-def _why(result: Result) -> str:
+def _why(result: LockResult) -> str:
     if result.get("unreachable") or not result:
         return "does not answer"
     return str(result.get("msg") or "did not grant its lock").strip().splitlines()[0]

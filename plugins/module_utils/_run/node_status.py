@@ -6,13 +6,13 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable
-from typing import Any
 
 from .._host import process, process_state
 from .._host.hold import read_hold
 from .._host.info import is_masked
 from .._host.recovery import read_recovery
 from .._host.systemd import show_unit
+from .._results.node_status import DiskUsage, NodeStatus
 from .lock import read_lock
 
 UNIT = "kafka.service"
@@ -21,23 +21,29 @@ PROPERTIES = "LoadState,ActiveState,SubState,MainPID,NRestarts"
 
 def find_running_version(pid: int) -> str:
     """Return the version of a process from its open files or, if they are not readable, as recorded at its start."""
-    noted = process_state.read_loaded(process_state.FOLDER, reveal=False)["kafka"]["version"]
-    return process.kafka_version(pid) or str(noted)
+    noted = process_state.read_loaded(process_state.FOLDER, reveal=False)["kafka"]
+    return process.kafka_version(pid) or (noted["version"] if noted else "")
 
 
-def read_status(directories: Iterable[str], log_dir: str) -> dict[str, Any]:
+def _measure_disk(path: str) -> DiskUsage:
+    size = process.measure_disk(path)
+    return {"path": path, "total_bytes": size["total_bytes"], "free_bytes": size["free_bytes"]}
+
+
+def read_status(directories: Iterable[str], log_dir: str) -> NodeStatus:
     """Read everything."""
     unit = show_unit(UNIT, PROPERTIES)
     pid, held = int(unit.get("MainPID") or 0), read_hold()
+    hold: NodeStatus = {"held": held} if held else {}
     return {
-        **({"held": held} if held else {}),
+        **hold,
         "state": f"{unit.get('ActiveState', 'unknown')} {unit.get('SubState', '')}".strip(),
         "masked": is_masked(UNIT, unit.get("LoadState", "")),
         "restarts": int(unit.get("NRestarts") or 0),
         "pid": pid,
         "version": find_running_version(pid) if pid else "",
         "uptime_seconds": process.uptime_seconds(pid) if pid else None,
-        "disks": [{"path": path, **process.measure_disk(path)} for path in directories],
+        "disks": [_measure_disk(path) for path in directories],
         "log_bytes": process.folder_bytes(log_dir),
         "recovery": read_recovery(os.path.join(log_dir, "server.log")) if pid else None,
         "lock": read_lock(),

@@ -8,21 +8,23 @@ import multiprocessing
 import os
 import socket
 from collections.abc import Iterable
-from typing import Any
+from typing import Final
+
+from .._results.lock import LockOwner
 
 BOOT_ID = "/proc/sys/kernel/random/boot_id"
 START_FIELD = (
     22 - 3
 )  # proc_pid_stat(5): the 22nd field; the first two are cut off, because the second may contain spaces
 # A process id is meaningful only if these are the same.
-PLACE = ("boot", "namespace")
+PLACE: Final = ("boot", "namespace")
 
 
-def this_run(playbooks: Iterable[str]) -> dict[str, Any]:
+def this_run(playbooks: Iterable[str]) -> LockOwner:
     """Return the owner of this run. Its process is ansible-playbook itself, not the worker that calls this."""
     parent = multiprocessing.parent_process()
     pid = parent.pid if parent and parent.pid else os.getpid()
-    place = {"boot": _read(BOOT_ID).strip(), "namespace": _namespace()}
+    place: LockOwner = {"boot": _read(BOOT_ID).strip(), "namespace": _namespace()}
     start, host = read_start(pid), socket.gethostname()
     return {
         "run": ":".join((host, place["boot"], place["namespace"], str(pid), start)),
@@ -45,7 +47,7 @@ def is_over() -> bool:
     return not read_start(parent.pid)  # a worker may not be a child of its run's process
 
 
-def has_ended(owner: dict[str, Any], here: dict[str, Any]) -> bool:
+def has_ended(owner: LockOwner, here: LockOwner) -> bool:
     """Return whether a run has provably ended: it ran on this machine, and its process is gone.
 
     Nothing can be proven about another machine, container or boot.
@@ -55,7 +57,7 @@ def has_ended(owner: dict[str, Any], here: dict[str, Any]) -> bool:
     return read_start(int(owner["pid"])) != str(owner["start"])
 
 
-def is_gone(owner: dict[str, Any]) -> bool:
+def is_gone(owner: LockOwner) -> bool:
     """Return whether the process of a run on this machine has ended, even without /proc."""
     if owner["start"]:
         return read_start(int(owner["pid"])) != str(owner["start"])

@@ -4,13 +4,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 from .._model.results import RunResults
+from .._results.host_report import HostInfoResult
+from .._results.node_status import NodeReadyResult
+from .._results.run_report import NodeReport
+from .._results.turns import RollTurns
 from .change_report import STARTED, read_result
 
-Results = dict[str, dict[str, Any]]
 # Stages in which a failure on a host does not end the run.
 BESIDE = {
     "monitoring": "monitoring is not set up",
@@ -23,34 +26,40 @@ BESIDE = {
 }
 
 
-def find_silent(reports: Results) -> list[str]:
+def find_silent(reports: Mapping[str, HostInfoResult]) -> list[str]:
     """Return the nodes that were asked, and did not answer."""
     return sorted(name for name, result in reports.items() if result and "report" not in result)
 
 
-def silent_lines(reports: Results) -> list[str]:
+def silent_lines(reports: Mapping[str, HostInfoResult]) -> list[str]:
     """Return a line for each node that did not answer."""
     return [f"{name}: did not answer; skipped" for name in find_silent(reports)]
 
 
-def unknown_lines(model: dict[str, Any], views: Results) -> list[str]:
+def unknown_lines(model: dict[str, Any], views: Mapping[str, NodeReadyResult]) -> list[str]:
     """Return a line for each live node that is missing in the inventory; `views` is what kafka_node_ready returned."""
     lines = []
     for cluster in model["clusters"].values():
         members = [model["nodes"][name] for name in cluster["nodes"]]
         known = {node["node_id"] for node in members}
         seen = [views[node["name"]] for node in members if node["name"] in views]
-        for kind, key in (("broker", "brokers"), ("voter", "voters")):
-            strange = {node_id for view in seen for node_id in view.get(key, [])} - known
+        brokers: set[int] = set()
+        voters: set[int] = set()
+        for view in seen:
+            brokers.update(view.get("brokers", []))
+            voters.update(view.get("voters", []))
+        for kind, ids in (("broker", brokers), ("voter", voters)):
             lines += [
                 f"cluster {cluster['name']}: {kind} {node_id} is not in the inventory; "
                 f"to remove it, run kraftops.kafka.remove with kafka_remove={node_id}"
-                for node_id in sorted(strange)
+                for node_id in sorted(ids - known)
             ]
     return lines
 
 
-def find_unstarted(nodes: Results, reports: Results, planned: Iterable[str]) -> list[str]:
+def find_unstarted(
+    nodes: Mapping[str, NodeReport], reports: Mapping[str, HostInfoResult], planned: Iterable[str]
+) -> list[str]:
     """Return the stopped nodes that this playbook should have changed but does not start."""
     return [
         host
@@ -104,7 +113,7 @@ def lost_lines(hosts: Iterable[str], nodes: Collection[str]) -> list[str]:
     return [f"{host}: dropped out of this run, because {why}" for host in lost]
 
 
-def pending_lines(turns: dict[str, Any]) -> list[str]:
+def pending_lines(turns: RollTurns) -> list[str]:
     """Return a line with the nodes that wait for another run."""
     pending = turns.get("pending", [])
     return [f"pending because of kafka_roll_max_nodes: {', '.join(pending)}"] if pending else []

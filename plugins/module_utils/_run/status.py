@@ -5,11 +5,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Optional
 
 from .._base.units import format_duration, format_size
 from .._base.versions import find_unfinalized
 from .._model.model import Cluster, Node
+from .._results.health import BrokerSummary, ClusterInfoResult, ClusterSummary, QuorumSummary
+from .._results.node_status import NodeStatus
 from . import lock as _cluster_lock
 
 DISK_BOUND = 0.85
@@ -37,8 +39,8 @@ class Seen:
 
     cluster: Cluster
     nodes: list[Node]
-    health: Mapping[str, Any] = field(default_factory=dict)
-    statuses: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+    health: ClusterInfoResult = field(default_factory=ClusterInfoResult)
+    statuses: Mapping[str, NodeStatus] = field(default_factory=dict)
     """What kafka_node_info returned, by name, without nodes that did not answer."""
     silent: frozenset[str] = frozenset()
     """Nodes that were asked and did not answer; the others without a status were not asked."""
@@ -48,18 +50,18 @@ class Seen:
     disk_bound: float = DISK_BOUND
 
     @property
-    def summary(self) -> Mapping[str, Any]:
+    def summary(self) -> ClusterSummary:
         """The probe's summary, empty when there is none."""
-        return dict(self.health.get("summary") or {})
+        return self.health.get("summary") or {}
 
     @property
-    def quorum(self) -> Mapping[str, Any]:
+    def quorum(self) -> QuorumSummary:
         """The state of the metadata quorum, empty when unknown."""
-        return dict(self.summary.get("quorum") or {})
+        return self.summary.get("quorum") or {}
 
-    def broker(self, node_id: int) -> Mapping[str, Any]:
-        """A broker as the cluster sees it, empty when it does not know the broker."""
-        return next((broker for broker in self.summary.get("brokers", []) if broker["node_id"] == node_id), {})
+    def broker(self, node_id: int) -> Optional[BrokerSummary]:
+        """A broker as the cluster sees it, None when it does not know the broker."""
+        return next((broker for broker in self.summary.get("brokers", []) if broker["node_id"] == node_id), None)
 
     def names(self) -> dict[int, str]:
         """The inventory names by node id."""
@@ -103,7 +105,7 @@ def why_not(seen: Seen) -> str:
 def render_row(seen: Seen, node: Node) -> list[str]:
     """Return a node's line of the table."""
     status, broker = seen.statuses.get(node.name, {}), seen.broker(node.node_id)
-    counts = [str(broker.get(key, NONE)) for key in ("leaders", "replicas", "out_of_isr")]
+    counts = [str(broker.get(key, NONE)) if broker else NONE for key in ("leaders", "replicas", "out_of_isr")]
     used = [share for _path, share in describe_disks(status)]
     return [
         node.name,
@@ -242,9 +244,14 @@ def partition_lines(seen: Seen) -> list[str]:
     counts = seen.summary.get("partitions")
     if not counts or not seen.summary.get("brokers"):
         return []
-    words = {"offline": "offline", "under_min_isr": "under min ISR", "at_min_isr": "at min ISR"}
-    words.update(under_replicated="under-replicated", reassigning="being reassigned")
-    bad = ", ".join(f"{counts[key]} {text}" for key, text in words.items() if counts[key]) or "all healthy"
+    risks = {
+        "offline": counts["offline"],
+        "under min ISR": counts["under_min_isr"],
+        "at min ISR": counts["at_min_isr"],
+        "under-replicated": counts["under_replicated"],
+        "being reassigned": counts["reassigning"],
+    }
+    bad = ", ".join(f"{count} {risk}" for risk, count in risks.items() if count) or "all healthy"
     first = f"partitions: {counts['partitions']} in {counts['topics']} topics: {bad}"
     more = counts["at_risk_count"] - len(counts["at_risk"])
     return [first, *(f"  {text}" for text in counts["at_risk"]), *([f"  and {more} more"] if more else [])]
@@ -252,22 +259,22 @@ def partition_lines(seen: Seen) -> list[str]:
 
 def disk_lines(seen: Seen) -> list[str]:
     """Return the disks and the application logs of Kafka that exceed their limits."""
-    found = []
+    lines = []
     for node in seen.nodes:
         status = seen.statuses.get(node.name, {})
-        found += [
+        lines += [
             f"  {node.name} {path}: {share:.0%} used, more than {seen.disk_bound:.0%}"
             for path, share in describe_disks(status)
             if share > seen.disk_bound
         ]
         size, bound = status.get("log_bytes", 0), seen.log_bounds.get(node.name, 0)
         if bound and size > bound:
-            found.append(
+            lines.append(
                 f"  {node.name} {node.app_log_dir}: {format_size(size)} of Kafka's own logs, more than {format_size(bound)}"
             )
     known = any(describe_disks(status) for status in seen.statuses.values())
     fine = f"disks: all at most {seen.disk_bound:.0%} full" if known else "disks: unknown"
-    return ["disks over their limits:", *found] if found else [fine]
+    return ["disks over their limits:", *lines] if lines else [fine]
 
 
 def stranger_lines(seen: Seen) -> list[str]:
@@ -282,12 +289,12 @@ def stranger_lines(seen: Seen) -> list[str]:
     ]
 
 
-def describe_disks(status: Mapping[str, Any]) -> list[tuple[str, float]]:
+def describe_disks(status: NodeStatus) -> list[tuple[str, float]]:
     """Return how full the file system of each directory is."""
     return [
         (disk["path"], 1 - disk["free_bytes"] / disk["total_bytes"])
         for disk in status.get("disks", [])
-        if disk["total_bytes"]
+        if disk["total_bytes"] and disk["free_bytes"] is not None
     ]
 
 

@@ -16,7 +16,7 @@ from typing import Any, Optional
 from .._base.endpoint import AS_BROKER, AS_CONTROLLER, join_servers
 from .._base.identity import CLIENT_FILE, name_client_file
 from .._base.versions import minor_of
-from .._model.model import FOUND
+from .._model.model import Cluster, Node
 from .tool_connection import READ_ARGUMENTS, READ_SERVERS, Routes, format_choice
 
 Version = tuple[int, int]
@@ -202,18 +202,18 @@ def log_file(version: Version) -> dict[str, str]:
     return {"path": "/etc/kafka/tools-log4j.properties", "content": RELOAD4J, "option": "-Dlog4j.configuration=file:"}
 
 
-def connection_of(item: Tool, node: dict[str, Any], cluster: dict[str, Any]) -> str:
+def connection_of(item: Tool, node: Node, cluster: Cluster) -> str:
     """Return the address option of a tool on a node: the controllers on a pure controller, if the tool supports that."""
-    if node["role"] == "controller" and item.to_controllers:
-        return "--bootstrap-controller " + join_servers(cluster["controller_bootstrap"])
-    return "--bootstrap-server " + join_servers(cluster["bootstrap"])
+    if node.role == "controller" and item.to_controllers:
+        return "--bootstrap-controller " + join_servers(cluster.controller_bootstrap)
+    return "--bootstrap-server " + join_servers(cluster.bootstrap)
 
 
-def find_login(item: Tool, node: dict[str, Any], cluster: dict[str, Any]) -> tuple[str, str]:
+def find_login(item: Tool, node: Node, cluster: Cluster) -> tuple[str, str]:
     """Return the file with which a tool logs in, and what to say if the caller cannot read it."""
-    if cluster.get("security") != FOUND:
+    if not cluster.is_found:
         return CLIENT_FILE, NOT_ADMIN
-    if node["role"] != "controller":
+    if node.role != "controller":
         return name_client_file(AS_BROKER), NOT_ROOT
     if item.to_controllers:
         return name_client_file(AS_CONTROLLER), NOT_ROOT
@@ -238,35 +238,33 @@ def _format_reading(item: Tool) -> str:
     return lines + READ_SERVERS if item.name == PRODUCER_TEST else lines
 
 
-def _format_connection(item: Tool, node: dict[str, Any], cluster: dict[str, Any], routes: Routes) -> str:
+def _format_connection(item: Tool, node: Node, cluster: Cluster, routes: Routes) -> str:
     """Return the lines of a script that put the address and the login among its arguments."""
     if item.connection == "none":
         return ""
-    version, is_found = minor_of(cluster["version"]), cluster.get("security") == FOUND
+    version, is_found = minor_of(cluster.version), cluster.is_found
     connection, (client_file, unreadable) = connection_of(item, node, cluster), find_login(item, node, cluster)
     if is_found and connection.startswith(CONTROLLER):
         routes = Routes()  # these controllers have their own logins, which the brokers' listeners say nothing about
     lines = _format_reading(item)
-    lines += format_choice(routes, connection, client_file if cluster["secured"] or is_found else "", unreadable)
+    lines += format_choice(routes, connection, client_file if cluster.secured or is_found else "", unreadable)
     if item.name == PRODUCER_TEST and version < (4, 2):
         lines += AS_PROPERTY
     added = f'${{servers:+"$target" "$servers"}} ${{config:+{item.config_option(version)} "$config"}}'
     return lines + (f'set -- {added} "$@"\n' if item.connection == "before" else f'set -- "$@" {added}\n')
 
 
-def tool_files(
-    node: dict[str, Any], cluster: dict[str, Any], java: str, routes: Optional[Routes] = None
-) -> list[dict[str, str]]:
+def tool_files(node: Node, cluster: Cluster, java: str, routes: Optional[Routes] = None) -> list[dict[str, str]]:
     """Return the files to write on a node, with path, content and mode."""
-    major, minor = (int(part) for part in cluster["version"].split(".")[:2])
+    major, minor = (int(part) for part in cluster.version.split(".")[:2])
     log = log_file((major, minor))
     files = [{"path": log["path"], "content": log["content"], "mode": "0644"}]
-    for item in list_tools(cluster["version"]):
+    for item in list_tools(cluster.version):
         script = SCRIPT.format(
             name=item.name,
             mark=MARK,
-            version=cluster["version"],
-            cluster=cluster["name"],
+            version=cluster.version,
+            cluster=cluster.name,
             connection=_format_connection(item, node, cluster, routes or Routes()),
             umask=UMASK,
             locale=LOCALE,
@@ -274,7 +272,7 @@ def tool_files(
             options=" ".join(TEST_OPTIONS if item.name in (PRODUCER_TEST, CONSUMER_TEST) else TOOL_OPTIONS),
             java=shlex.quote(java),
             log_option=log["option"] + log["path"],
-            class_path=f"{node.get('program_dir', '/opt/kafka')}/kafka-{cluster['version']}/libs/*",
+            class_path=f"{node.program_dir}/kafka-{cluster.version}/libs/*",
             java_class=item.java_class((major, minor)),
         )
         files.append({"path": f"{FOLDER}/{item.name}", "content": script, "mode": "0755"})

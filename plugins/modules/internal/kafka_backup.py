@@ -51,7 +51,7 @@ import glob
 import os
 import re
 import shutil
-from typing import Any
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -103,7 +103,17 @@ def write_backup(module: AnsibleModule, folder: str) -> None:
         write_archive(os.path.join(folder, "metadata_log.tar.gz"), list_saved_files(directories[0]))
 
 
-def save_node(module: AnsibleModule) -> dict[str, Any]:
+class BackupResult(TypedDict):
+    """The module's result."""
+
+    changed: bool
+    folder: str
+    files: list[str]
+    bytes: int
+    deleted: list[str]
+
+
+def save_node(module: AnsibleModule) -> BackupResult:
     """Write the backup, and then delete the oldest ones."""
     path, name = module.params["path"], name_backup(module.params["time"], module.params["reason"])
     folder = os.path.join(path, name)

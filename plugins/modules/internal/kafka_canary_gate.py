@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_canary_gate
 short_description: Check with the canary that clients can use the brokers
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Runs rounds of the canary on its host, with its settings, until one passes. It writes messages, but only to the canary's topic.
   - Passes with a note if the host has no canary for the cluster.
@@ -48,7 +48,7 @@ notes: {description: "What was not checked, and failures that do not stop the ru
 """
 
 import sys
-from typing import Any
+from typing import Any, TypedDict
 
 from ...module_utils._admin.module import KafkaModule
 from ...module_utils._admin.node import LIBRARY
@@ -58,6 +58,7 @@ from ...module_utils._canary.probe import PAUSE, Canary
 from ...module_utils._canary.result import NOT_PROBED, Probe, Round
 from ...module_utils._canary.settings import Settings, read_password, read_settings
 from ...module_utils._canary.verdict import AFTER, BACK, BEFORE, judge_round
+from ...module_utils._results.gates import CanaryGateResult
 
 # No further round starts after this many seconds.
 SECONDS = 30
@@ -69,7 +70,17 @@ ADVICE = {
 }
 
 
-def wait_for_round(params: dict[str, Any], settings: Settings) -> tuple[Round, list[Probe]]:
+class CanaryGateOptions(TypedDict):
+    """The module's options."""
+
+    cluster: str
+    node_id: int
+    gate: str
+    failed_before: list[int]
+    on_failure: str
+
+
+def wait_for_round(params: CanaryGateOptions, settings: Settings) -> tuple[Round, list[Probe]]:
     """Return the first round that passes, or the last one with the failures that count."""
     target, gate = params["node_id"], params["gate"]
     try:
@@ -81,22 +92,22 @@ def wait_for_round(params: dict[str, Any], settings: Settings) -> tuple[Round, l
     patience = 5 * PAUSE if gate == AFTER else 0
     wait = Wait(SECONDS, pause=PAUSE)
     for _attempt in wait:
-        found = canary.run_round(visit)
-        failures = judge_round(found, gate, target, params["failed_before"])
-        is_early = wait.elapsed < patience and bool(find_unprobed(found, target))
+        last_round = canary.run_round(visit)
+        failures = judge_round(last_round, gate, target, params["failed_before"])
+        is_early = wait.elapsed < patience and bool(find_unprobed(last_round, target))
         if not (failures or is_early):
             break
-    return found, failures
+    return last_round, failures
 
 
-def find_unprobed(found: Round, target: int) -> list[Probe]:
+def find_unprobed(last_round: Round, target: int) -> list[Probe]:
     """Return the probe of a broker if nothing was written through it."""
-    return [probe for probe in found.probes if probe.node_id == target and probe.state == NOT_PROBED]
+    return [probe for probe in last_round.probes if probe.node_id == target and probe.state == NOT_PROBED]
 
 
-def pass_gate(module: KafkaModule) -> dict[str, Any]:
+def pass_gate(module: KafkaModule) -> CanaryGateResult:
     """Return the module's result, or fail with the brokers and stages."""
-    params = module.params
+    params: CanaryGateOptions = module.params
     settings = read_settings(params["cluster"])
     if settings is None:
         return {
@@ -105,12 +116,12 @@ def pass_gate(module: KafkaModule) -> dict[str, Any]:
             "notes": ["canary: not set up yet, so nothing was checked. Run kraftops.kafka.site"],
         }
     sys.path.insert(0, LIBRARY)
-    found, failures = wait_for_round(params, settings)
-    failing = [probe.node_id for probe in found.failures]
+    last_round, failures = wait_for_round(params, settings)
+    failing = [probe.node_id for probe in last_round.failures]
     if failures and params["on_failure"] == "stop":
         why = f"The canary cannot use the cluster: {'; '.join(map(str, failures))}"
         module.fail_json(msg=f"{why}. {ADVICE[params['gate']]}.", failing=failing)
-    noted = [*found.failures, *find_unprobed(found, params["node_id"])] if params["gate"] == AFTER else []
+    noted = [*last_round.failures, *find_unprobed(last_round, params["node_id"])] if params["gate"] == AFTER else []
     return {"changed": False, "failing": failing, "notes": [f"canary: {probe}" for probe in noted]}
 
 

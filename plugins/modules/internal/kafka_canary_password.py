@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_canary_password
 short_description: Create the canary's password for each cluster
-version_added: 0.1.0
+version_added: 0.2.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 description:
   - Writes a random password to a file that only root can read, unless the file has one. Removes those of other clusters.
@@ -40,7 +40,7 @@ passwords: {description: "The password by cluster; in check mode, a new one is n
 import glob
 import os
 import secrets
-from typing import Any
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -51,7 +51,14 @@ from ...module_utils._files.directories import make_directory
 from ...module_utils._steps.step import finish_step
 
 
-def keep_passwords(module: AnsibleModule) -> dict[str, Any]:
+class PasswordsResult(TypedDict):
+    """The module's result."""
+
+    changed: bool
+    passwords: dict[str, str]
+
+
+def keep_passwords(module: AnsibleModule) -> PasswordsResult:
     """Create the missing passwords, and return the module's result."""
     stored = {cluster: read_password(cluster) for cluster in module.params["clusters"]}
     new = {cluster: secrets.token_hex(32) for cluster, password in stored.items() if not password}

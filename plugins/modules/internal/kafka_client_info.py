@@ -42,6 +42,7 @@ import re
 from ansible.module_utils.basic import AnsibleModule
 
 from ...module_utils._base.local_http import get_answer
+from ...module_utils._results.health import ClientInfoResult
 
 SERIES = re.compile(r"^kafka_network_requestmetrics_deprecatedrequests_total\{(.*)\}", re.MULTILINE)
 LABEL = re.compile(r'(\w+)="([^"]*)"')
@@ -54,7 +55,8 @@ def main() -> None:
     answer = get_answer(module.params["url"], SCRAPE_SECONDS)
     text = answer.text if answer is not None and answer.status == 200 else ""
     deprecated = [dict(LABEL.findall(labels)) for labels in SERIES.findall(text)]
-    module.exit_json(changed=False, answered=bool(text), deprecated=deprecated)
+    result: ClientInfoResult = {"changed": False, "answered": bool(text), "deprecated": deprecated}
+    module.exit_json(**result)
 
 
 if __name__ == "__main__":

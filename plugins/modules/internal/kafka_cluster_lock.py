@@ -62,20 +62,30 @@ text: {description: Describes the owner of RV(refused) or RV(replaced)., returne
 """
 
 import json
-from typing import Any
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ...module_utils._results.lock import LockOwner, LockResult
 from ...module_utils._run import lock as _cluster_lock
 
 
-def act(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
+class LockOptions(TypedDict):
+    """The module's options."""
+
+    state: str
+    owner: LockOwner
+    replace: str
+    path: str
+
+
+def act(params: LockOptions, check_mode: bool) -> LockResult:
     """Take, renew or release the lock; in check mode, only report a lock that blocks this run."""
-    nothing: dict[str, Any] = {"refused": None, "replaced": None, "held": False}
+    nothing: LockResult = {"refused": None, "replaced": None, "held": False}
     owner, path = params["owner"], params["path"]
     if check_mode:
-        found = _cluster_lock.read_lock(path)
-        other = found if found and found["left_seconds"] and found.get("run") != owner["run"] else None
+        current = _cluster_lock.read_lock(path)
+        other = current if current and current["left_seconds"] and current.get("run") != owner["run"] else None
         return {**nothing, "refused": other if params["state"] == "held" else None}
     if params["state"] == "released":
         _cluster_lock.give_back(owner["run"], path)

@@ -33,7 +33,7 @@ set_aside: {description: The new paths of the renamed folders., returned: succes
 """
 
 from collections.abc import Collection
-from typing import Any
+from typing import TypedDict
 
 from ...module_utils._admin.groups import EARLIEST, GroupsNode
 from ...module_utils._admin.module import BOOTSTRAP, KafkaModule
@@ -77,7 +77,14 @@ def read_leaders(module: KafkaModule, names: Collection[str]) -> dict[Partition,
     return {item: start for answer in answers.values() for item, start in answer.items()}
 
 
-def renew_copies(module: KafkaModule) -> dict[str, Any]:
+class CutCopiesResult(TypedDict):
+    """The module's result."""
+
+    changed: bool
+    set_aside: list[str]
+
+
+def renew_copies(module: KafkaModule) -> CutCopiesResult:
     """Set the copies aside. The only broker of a cluster has nothing to fetch."""
     broker, (_metadata, directories) = module.params["node_id"], read_layout(module.params["config"])
     is_tiered = has_tiered_storage(module.params["config"])

@@ -43,9 +43,9 @@ next_steps: {description: "The way out of each, for M(kraftops.kafka.refuse).", 
 """
 
 from dataclasses import asdict
-from typing import Any
 
 from ...module_utils._admin.module import NODES, KafkaModule
+from ...module_utils._results.starts import GuardResult
 from ...module_utils._rolling.ask_guard import ask_guard
 
 IDS = {"type": "list", "elements": "int", "default": []}
@@ -60,7 +60,7 @@ OPTIONS = {
 }
 
 
-def check_action(module: KafkaModule) -> dict[str, Any]:
+def check_action(module: KafkaModule) -> GuardResult:
     """Ask the guard."""
     for role in ("broker", "controller"):
         module.read_listeners(role)  # names the option if an address is invalid

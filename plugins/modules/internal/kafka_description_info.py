@@ -36,7 +36,7 @@ reason: {description: Why no broker answered; empty if one did., returned: alway
 """
 
 import json
-from typing import Any
+from typing import Any, Optional, TypedDict
 
 from ...module_utils._admin.access import AccessNode
 from ...module_utils._admin.configs import CLUSTER, Configs, ConfigsNode, live_configs_of
@@ -78,7 +78,7 @@ def read_voters(endpoint: Endpoint) -> list[dict[str, Any]]:
         ]
 
 
-def select_dynamic(configs: Configs, source: int) -> dict[str, Any]:
+def select_dynamic(configs: Configs, source: int) -> dict[str, Optional[str]]:
     """Return the dynamic values of one level; Kafka returns null for secrets."""
     return {key: entry["value"] for key, entry in sorted(configs.items()) if entry["source"] == source}
 
@@ -115,7 +115,15 @@ def read_texts(name: str, brokers: dict[int, Endpoint]) -> dict[str, str]:
     }
 
 
-def describe_cluster(module: KafkaModule) -> dict[str, Any]:
+class DescriptionResult(TypedDict):
+    """The module's result."""
+
+    changed: bool
+    texts: dict[str, str]
+    reason: str
+
+
+def describe_cluster(module: KafkaModule) -> DescriptionResult:
     """Return the files, or why there are none."""
     try:
         texts = read_texts(module.params["name"], module.read_listeners("broker"))

@@ -58,7 +58,7 @@ next_steps: {description: "The way out, for M(kraftops.kafka.refuse).", returned
 import os
 from collections.abc import Mapping
 from contextlib import suppress
-from typing import Any, Optional
+from typing import Optional
 
 from ...module_utils._admin.configs import Configs, ConfigsNode
 from ...module_utils._admin.module import ADDRESS, KafkaModule
@@ -79,6 +79,7 @@ from ...module_utils._planning.directory_drain import (
     read_own,
     trim_cordon,
 )
+from ...module_utils._results.turns import DrainResult
 
 
 class Broker:
@@ -135,12 +136,12 @@ def find_devices(stored: list[Stored]) -> dict[str, str]:
     return devices
 
 
-def describe_refusal(refusal: Refusal) -> dict[str, Any]:
+def describe_refusal(refusal: Refusal) -> DrainResult:
     """Return the result of a step that cannot go on."""
     return {"failed": True, "msg": refusal.reason, "next_steps": list_steps([refusal.step])}
 
 
-def move_replicas(broker: Broker, throttle: int, seconds: float) -> dict[str, Any]:
+def move_replicas(broker: Broker, throttle: int, seconds: float) -> DrainResult:
     """Keep replicas moving for some seconds, and clean up when none is left. Each round decides anew from what the broker has."""
     sizes: dict[str, int] = {}
     healthy: set[str] = set()
@@ -165,7 +166,7 @@ def move_replicas(broker: Broker, throttle: int, seconds: float) -> dict[str, An
     return {"sizes": sizes, "left": left, "healthy": sorted(healthy), "emptied": drain.healthy}
 
 
-def stop_moves(broker: Broker) -> dict[str, Any]:
+def stop_moves(broker: Broker) -> DrainResult:
     """Cancel the unfinished moves, which would go on at full speed, and remove the throttle."""
     back: dict[str, list[Name]] = {}
     for shift in find_shifts(broker.moves.stored(), broker.leaving):
@@ -177,7 +178,7 @@ def stop_moves(broker: Broker) -> dict[str, Any]:
     return {"still_moving": rejected, "paused": bool(back) and not resumes_cleaning(broker.moves.supported_features())}
 
 
-def take_step(module: KafkaModule) -> dict[str, Any]:
+def take_step(module: KafkaModule) -> DrainResult:
     """Do one step; the action plugin makes the result of the task from all of them."""
     params, endpoint = module.params, module.read_address()
     throttle = read_throttle(params["throttle"])
@@ -190,7 +191,7 @@ def take_step(module: KafkaModule) -> dict[str, Any]:
         broker = Broker(module, moves, settings)
         if not broker.leaving:
             broker.store_values({})
-            result: dict[str, Any] = {"sizes": {}, "left": {}, "healthy": [], "emptied": [], "still_moving": ""}
+            result: DrainResult = {"sizes": {}, "left": {}, "healthy": [], "emptied": [], "still_moving": ""}
         elif params["step"] == "stop":
             result = stop_moves(broker)
         else:

@@ -30,7 +30,8 @@ RETURN = r"""
 raised: {description: "The features that were raised, or would be, with their new levels.", returned: always, type: dict}
 """
 
-from typing import Any
+
+from typing import TypedDict
 
 from ...module_utils._admin.features import FeaturesNode
 from ...module_utils._admin.module import BOOTSTRAP, KafkaModule
@@ -38,7 +39,14 @@ from ...module_utils._admin.node import first_current
 from ...module_utils._base.versions import select_higher
 
 
-def finalize_features(module: KafkaModule) -> dict[str, Any]:
+class FeaturesResult(TypedDict):
+    """The module's result."""
+
+    changed: bool
+    raised: dict[str, int]
+
+
+def finalize_features(module: KafkaModule) -> FeaturesResult:
     """Raise what is lower."""
     with first_current(FeaturesNode, module.read_bootstrap()) as node:
         present = node.features()

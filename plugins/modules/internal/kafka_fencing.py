@@ -35,7 +35,7 @@ RETURN = r"""
 fenced: {description: Whether none of the brokers is in sync with a leader any more., returned: success, type: bool}
 """
 
-from typing import Any
+from typing import Any, TypedDict
 
 from ...module_utils._admin.module import KafkaModule
 from ...module_utils._admin.node import AdminError
@@ -54,6 +54,13 @@ OPTIONS: dict[str, dict[str, Any]] = {
 WAIT_SECONDS = 120
 
 
+class FencingResult(TypedDict):
+    """The module's result."""
+
+    changed: bool
+    fenced: bool
+
+
 def are_fenced(module: KafkaModule) -> bool:
     """Return what this host's copy of the metadata log says."""
     _end, partitions = read_recorded(module.params["metadata_log_dir"])
@@ -69,7 +76,7 @@ def send_heartbeat(module: KafkaModule) -> None:
         node.send_heartbeat(broker, epochs[broker])
 
 
-def await_fencing(module: KafkaModule) -> dict[str, Any]:
+def await_fencing(module: KafkaModule) -> FencingResult:
     """Send the heartbeat, and wait."""
     if are_fenced(module):
         return {"changed": False, "fenced": True}

@@ -36,7 +36,6 @@ held: {description: Whether the broker is held now., returned: success, type: bo
 
 import contextlib
 import os
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -47,6 +46,7 @@ from ...module_utils._files.directories import make_directory
 from ...module_utils._files.java_properties import parse_properties
 from ...module_utils._host.hold import BLOCK, CONTROLLER, HOLD_FILE, STOPPED, format_controller_only, read_hold
 from ...module_utils._host.storage import CONFIG
+from ...module_utils._results.starts import HoldResult
 from ...module_utils._steps.step import finish_step
 
 UNIT_FILE = "/etc/systemd/system/kafka.service"
@@ -62,7 +62,7 @@ def choose_text(module: AnsibleModule) -> str:
     return ""
 
 
-def set_hold(module: AnsibleModule) -> dict[str, Any]:
+def set_hold(module: AnsibleModule) -> HoldResult:
     """Write or remove the drop-in."""
     text = choose_text(module)
     difference = Difference(HOLD_FILE, read_text(HOLD_FILE) or "", text)

@@ -41,12 +41,13 @@ leader_id:
   type: int
 """
 
-from typing import Any, Optional
+from typing import Optional
 
 from ...module_utils._admin.module import KafkaModule
 from ...module_utils._admin.node import AdminError, AdminNode, LibraryError
 from ...module_utils._base.endpoint import Endpoint
 from ...module_utils._host.metadata_log import read_metadata_log
+from ...module_utils._results.node_status import MetadataInfoResult
 
 NONE = -1
 
@@ -63,7 +64,7 @@ def find_leader(controller: Optional[Endpoint]) -> int:
     return quorum.leader_id if quorum.is_followed() else NONE
 
 
-def read_copy(module: KafkaModule) -> dict[str, Any]:
+def read_copy(module: KafkaModule) -> MetadataInfoResult:
     """Read the files, and ask the controller."""
     try:
         log = read_metadata_log(module.params["directory"])

@@ -57,6 +57,8 @@ from ...module_utils._guard.verdict import require_safe
 from ...module_utils._host.kafka_files import META
 from ...module_utils._host.metadata_log import FOLDER, STATE
 from ...module_utils._host.storage import describe_directory, meta_properties, read_manifest, read_mounts
+from ...module_utils._results.directories import DirectoryRecord
+from ...module_utils._results.task import TaskResult
 from ...module_utils._steps.kafka_storage import USER, make_directories, write_manifest
 from ...module_utils._steps.step import finish_step
 
@@ -95,9 +97,14 @@ def replace_log(module: AnsibleModule, directory: str, epoch: int) -> None:
 
 def write_identity(module: AnsibleModule, directory: str, identity: dict[str, Any]) -> None:
     """Record the identity in the manifest, and then write it to the directory."""
-    found = describe_directory(directory, read_mounts())
-    place = {key: found[key] for key in ("mountpoint", "uuid", "fstype")}
-    record = {**place, "formatted": True, "directory_id": identity["directory_id"]}
+    disk = describe_directory(directory, read_mounts())
+    record: DirectoryRecord = {
+        "mountpoint": disk["mountpoint"],
+        "uuid": disk["uuid"],
+        "fstype": disk["fstype"],
+        "formatted": True,
+        "directory_id": identity["directory_id"],
+    }
     new = {**module.params["manifest"], "node_id": identity["node_id"], "started": True, "directories": {}}
     manifest = read_manifest() or new
     write_manifest(module, {**manifest, "directories": {**manifest["directories"], directory: record}})
@@ -106,7 +113,7 @@ def write_identity(module: AnsibleModule, directory: str, identity: dict[str, An
     replace_file(os.path.join(directory, META), text, MODE, USER, USER)
 
 
-def restore_directory(module: AnsibleModule) -> dict[str, Any]:
+def restore_directory(module: AnsibleModule) -> TaskResult:
     """Do what the options ask for."""
     directory, epoch, identity = (module.params[name] for name in ("directory", "epoch", "identity"))
     meta = meta_properties(directory)

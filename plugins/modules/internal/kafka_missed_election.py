@@ -32,7 +32,8 @@ elected: {description: The partitions that have got a leader., returned: success
 offline: {description: The partitions that still wait for the broker., returned: success, type: list, elements: str}
 """
 
-from typing import Any
+
+from typing import TypedDict
 
 from ...module_utils._admin.module import ADDRESS, KafkaModule
 from ...module_utils._admin.topics import BrokerNode
@@ -40,7 +41,15 @@ from ...module_utils._base.text import shorten_names
 from ...module_utils._recovery.missed import read_missed, repeat_elections
 
 
-def hold_elections(module: KafkaModule) -> dict[str, Any]:
+class MissedElectionResult(TypedDict):
+    """The module's result."""
+
+    changed: bool
+    elected: list[str]
+    offline: list[str]
+
+
+def hold_elections(module: KafkaModule) -> MissedElectionResult:
     """Ask for the elections; in check mode, only find the partitions."""
     broker = module.params["node_id"]
     with BrokerNode(module.read_address()) as node:

@@ -48,7 +48,6 @@ holders: {description: Ids of the brokers that have replicas., returned: always,
 end: {description: The epoch and the offset at which the log ends., returned: if a log was read, type: list, elements: int}
 """
 
-from typing import Any
 
 from ...module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ...module_utils._admin.node import AdminError, LibraryError, first_current
@@ -59,6 +58,7 @@ from ...module_utils._guard.known import describe_known, read_known
 from ...module_utils._guard.starts import is_noticed, select_exposed
 from ...module_utils._host.recorded_partitions import read_recorded
 from ...module_utils._host.storage import meta_properties
+from ...module_utils._results.starts import OfflineInfoResult
 
 IDS = {"type": "list", "elements": "int", "default": []}
 OPTIONS = {
@@ -70,7 +70,7 @@ OPTIONS = {
 }
 
 
-def read_log(directory: str) -> tuple[Known, dict[str, Any]]:
+def read_log(directory: str) -> tuple[Known, OfflineInfoResult]:
     """Return what a copy of the metadata log says. A blank disk does not say that there are no partitions."""
     if not meta_properties(directory):
         return Known(reason=f"{directory} is not formatted", is_recorded=True), {}
@@ -81,7 +81,7 @@ def read_log(directory: str) -> tuple[Known, dict[str, Any]]:
     return Known(partitions=partitions, is_recorded=True), {"end": list(end)}
 
 
-def look_once(module: KafkaModule) -> tuple[Known, dict[str, Any]]:
+def look_once(module: KafkaModule) -> tuple[Known, OfflineInfoResult]:
     """Return what is known, and further values for the result."""
     try:
         if module.params["metadata_log_dir"]:
@@ -92,7 +92,7 @@ def look_once(module: KafkaModule) -> tuple[Known, dict[str, Any]]:
         return Known(reason=str(problem)), {}
 
 
-def read_offline(module: KafkaModule) -> dict[str, Any]:
+def read_offline(module: KafkaModule) -> OfflineInfoResult:
     """Ask a broker, or read the log."""
     starting, restarting = module.params["starting"], module.params["restarting"]
     for _attempt in Wait(module.params["timeout"], pause=1):

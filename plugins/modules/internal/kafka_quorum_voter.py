@@ -41,13 +41,13 @@ RETURN = r"""
 # Only the common values.
 """
 
-from typing import Any
 
 from ...module_utils._admin.module import NODES, KafkaModule
 from ...module_utils._admin.voters import find_active
 from ...module_utils._guard.actions import RemoveVoters
 from ...module_utils._guard.verdict import judge_action
 from ...module_utils._host.storage import meta_properties
+from ...module_utils._results.task import TaskResult
 from ...module_utils._rolling.quorum_members import (
     DONE,
     Candidate,
@@ -67,7 +67,7 @@ OPTIONS = {
 }
 
 
-def change_membership(module: KafkaModule) -> dict[str, Any]:
+def change_membership(module: KafkaModule) -> TaskResult:
     """Add or remove the controller."""
     controllers, node_id = list(module.read_listeners("controller").values()), module.params["node_id"]
     if module.params["state"] == "absent":

@@ -31,7 +31,8 @@ RETURN = r"""
 remaining: {description: Ids of controllers that stay registered., returned: always, type: list, elements: int}
 """
 
-from typing import Any
+
+from typing import TypedDict
 
 from ...module_utils._admin.module import NODES, KafkaModule
 from ...module_utils._admin.node import first_current
@@ -47,7 +48,14 @@ IDS = {"type": "list", "elements": "int", "default": []}
 FENCE_SECONDS = 20
 
 
-def unregister_nodes(module: KafkaModule) -> dict[str, Any]:
+class RegistrationResult(TypedDict):
+    """The module's result."""
+
+    changed: bool
+    remaining: list[int]
+
+
+def unregister_nodes(module: KafkaModule) -> RegistrationResult:
     """Remove the registrations."""
     brokers, controllers = module.params["brokers"], module.params["controllers"]
     endpoints = [endpoint for node_id, endpoint in module.read_listeners("broker").items() if node_id not in brokers]

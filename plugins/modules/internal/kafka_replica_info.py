@@ -44,15 +44,15 @@ is_ready:
   type: bool
 """
 
-from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ...module_utils._host.replicas import read_replicas
+from ...module_utils._results.stored_logs import ReplicaInfoResult
 from ...module_utils._steps.step import finish_step
 
 
-def read_ends(module: AnsibleModule) -> dict[str, Any]:
+def read_ends(module: AnsibleModule) -> ReplicaInfoResult:
     """Read the copies in the directories of the cluster."""
     params = module.params
     return {"changed": False, **read_replicas(params["directories"], params["partitions"], params["cluster_id"])}

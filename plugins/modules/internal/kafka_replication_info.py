@@ -33,15 +33,15 @@ topics:
 brokers: {description: The ids of the brokers that serve., returned: success, type: list, elements: int}
 """
 
-from typing import Any
 
 from ...module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ...module_utils._admin.moves import MovesNode
 from ...module_utils._admin.node import first_current
 from ...module_utils._admin.topics import MIN_ISR
+from ...module_utils._results.health import ReplicationInfoResult, TopicReplication
 
 
-def read_replication(module: KafkaModule) -> dict[str, Any]:
+def read_replication(module: KafkaModule) -> ReplicationInfoResult:
     """Ask a broker for all partitions, and for the minimum of the topics with few replicas."""
     counts: dict[str, int] = {}
     with first_current(MovesNode, module.read_bootstrap()) as node:
@@ -52,9 +52,9 @@ def read_replication(module: KafkaModule) -> dict[str, Any]:
             if count <= module.params["replicas"]:
                 counts[partition.topic] = max(count, counts.get(partition.topic, 0))
         configs = node.topic_configs(counts, [MIN_ISR])
-    topics = {
-        name: {"replicas": counts[name], "min_isr": int(found[MIN_ISR].value or 1), "own": found[MIN_ISR].own}
-        for name, found in configs.items()
+    topics: dict[str, TopicReplication] = {
+        name: {"replicas": counts[name], "min_isr": int(config[MIN_ISR].value or 1), "own": config[MIN_ISR].own}
+        for name, config in configs.items()
     }
     return {"changed": False, "topics": topics, "brokers": sorted(metadata.brokers)}
 

@@ -52,7 +52,8 @@ from ansible.module_utils.basic import AnsibleModule
 from ...module_utils._base.programs import ProgramError, run_program
 from ...module_utils._host.journal import read_messages
 from ...module_utils._host.systemd import show_unit
-from ...module_utils._steps.step import Result, finish_step
+from ...module_utils._results.turns import RestartResult
+from ...module_utils._steps.step import finish_step
 
 
 def identify_process(unit: str) -> tuple[str, str]:
@@ -83,7 +84,7 @@ def replace_unit(module: AnsibleModule) -> None:
     run_program("systemd-run", *options, "--property=TimeoutStartSec=infinity", *steps, "--", *start, check=True)
 
 
-def restart_unit(module: AnsibleModule) -> Result:
+def restart_unit(module: AnsibleModule) -> RestartResult:
     """Restart or replace the unit; fail with systemd's error and the end of the unit's journal."""
     if module.check_mode:
         return {"changed": True, "seconds": 0.0, "new_process": False}

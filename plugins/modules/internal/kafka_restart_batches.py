@@ -44,12 +44,14 @@ batches:
   elements: dict
 """
 
-from dataclasses import asdict, replace
+from dataclasses import replace
 from typing import Any
 
 from ...module_utils._admin.module import NODES, KafkaModule
 from ...module_utils._base.errors import InputError
 from ...module_utils._base.problems import list_hosts
+from ...module_utils._results.turns import BatchesResult
+from ...module_utils._rolling.batch_plan import write_batch
 from ...module_utils._rolling.batches import Batch, form_batches
 from ...module_utils._rolling.collect import NoViewError, Peers, Probe
 from ...module_utils._rolling.gates import Question, Target, judge_before
@@ -68,13 +70,18 @@ def find_batches(module: KafkaModule) -> list[Batch]:
             snapshot = probe.look()
     except NoViewError as problem:
         return [Batch([host], "", f"no broker gave a reliable answer: {problem}") for host in params["candidates"]]
-    names, found = {node["node_id"]: node["name"] for node in params["nodes"]}, []
+    names, batches = {node["node_id"]: node["name"] for node in params["nodes"]}, []
     for batch in form_batches(snapshot, names, params["candidates"], params["links"], params["size"]):
         targets = tuple(Target(ids[host]) for host in batch.hosts)
         reasons = judge_before(snapshot, replace(question, targets=targets)).reasons if params["gate"] else ()
         why = f"the gate is closed: {reasons[0].text}" if reasons and batch.hosts[1:] else ""
-        found += [Batch([host], batch.rack, why) for host in batch.hosts] if why else [batch]
-    return found
+        batches += [Batch([host], batch.rack, why) for host in batch.hosts] if why else [batch]
+    return batches
+
+
+def report_batches(module: KafkaModule) -> BatchesResult:
+    """Return the module's result."""
+    return {"changed": False, "batches": [write_batch(batch) for batch in find_batches(module)]}
 
 
 def main() -> None:
@@ -88,7 +95,7 @@ def main() -> None:
         "strict": {"type": "bool", "default": False},
         "unsafe_topics": {"type": "str", "choices": ["warn", "refuse"], "default": "warn"},
     }
-    KafkaModule(options).run_action(lambda module: {"changed": False, "batches": [*map(asdict, find_batches(module))]})
+    KafkaModule(options).run_action(report_batches)
 
 
 if __name__ == "__main__":

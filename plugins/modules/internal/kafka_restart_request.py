@@ -35,25 +35,40 @@ RETURN = r""" # """
 import json
 import os
 import time
-from typing import Any
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ...module_utils._files.atomic import replace_file
 from ...module_utils._files.directories import make_directory
-from ...module_utils._host.restart_requests import FILE, REBOOT, RESTART, find_continued, read_marks, read_requests
+from ...module_utils._host.restart_requests import (
+    FILE,
+    REBOOT,
+    RESTART,
+    RequestNote,
+    find_continued,
+    read_marks,
+    read_requests,
+)
 from ...module_utils._host.systemd import show_unit
 from ...module_utils._steps.step import finish_step
 
 
-def note_request(module: AnsibleModule) -> dict[str, Any]:
+class RequestResult(TypedDict):
+    """The module's result."""
+
+    changed: bool
+    diff: dict[str, dict[str, list[str]]]
+
+
+def note_request(module: AnsibleModule) -> RequestResult:
     """Add or delete the note."""
     kind, named, now = module.params["kind"], module.params["named"], time.time()
     before = read_requests(now)
     after = {other: note for other, note in before.items() if other != kind}
     if module.params["state"] == "present":
         invocation = show_unit("kafka.service", "InvocationID").get("InvocationID", "")
-        note = {"mark": read_marks(invocation)[kind], "since": now, "named": named}
+        note: RequestNote = {"mark": read_marks(invocation)[kind], "since": now, "named": named}
         after[kind] = find_continued(before, named).get(kind, note)
     if after != before and not module.check_mode:
         make_directory(os.path.dirname(FILE))

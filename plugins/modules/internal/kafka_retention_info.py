@@ -48,7 +48,6 @@ why: {description: Deprecated name of RV(reason)., returned: with RV(reason), ty
 """
 
 import time
-from typing import Any
 
 from ...module_utils._admin.module import ADDRESS, KafkaModule
 from ...module_utils._admin.node import AdminError
@@ -56,6 +55,7 @@ from ...module_utils._admin.topics import BrokerNode, TopicSettings
 from ...module_utils._base.errors import InputError
 from ...module_utils._deprecated.results import with_old_names
 from ...module_utils._host import segments as _segments
+from ...module_utils._results.health import BytesBeyond, RetentionInfoResult
 
 POLICY = "cleanup.policy"
 # The topic configs for these limits.
@@ -67,24 +67,24 @@ def deletes(settings: TopicSettings, topic: str) -> bool:
     return "delete" in settings.get(topic, {}).get(POLICY, ("", False))[0].split(",")
 
 
-def beyond(directories: list[str], limits: dict[str, int], settings: TopicSettings) -> dict[str, Any]:
+def beyond(directories: list[str], limits: dict[str, int], settings: TopicSettings) -> dict[str, BytesBeyond]:
     """Add up the segments beyond each limit."""
     now = time.time()
-    found: dict[str, Any] = {key: {"bytes": 0, "of": 0, "own": set()} for key in limits}
+    sizes: dict[str, BytesBeyond] = {key: {"bytes": 0, "of": 0, "own": []} for key in limits}
     for topic, segments in _segments.find_replicas(directories):
-        for key, size in found.items():
+        for key, size in sizes.items():
             _limit, is_own = settings.get(topic, {}).get(OF_TOPIC[key], ("", False))
             if not deletes(settings, topic):
                 continue
             if is_own:
-                size["own"].add(topic)
+                size["own"].append(topic)
                 continue
             size["bytes"] += _segments.count_deleted(key, limits[key], segments, now)
             size["of"] += sum(segment.size for segment in segments)
-    return {key: {**size, "own": sorted(size["own"])} for key, size in found.items()}
+    return {key: {**size, "own": sorted(set(size["own"]))} for key, size in sizes.items()}
 
 
-def ask_broker(module: KafkaModule, limits: dict[str, int]) -> dict[str, Any]:
+def ask_broker(module: KafkaModule, limits: dict[str, int]) -> RetentionInfoResult:
     """Ask the broker for its replicas and the topics' own limits, and read its disks."""
     directories, removed = module.params["directories"], module.params["removed"]
     with BrokerNode(module.read_address()) as broker:
@@ -99,17 +99,17 @@ def ask_broker(module: KafkaModule, limits: dict[str, int]) -> dict[str, Any]:
     }
 
 
-def read_retention(module: KafkaModule) -> dict[str, Any]:
+def read_retention(module: KafkaModule) -> RetentionInfoResult:
     """Return the data that the changes would delete."""
     limits = module.params["limits"]
     unknown = sorted(set(limits) - set(OF_TOPIC))
     if unknown:
         raise InputError(f"limits: {', '.join(unknown)} must be one of {', '.join(OF_TOPIC)}")
     try:
-        found = ask_broker(module, {key: int(value) for key, value in limits.items()})
+        answer = ask_broker(module, {key: int(value) for key, value in limits.items()})
     except AdminError as problem:
         return {"changed": False, "replicas": {}, "beyond": {}, "reason": str(problem)}
-    return {"changed": False, **found, "reason": ""}
+    return {"changed": False, **answer, "reason": ""}
 
 
 def main() -> None:

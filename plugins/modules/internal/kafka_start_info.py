@@ -53,6 +53,7 @@ from ...module_utils._host.hold import HOLD_FILE
 from ...module_utils._host.info import read_text
 from ...module_utils._host.partition_names import LOST_FOUND
 from ...module_utils._host.process_state import list_drop_ins, parse_options
+from ...module_utils._results.turns import StartInfoResult
 
 OPTIONS = {
     "files": {"type": "dict", "default": {}},
@@ -108,7 +109,8 @@ def find_problems(module: UnloggedOptionModule) -> list[str]:
 def main() -> None:
     """Run the module."""
     module = UnloggedOptionModule(argument_spec=OPTIONS, unlogged="files", supports_check_mode=True)
-    module.exit_json(changed=False, problems=find_problems(module))
+    result: StartInfoResult = {"changed": False, "problems": find_problems(module)}
+    module.exit_json(**result)
 
 
 if __name__ == "__main__":

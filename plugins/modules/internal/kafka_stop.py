@@ -30,14 +30,15 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ...module_utils._base.programs import run_program
 from ...module_utils._host.systemd import show_unit
-from ...module_utils._steps.step import Result, finish_step
+from ...module_utils._results.task import TaskResult
+from ...module_utils._steps.step import finish_step
 
 UNIT = "kafka.service"
 # In these states the unit has no process, and systemd will start none.
 STOPPED = ("inactive", "failed")
 
 
-def stop_unit(module: AnsibleModule) -> Result:
+def stop_unit(module: AnsibleModule) -> TaskResult:
     """Stop the unit unless it is stopped."""
     changed = show_unit(UNIT, "ActiveState").get("ActiveState") not in STOPPED
     if changed and not module.check_mode:

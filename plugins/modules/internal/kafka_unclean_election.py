@@ -31,7 +31,8 @@ RETURN = r"""
 elected: {description: The partitions that have got a leader., returned: success, type: list, elements: str}
 """
 
-from typing import Any
+
+from typing import TypedDict
 
 from ...module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ...module_utils._admin.moves import MovesNode
@@ -42,7 +43,14 @@ from ...module_utils._guard.verdict import require_safe
 from ...module_utils._recovery.elect import elect_replicas, find_offline
 
 
-def hold_elections(module: KafkaModule) -> dict[str, Any]:
+class UncleanElectionResult(TypedDict):
+    """The module's result."""
+
+    changed: bool
+    elected: list[str]
+
+
+def hold_elections(module: KafkaModule) -> UncleanElectionResult:
     """Elect the replicas; in check mode, only ask the guard."""
     leaders = {str(name): int(broker) for name, broker in module.params["leaders"].items()}
     action = ElectUnclean(leaders, frozenset(module.params["without"]))

@@ -13,8 +13,8 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._run.tools import M
 def test_tools(fleet: Any) -> None:
     fleet.model["clusters"]["orders"]["bootstrap"] = ["broker-1:9092"]
     result = FilterModule().filters()["_tools"](fleet.whole_model(), "broker-1", "/opt/jdk/bin/java")
-    node, cluster = fleet.model["nodes"]["broker-1"], fleet.model["clusters"]["orders"]
     model = from_plain(fleet.whole_model())
+    node, cluster = model.nodes["broker-1"], model.clusters["orders"]
     files = tool_files(node, cluster, "/opt/jdk/bin/java", find_routes(model, model.nodes["broker-1"]))
     assert result == {"problems": [], "warnings": [], "files": files, "stale": {"/usr/local/bin/kafka-*": MARK}}
     assert [MARK in one["content"] for one in files if one["path"].startswith("/usr/local/bin/")] == [True] * (

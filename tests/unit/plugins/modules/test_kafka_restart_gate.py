@@ -14,7 +14,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._rolling import wai
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.collect import NoViewError, Peers, Sample
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.gates import (
     Behind,
-    Finding,
+    GateFinding,
     Question,
     Target,
     Verdict,
@@ -36,7 +36,7 @@ class Stage:
 
     def __init__(self) -> None:
         self.looks: list[Behind | str | int] = [Behind()]
-        self.notes: tuple[Finding, ...] = ()
+        self.notes: tuple[GateFinding, ...] = ()
         self.partitions = [partition("11,12,13")]
         self.now = 0.0
         self.peers: Peers | None = None
@@ -65,7 +65,7 @@ class Stage:
     def judge(self, gate: str, now: Sample, earlier: Sample | None) -> Verdict:
         self.judged.append((gate, earlier is not None))
         count = now.behind[12].partitions
-        return Verdict(tuple(Finding("not_in_isr", f"{number}") for number in range(count)), self.notes)
+        return Verdict(tuple(GateFinding("not_in_isr", f"{number}") for number in range(count)), self.notes)
 
     def monotonic(self) -> float:
         return self.now
@@ -116,7 +116,7 @@ def test_an_open_gate(stage: Stage, run: Run, monkeypatch: pytest.MonkeyPatch) -
     """What is worth knowing is a warning, and names the node that is about to restart."""
     warnings: list[str] = []
     monkeypatch.setattr(AnsibleModule, "warn", lambda _module, text: warnings.append(text))
-    stage.notes = (Finding("small_quorum", "the quorum has 1 voter"),)
+    stage.notes = (GateFinding("small_quorum", "the quorum has 1 voter"),)
     result = run(gate="before")
     assert (result["changed"], result["allowed"], result["reasons"], result["leader_id"]) == (False, True, [], 1)
     assert result["notes"] == [{"code": "small_quorum", "text": "the quorum has 1 voter"}]

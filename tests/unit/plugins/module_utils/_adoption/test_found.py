@@ -292,7 +292,7 @@ def test_tools_on_a_dedicated_controller_say_where_to_go():
     model = check(found)["model"]
     scripts = {
         file["path"].rpartition("/")[2]: file["content"]
-        for file in tool_files(model["nodes"]["c-1"], model["clusters"]["payments"], "java")
+        for file in tool_files(from_plain(model).nodes["c-1"], from_plain(model).clusters["payments"], "java")
     }
     assert "config=/etc/kafka/found/tools/controller.properties" in scripts["kafka-metadata-quorum"]
     assert "Run it on a broker" in scripts["kafka-topics"]

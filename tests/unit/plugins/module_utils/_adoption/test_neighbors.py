@@ -15,6 +15,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._host.old_files imp
     find_old_programs,
     find_open_secrets,
 )
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.tools import tool_files
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import config_files as steps
 from ansible_collections.kraftops.kafka.plugins.modules.internal import config_files
@@ -76,7 +77,7 @@ def test_the_tools_and_the_plugins_follow_the_programs():
     plugin = {"file": "a.jar", "digest": f"sha256:{'0' * 64}", "source": "file:///srv"}
     model = check(make_combined(), kafka_program_dir=APART, kafka_plugins=[plugin])["model"]
     assert model["nodes"]["bus-1"]["plugins"][0]["folder"].startswith(f"{APART}/plugin/plugin-a.jar")
-    scripts = str(tool_files(model["nodes"]["bus-1"], model["clusters"]["payments"], "/usr/bin/java"))
+    scripts = str(tool_files(from_plain(model).nodes["bus-1"], from_plain(model).clusters["payments"], "/usr/bin/java"))
     assert (f"{APART}/kafka-3.9.2/libs" in scripts, "/opt/kafka/" in scripts) == (True, False)
 
 

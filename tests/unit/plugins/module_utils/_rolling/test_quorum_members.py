@@ -59,7 +59,7 @@ def test_a_new_disk_takes_the_place_of_the_old_one_once_it_has_caught_up() -> No
 
 
 def test_a_blank_controller_does_not_replace_a_voter_unasked() -> None:
-    with pytest.raises(InputError, match=r"already a voter, with another disk.*replace\.yml"):
+    with pytest.raises(InputError, match=r"already a voter, with another disk.*kraftops\.kafka\.replace"):
         choose_step(members(replica(2, disk=1)), candidate(2, disk=1))
 
 

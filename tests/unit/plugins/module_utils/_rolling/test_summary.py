@@ -6,7 +6,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.snapshot import Replication
 from ansible_collections.kraftops.kafka.plugins.module_utils._rolling import summary as _summary
-from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.gates import Finding, Verdict
+from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.gates import GateFinding, Verdict
 from tests.unit.plugins.module_utils.views import partition, quorum, snapshot
 
 
@@ -102,8 +102,8 @@ def test_twenty_thousand_partitions_fit_on_a_screen() -> None:
 
 
 def test_a_verdict() -> None:
-    reasons = (*(Finding("a", f"{number}") for number in range(22)), Finding("b", "one"))
-    found = _summary.summarize_verdict(Verdict(reasons, (Finding("c", "note"),)))
+    reasons = (*(GateFinding("a", f"{number}") for number in range(22)), GateFinding("b", "one"))
+    found = _summary.summarize_verdict(Verdict(reasons, (GateFinding("c", "note"),)))
     assert (found["allowed"], found["reason_counts"]) == (False, {"a": 22, "b": 1})
     assert [one["text"] for one in found["reasons"]][19:] == ["19", "and 2 more of this kind", "one"]
     assert found["notes"] == [{"code": "c", "text": "note"}]

@@ -20,7 +20,7 @@ from tests.unit.plugins.clock import HANG, wait_until
 def test_this_run() -> None:
     owner = _run_owner.this_run(["playbooks/site.yml", "/a/b/report.yml"])
     assert (owner["who"], owner["host"]) == (getpass.getuser(), socket.gethostname())
-    assert owner["what"] == "kraftops.kafka.site, report.yml"
+    assert owner["what"] == "site.yml, report.yml"
     assert owner["run"] == _run_owner.this_run([])["run"]
     assert _run_owner.this_run([])["what"] == "a playbook"
     assert _run_owner.has_ended(owner, owner) is False

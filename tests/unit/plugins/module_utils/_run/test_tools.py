@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import Cluster, Node
 from ansible_collections.kraftops.kafka.plugins.module_utils._run import tools
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.tools import (
     LOG4J2,
@@ -17,6 +18,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._run.tools import (
     TOOLS,
     tool_files,
 )
+from tests.unit.plugins.conftest import Fleet
 
 ROOT = Path(__file__).parents[5]
 
@@ -65,6 +67,13 @@ def java(tmp_path: Path) -> str:
     return str(path)
 
 
+def files_of(role: str, settings: dict[str, Any], java: str) -> list[dict[str, str]]:
+    """Return the files of a node with this role, in a cluster with these settings."""
+    model = Fleet().model
+    node = Node(**{**model["nodes"]["broker-1"], "role": role})
+    return tool_files(node, Cluster(**{**model["clusters"]["orders"], **settings}), java)
+
+
 def run(script: str, *arguments: str) -> list[str]:
     """Run a script with arguments; return what comes after the class path."""
     done = subprocess.run(
@@ -107,7 +116,7 @@ CALLS: list[tuple[str, str, list[str], list[str]]] = [
 def test_arguments(
     cluster: dict[str, Any], java: str, role: str, name: str, arguments: list[str], expected: list[str]
 ) -> None:
-    words = run(script_of(tool_files({"role": role}, cluster, java), name), *arguments)
+    words = run(script_of(files_of(role, cluster, java), name), *arguments)
     assert words[0] == next(item for item in TOOLS if item.name == name).java_class((4, 3))
     assert words[1:] == expected
 
@@ -151,13 +160,13 @@ def test_a_secured_cluster_wants_a_certificate(
 ) -> None:
     file = tmp_path / "client.properties"
     file.touch()
-    script = script_of(tool_files({"role": "broker"}, {**secured, "version": version}, java), name)
+    script = script_of(files_of("broker", {**secured, "version": version}, java), name)
     assert run(script, *arguments)[1:] == [word.format(file=file) for word in expected]
 
 
 def test_who_may_not_read_the_certificate_is_told_so(secured: dict[str, Any], java: str) -> None:
     """Offline tools and help are for everybody."""
-    files = tool_files({"role": "broker"}, secured, java)
+    files = files_of("broker", secured, java)
     done = subprocess.run(
         ["/bin/sh", "-c", script_of(files, "kafka-topics")], capture_output=True, text=True, check=False
     )
@@ -170,7 +179,7 @@ def test_who_may_not_read_the_certificate_is_told_so(secured: dict[str, Any], ja
 
 
 def test_java_gets_the_class_path_unexpanded(cluster: dict[str, Any], java: str) -> None:
-    script = script_of(tool_files({"role": "broker"}, cluster, java), "kafka-topics")
+    script = script_of(files_of("broker", cluster, java), "kafka-topics")
     done = subprocess.run(["/bin/sh", "-c", script], capture_output=True, text=True, check=True, env={})
     options = [line for line in done.stdout.splitlines() if "java.io.tmpdir" not in line]
     assert options[:7] == [
@@ -196,7 +205,7 @@ def unpacked(script: str, environment: dict[str, Path]) -> list[str]:
 @pytest.fixture
 def script(cluster: dict[str, Any], java: str, tmp_path: Path) -> str:
     """Return a tool that knows no folder but those of its environment."""
-    text = script_of(tool_files({"role": "broker"}, cluster, java), "kafka-dump-log")
+    text = script_of(files_of("broker", cluster, java), "kafka-dump-log")
     return text.replace(" /var/cache/kafka /root/.cache;", f" {tmp_path}/server;")
 
 
@@ -239,7 +248,7 @@ def test_what_the_server_s_unit_says_holds_for_the_tools(cluster: dict[str, Any]
     java.parent.mkdir()
     java.write_text("#!/bin/sh\numask; echo $LC_ALL\n")
     java.chmod(0o755)
-    script = script_of(tool_files({"role": "broker"}, cluster, str(java)), "kafka-topics")
+    script = script_of(files_of("broker", cluster, str(java)), "kafka-topics")
     done = subprocess.run(
         ["/bin/sh", "-c", script], capture_output=True, text=True, check=True, env={"LC_ALL": "tr_TR.ISO-8859-9"}
     )
@@ -252,7 +261,7 @@ def test_what_the_server_s_unit_says_holds_for_the_tools(cluster: dict[str, Any]
 
 @pytest.mark.parametrize("version", ["3.9.2", "4.0.2", "4.3.1", "4.4.0"])
 def test_every_script_is_correct_shell(cluster: dict[str, Any], version: str) -> None:
-    files = tool_files({"role": "controller"}, {**cluster, "version": version}, "/usr/bin/java")
+    files = files_of("controller", {**cluster, "version": version}, "/usr/bin/java")
     scripts = [item for item in files if item["path"].startswith("/usr/local/bin/")]
     missing = {item.name for item in TOOLS} - {item["path"].rpartition("/")[2] for item in scripts}
     assert missing == ({"kafka-share-groups", "kafka-streams-groups"} if version < "4.1" else set())
@@ -271,6 +280,6 @@ def test_every_script_is_correct_shell(cluster: dict[str, Any], version: str) ->
     ],
 )
 def test_log_configuration(cluster: dict[str, Any], version: str, path: str, content: str, option: str) -> None:
-    files = tool_files({"role": "broker"}, {**cluster, "version": version}, "/usr/bin/java")
+    files = files_of("broker", {**cluster, "version": version}, "/usr/bin/java")
     assert files[0] == {"path": path, "content": content, "mode": "0644"}
     assert f" {option}{path} " in script_of(files, "kafka-topics")
