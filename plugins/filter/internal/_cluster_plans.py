@@ -75,11 +75,9 @@ _value:
   description:
     - C(clusters), the plan of each cluster by name; C(lines) for people; C(changed) and C(refused) for all clusters.
     - C(next_steps), the ways out of what is refused, for M(kraftops.kafka.refuse). The plan of a refused cluster has its own.
-    - The plan of a cluster has C(phases), in order. A run executes the first one; the rest is planned again from the new state of the
-      nodes. Each phase has C(differences), C(operations) for M(kraftops.kafka.kafka_configs), and C(restart), the nodes in the order
-      of their turns.
+    - The plan of a cluster has C(phases), a list with one entry. That entry has C(differences), C(operations) for
+      M(kraftops.kafka.kafka_configs), and C(restart), the nodes in the order of their turns.
     - C(components) of the plan of a cluster has by host and component what differs besides Kafka's properties.
-    - The following values belong to the first phase of each cluster.
     - C(restart), the hosts to restart, in order.
     - C(held), the stopped brokers that are held back at first, because their start could lose messages.
     - C(disks), by running node whose directories change, what its turn has to do.
@@ -101,45 +99,23 @@ from ...module_utils._base.secrets import use_key
 from ...module_utils._base.untag import untag_value
 from ...module_utils._model.model import from_plain
 from ...module_utils._model.results import read_results
-from ...module_utils._planning.cluster_plan import plan_cluster
+from ...module_utils._planning.cluster_plan import merge_plans, plan_cluster
 from ...module_utils._planning.options import read_options
+from ...module_utils._results.plan import RunPlan
 from ...plugin_utils._deprecated_calls import accept_foreign
 
 
-def cluster_plans(model: Any, hostvars: Any, hosts: Any, **given: Any) -> dict[str, Any]:
+def cluster_plans(model: Any, hostvars: Any, hosts: Any, **given: Any) -> RunPlan:
     """Plan every cluster; see DOCUMENTATION."""
     use_key(given.pop("digest_key", ""))
     parsed = from_plain(model)
-    asked = untag_value(given)
-    results, planned_clusters = read_results(hostvars, hosts), {}
+    options = untag_value(given)
+    results, plans = read_results(hostvars, hosts), []
     for name, cluster in parsed.clusters.items():
         answered = {host: results[host] for host in cluster.nodes if host in results}
         if answered:
-            planned_clusters[name] = plan_cluster(parsed, name, answered, read_options(asked, name))
-    plans = {name: planned["plan"] for name, planned in planned_clusters.items()}
-    return {
-        "clusters": plans,
-        "lines": [line for plan in plans.values() for line in plan["lines"]],
-        "changed": any(plan["changed"] for plan in plans.values()),
-        "refused": any(plan["refused"] for plan in plans.values()),
-        "next_steps": [step for plan in plans.values() for step in plan.get("next_steps", ())],
-        "restart": [restart["host"] for plan in plans.values() for restart in plan["phases"][0]["restart"]],
-        "held": [host for planned in planned_clusters.values() for host in planned["held"]],
-        "disks": {host: change for planned in planned_clusters.values() for host, change in planned["disks"].items()},
-        "claimed": {host: keys for planned in planned_clusters.values() for host, keys in planned["claimed"].items()},
-        "dynamic_keys": {
-            host: keys for planned in planned_clusters.values() for host, keys in planned["dynamic_keys"].items()
-        },
-        "until_restart": {
-            name: planned["until_restart"] for name, planned in planned_clusters.items() if planned["until_restart"]
-        },
-        "leaving_quorum": [host for planned in planned_clusters.values() for host in planned["leaving_quorum"]],
-        "unregister": {
-            name: planned["unregister"] for name, planned in planned_clusters.items() if planned["unregister"]
-        },
-        "waiting": {host: what for planned in planned_clusters.values() for host, what in planned["waiting"].items()},
-        "staged": {host: found for planned in planned_clusters.values() for host, found in planned["staged"].items()},
-    }
+            plans.append(plan_cluster(parsed, name, answered, read_options(options, name)))
+    return merge_plans(plans)
 
 
 class FilterModule:

@@ -41,10 +41,10 @@ _value:
 from typing import Any
 
 from ...module_utils._base.untag import untag_value
-from ...module_utils._planning.retention_args import find_questions
+from ...module_utils._planning.retention_args import RetentionQuestion, find_questions
 
 
-def data_questions(properties: Any, state: Any, configs: Any = None) -> dict[str, Any]:
+def data_questions(properties: Any, state: Any, configs: Any = None) -> RetentionQuestion:
     """Return the data to read; see DOCUMENTATION."""
     return find_questions(untag_value(properties), untag_value(state), untag_value(configs))
 

@@ -40,10 +40,10 @@ from typing import Any
 from ...module_utils._base.untag import untag_value
 from ...module_utils._model.model import from_plain
 from ...module_utils._model.results import read_results
-from ...module_utils._planning.features import plan_features
+from ...module_utils._planning.features import FeaturePlanResult, plan_features
 
 
-def feature_plan(model: Any, hostvars: Any, cluster: Any, release: Any = "") -> dict[str, Any]:
+def feature_plan(model: Any, hostvars: Any, cluster: Any, release: Any = "") -> FeaturePlanResult:
     """Return the plan; see DOCUMENTATION."""
     parsed, name = from_plain(model), str(untag_value(cluster))
     results = read_results(hostvars, parsed.clusters[name].nodes)

@@ -50,10 +50,10 @@ from ...module_utils._base.confirmations import split_items
 from ...module_utils._base.untag import untag_value
 from ...module_utils._model.model import from_plain
 from ...module_utils._model.results import read_results
-from ...module_utils._planning.removal import plan_removal
+from ...module_utils._planning.removal import RemovalPlan, plan_removal
 
 
-def removal_plan(model: Any, hostvars: Any, hosts: Any, nodes: Any) -> dict[str, Any]:
+def removal_plan(model: Any, hostvars: Any, hosts: Any, nodes: Any) -> RemovalPlan:
     """Return the plan; see DOCUMENTATION."""
     wanted = list(dict.fromkeys(split_items(untag_value(nodes))))
     return plan_removal(from_plain(model), read_results(hostvars, hosts), wanted).as_dict()

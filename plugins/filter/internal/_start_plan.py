@@ -56,12 +56,13 @@ from ...module_utils._base.confirmations import select_confirmed
 from ...module_utils._base.untag import untag_value
 from ...module_utils._model.model import from_plain
 from ...module_utils._model.results import read_results
-from ...module_utils._planning.starts import Starts
+from ...module_utils._planning.starts import CopiesQuestion, PartitionsQuestion, Starts
+from ...module_utils._results.starts import StartVerdict
 
 
 def start_plan(
     model: Any, hostvars: Any, host: Any, hosts: Any, moment: str, part: str, confirmed: Any = ()
-) -> dict[str, Any]:
+) -> PartitionsQuestion | CopiesQuestion | StartVerdict:
     """Return a question or the verdict; see DOCUMENTATION."""
     parsed = from_plain(model)
     starts = Starts(parsed, read_results(hostvars, list(parsed.nodes)), str(host), untag_value(hosts), str(moment))

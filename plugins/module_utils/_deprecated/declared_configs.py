@@ -14,7 +14,7 @@ from .._config.property_types import canonical_value, normalize_value, text_of
 from .._config.secret_values import is_secret
 from .._config.synonyms import FROM_CLUSTER, FROM_NODE, LiveProperties, find_override, static_value
 from .._planning.operation import BROKER, CLUSTER, CONTROLLER, Operation
-from .._planning.operation_effects import Change, ConfigSnapshot
+from .._planning.operation_effects import ConfigChange, ConfigSnapshot
 
 WARNING = "The option bootstrap of kraftops.kafka.kafka_configs is deprecated. Use nodes and operations."
 OPTIONS: dict[str, dict[str, Any]] = {
@@ -96,7 +96,7 @@ def _read_values(where: str, given: Any) -> dict[str, str]:
     return values
 
 
-def plan_declared(declared: Declared, snapshot: ConfigSnapshot) -> list[Change]:
+def plan_declared(declared: Declared, snapshot: ConfigSnapshot) -> list[ConfigChange]:
     """Return the changes, cluster-wide ones first. A dynamic value hides the file, so none is stored where the file is enough."""
     changes = list(_plan_cluster(declared, snapshot))
     stored = {key: find_override(key, snapshot.stored, FROM_CLUSTER) for key in snapshot.stored}
@@ -116,7 +116,7 @@ def plan_declared(declared: Declared, snapshot: ConfigSnapshot) -> list[Change]:
     return changes + (find_foreign(declared, snapshot) if declared.remove_foreign else [])
 
 
-def _plan_cluster(declared: Declared, snapshot: ConfigSnapshot) -> Iterator[Change]:
+def _plan_cluster(declared: Declared, snapshot: ConfigSnapshot) -> Iterator[ConfigChange]:
     for key, value in sorted(declared.cluster.items()):
         stored = find_override(key, snapshot.stored, FROM_CLUSTER)
         used = [stored] if stored is not None else [static_value(key, live) for live in snapshot.nodes.values()]
@@ -126,7 +126,7 @@ def _plan_cluster(declared: Declared, snapshot: ConfigSnapshot) -> Iterator[Chan
         yield _change(declared, snapshot, None, key)
 
 
-def find_foreign(declared: Declared, snapshot: ConfigSnapshot) -> list[Change]:
+def find_foreign(declared: Declared, snapshot: ConfigSnapshot) -> list[ConfigChange]:
     """Return the removal of each dynamic value that is neither declared nor managed."""
     places: list[tuple[Optional[int], str]] = [
         (None, key) for key in sorted(set(snapshot.stored) - declared.owned - {KAFKAS_OWN})
@@ -139,12 +139,12 @@ def find_foreign(declared: Declared, snapshot: ConfigSnapshot) -> list[Change]:
 
 def _change(
     declared: Declared, snapshot: ConfigSnapshot, node_id: Optional[int], key: str, value: Optional[str] = None
-) -> Change:
+) -> ConfigChange:
     scope = CLUSTER if node_id is None else CONTROLLER if node_id in declared.controllers else BROKER
     operation = Operation(scope, node_id, key, value)
     live = snapshot.read_level(operation)
     before = find_override(key, live, FROM_CLUSTER if node_id is None else FROM_NODE)
-    return Change(operation, before, key in declared.secrets or is_secret(key, (before, value), live))
+    return ConfigChange(operation, before, key in declared.secrets or is_secret(key, (before, value), live))
 
 
 def _agrees(key: str, used: Optional[str], value: str, live: LiveProperties) -> bool:

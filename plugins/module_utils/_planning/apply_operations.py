@@ -18,7 +18,7 @@ from .._base.waiting import Wait
 from .._config.synonyms import current_value, live_properties
 from .._config.update_mode import controllers_use
 from .operation import BROKER, CLUSTER, Operation
-from .operation_effects import Change, ConfigSnapshot, find_objection, group_changes, is_shown, is_unapplied
+from .operation_effects import ConfigChange, ConfigSnapshot, find_objection, group_changes, is_shown, is_unapplied
 
 # BROKER_ID_NOT_REGISTERED: before 4.3 a controller has no registration to hold its own values.
 NOT_REGISTERED = 102
@@ -48,10 +48,8 @@ class ClusterEndpoints:
     def only(self, nodes: Iterable[int]) -> ClusterEndpoints:
         """Return the endpoints of these nodes only."""
         known = set(nodes)
-        brokers, controllers = (
-            {node_id: address for node_id, address in part.items() if node_id in known}
-            for part in (self.brokers, self.controllers)
-        )
+        brokers = {node_id: address for node_id, address in self.brokers.items() if node_id in known}
+        controllers = {node_id: address for node_id, address in self.controllers.items() if node_id in known}
         return ClusterEndpoints(brokers, controllers)
 
     def concerned(self, operation: Operation) -> list[int]:
@@ -72,29 +70,33 @@ def find_endpoints(bootstrap: list[Endpoint], controllers: Mapping[int, Endpoint
 
 def read_configs(endpoints: ClusterEndpoints) -> ConfigSnapshot:
     """Read all nodes in parallel, and the stored cluster-wide values."""
-    found, silent = live_configs_of({**endpoints.brokers, **endpoints.controllers})
-    witnesses = [address for node_id, address in endpoints.brokers.items() if node_id in found]
+    configs_by_node, silent = live_configs_of({**endpoints.brokers, **endpoints.controllers})
+    witnesses = [address for node_id, address in endpoints.brokers.items() if node_id in configs_by_node]
     if not witnesses:
         raise AdminError("no broker returned its configuration: " + "; ".join(silent.values()))
     with first_current(ConfigsNode, witnesses) as node:
         stored = node.configs(admin.CLUSTER)
-    types = {key: entry["type"] for configs in found.values() for key, entry in configs.items()}
-    nodes = {node_id: live_properties(configs) for node_id, configs in found.items()}
+    types = {}
+    for configs in configs_by_node.values():
+        for key, entry in configs.items():
+            types[key] = entry["type"]
+    nodes = {node_id: live_properties(configs) for node_id, configs in configs_by_node.items()}
     return ConfigSnapshot(live_properties(stored), nodes, types, silent)
 
 
-def find_refusals(endpoints: ClusterEndpoints, snapshot: ConfigSnapshot, changes: list[Change]) -> list[str]:
+def find_refusals(endpoints: ClusterEndpoints, snapshot: ConfigSnapshot, changes: list[ConfigChange]) -> list[str]:
     """Validate the changes on every server that they affect; return the objections as text."""
     remarks: list[Remark] = []
     unopposed = []
     for change in changes:
         objections = _find_objections(endpoints, snapshot, change)
         remarks += objections
-        unopposed += [] if objections else [change]
+        if not objections:
+            unopposed.append(change)
     return _format_remarks([*remarks, *_ask_everywhere(endpoints, group_changes(unopposed))])
 
 
-def _find_objections(endpoints: ClusterEndpoints, snapshot: ConfigSnapshot, change: Change) -> list[Remark]:
+def _find_objections(endpoints: ClusterEndpoints, snapshot: ConfigSnapshot, change: ConfigChange) -> list[Remark]:
     operation = change.operation
     if operation.value is None:
         return []
@@ -107,9 +109,11 @@ def _find_objections(endpoints: ClusterEndpoints, snapshot: ConfigSnapshot, chan
     return remarks
 
 
-def _ask_everywhere(endpoints: ClusterEndpoints, groups: list[list[Change]]) -> list[Remark]:
+def _ask_everywhere(endpoints: ClusterEndpoints, groups: list[list[ConfigChange]]) -> list[Remark]:
     """Ask all servers in parallel; raise AdminError when one does not answer, because its verdict is unknown."""
-    questions = [question for group in groups for question in _address_questions(endpoints, group)]
+    questions: list[tuple[str, Endpoint, list[ConfigChange]]] = []
+    for group in groups:
+        questions += _address_questions(endpoints, group)
 
     def ask(number: int, address: Endpoint) -> list[Remark]:
         who, _address, group = questions[number]
@@ -118,12 +122,15 @@ def _ask_everywhere(endpoints: ClusterEndpoints, groups: list[list[Change]]) -> 
     answers, silent = ask_all({number: address for number, (_who, address, _group) in enumerate(questions)}, ask)
     if silent:
         raise AdminError("nothing was changed: " + "; ".join(silent.values()))
-    return [remark for _number, remarks in sorted(answers.items()) for remark in remarks]
+    remarks: list[Remark] = []
+    for number in sorted(answers):
+        remarks += answers[number]
+    return remarks
 
 
 def _address_questions(
-    endpoints: ClusterEndpoints, group: list[Change]
-) -> Iterator[tuple[str, Endpoint, list[Change]]]:
+    endpoints: ClusterEndpoints, group: list[ConfigChange]
+) -> Iterator[tuple[str, Endpoint, list[ConfigChange]]]:
     """Yield the name and address of each server that validates a group of changes; for a cluster-wide value, every broker."""
     node_id = group[0].operation.node_id
     if node_id is not None:
@@ -155,7 +162,7 @@ def find_active_controller(controllers: Mapping[int, Endpoint]) -> Endpoint:
     raise AdminError("no active controller found: " + "; ".join(problems))
 
 
-def _ask(who: str, address: Endpoint, group: list[Change]) -> list[Remark]:
+def _ask(who: str, address: Endpoint, group: list[ConfigChange]) -> list[Remark]:
     """Return the server's objections. It names only one of several keys, so after a refusal each key is validated on its own."""
     with ConfigsNode(address) as node:
         try:
@@ -172,13 +179,13 @@ def _ask(who: str, address: Endpoint, group: list[Change]) -> list[Remark]:
     return remarks or [together]
 
 
-def _alter(node: ConfigsNode, group: list[Change], validate_only: bool) -> None:
+def _alter(node: ConfigsNode, group: list[ConfigChange], validate_only: bool) -> None:
     node_id = group[0].operation.node_id
     resource = admin.CLUSTER if node_id is None else str(node_id)
     node.alter(resource, [(change.operation.key, change.operation.value) for change in group], validate_only)
 
 
-def apply_changes(endpoints: ClusterEndpoints, changes: list[Change]) -> Iterator[list[Change]]:
+def apply_changes(endpoints: ClusterEndpoints, changes: list[ConfigChange]) -> Iterator[list[ConfigChange]]:
     """Apply the changes in order; yield each group once it is stored. Raise AdminError at the first refusal."""
     for group in group_changes(changes):
         node_id = group[0].operation.node_id
@@ -198,7 +205,7 @@ class Waited(NamedTuple):
     silent: Mapping[int, str]
 
 
-def wait_until_live(endpoints: ClusterEndpoints, changes: list[Change], timeout: float) -> Waited:
+def wait_until_live(endpoints: ClusterEndpoints, changes: list[ConfigChange], timeout: float) -> Waited:
     """Read back until every node uses the stored values, or the timeout (seconds) expires.
 
     For a node that does not answer, only its own changes count as missing: it gets stored cluster-wide values from the
@@ -217,7 +224,9 @@ def wait_until_live(endpoints: ClusterEndpoints, changes: list[Change], timeout:
     return Waited(missing, snapshot.silent)
 
 
-def _find_missing(endpoints: ClusterEndpoints, snapshot: ConfigSnapshot, changes: Iterable[Change]) -> Iterator[Remark]:
+def _find_missing(
+    endpoints: ClusterEndpoints, snapshot: ConfigSnapshot, changes: Iterable[ConfigChange]
+) -> Iterator[Remark]:
     for change in changes:
         key = change.operation.key
         for node_id in endpoints.concerned(change.operation):
@@ -236,7 +245,7 @@ def _format_remarks(remarks: Iterable[Remark]) -> list[str]:
     return [f"{shorten_names(names)}: {what}" for what, names in groups.items()]
 
 
-def _describe_refusal(who: str, group: list[Change], problem: RefusedError) -> Remark:
+def _describe_refusal(who: str, group: list[ConfigChange], problem: RefusedError) -> Remark:
     """Describe a refusal, without any secret that the server may have quoted."""
     text = problem.said
     for change in group:

@@ -33,8 +33,14 @@ def knows_none(properties: Mapping[str, str], addresses: Iterable[str]) -> bool:
 def find_stranded(nodes: Iterable[Node], results: RunResults, addresses: list[str]) -> list[str]:
     """Return the running broker-only nodes, including those outside the limit, that have none of these addresses as a bootstrap server."""
     reports = find_reports(gather_answers(results)[0])
-    running = (node.name for node in nodes if not node.is_controller and reports.get(node.name, {}).get("kafka_active"))
-    return [host for host in running if knows_none(reports[host].get("network") or {}, addresses)]
+    stranded = []
+    for node in nodes:
+        report = reports.get(node.name)
+        if node.is_controller or not report or not report.get("kafka_active"):
+            continue
+        if knows_none(report.get("network") or {}, addresses):
+            stranded.append(node.name)
+    return stranded
 
 
 def advise_restart(hosts: Iterable[str]) -> NextStep:

@@ -7,13 +7,12 @@ whether anything differs or not.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
-from typing import Any
 
 from .._base.next_step import AGAIN, NextStep, list_steps
 from .._base.problems import list_hosts
-from .._config.synonyms import Properties
+from .._results.plan import ClusterPlan
 from .._rolling.order import roll_order, why_then
 from .difference import ABSENT, CLASSES, NONE, RESTART, Difference
 from .node_input import Cluster, ClusterState, NodeState, decide_cluster
@@ -36,86 +35,78 @@ class ChangePlan:
     """The plan of one cluster. If anything is refused, no node restarts and nothing is sent to the admin API."""
 
     cluster: str
-    phases: tuple[Phase, ...]
+    phase: Phase
     in_batches: bool = False
 
     @property
     def refused(self) -> bool:
         """Whether any change in it is refused."""
-        return any(phase.refused for phase in self.phases)
+        return self.phase.refused
 
     @property
     def changed(self) -> bool:
         """Whether it changes anything."""
-        return not self.refused and any(phase.changed for phase in self.phases)
+        return not self.refused and self.phase.changed
 
     @property
     def differs(self) -> bool:
         """Whether it has anything to say."""
-        return any(phase.differences or phase.restarts for phase in self.phases)
+        return bool(self.phase.differences or self.phase.restarts)
 
     @property
     def next_steps(self) -> list[NextStep]:
         """The way out of each refusal."""
-        refused = (line for phase in self.phases for line in phase.differences if line.refused)
-        return [step for line in refused for step in (line.step or UNDO, *line.later)]
+        steps = []
+        for line in self.phase.differences:
+            if line.refused:
+                steps += [line.step or UNDO, *line.later]
+        return steps
 
-    def as_dict(self) -> dict[str, Any]:
+    def as_dict(self) -> ClusterPlan:
         """Return it for the JSON plan, with its lines for people."""
-        kinds = [line.kind for phase in self.phases for line in phase.differences]
-        return {
+        kinds = [line.kind for line in self.phase.differences]
+        plan: ClusterPlan = {
             "cluster": self.cluster,
             "changed": self.changed,
             "refused": self.refused,
             "counts": {kind: kinds.count(kind) for kind in CLASSES},
-            "phases": [phase.as_dict() for phase in self.phases],
+            "phases": [self.phase.as_dict()],
             "lines": self.format_lines(),
-            **({"next_steps": list_steps(self.next_steps)} if self.refused else {}),
         }
+        if self.refused:
+            plan["next_steps"] = list_steps(self.next_steps)
+        return plan
 
     def format_lines(self) -> list[str]:
         """Return the plan as text for people."""
         if not self.differs:
             return [f"{self.cluster}: no differences, nothing to do."]
-        lines = []
-        for number, phase in enumerate(self.phases, 1):
-            lines += [f"{self.cluster}: phase {number} of {len(self.phases)}:"] if len(self.phases) > 1 else []
-            lines += phase.format_lines()
-            lines += [] if self.refused else [f"{self.cluster}: {phase.format_restarts(self.in_batches)}"]
-        return (
-            [*lines, f"{self.cluster}: nothing will be changed while any change is refused."] if self.refused else lines
-        )
+        lines = self.phase.format_lines()
+        if self.refused:
+            return [*lines, f"{self.cluster}: nothing will be changed while any change is refused."]
+        return [*lines, f"{self.cluster}: {self.phase.format_restarts(self.in_batches)}"]
 
 
-def plan_changes(
-    state: ClusterState, targets: Sequence[Mapping[str, Properties]], options: Options, roles: RoleChanges = SAME_ROLES
-) -> ChangePlan:
-    """Plan a cluster. `targets` are the desired properties at the end of each phase, by host; most changes need one phase."""
-    phases: list[Phase] = []
-    for target in targets:
-        state = state.with_desired(target)
-        phases.append(plan_phase(state, options, SAME_ROLES if phases else roles))
-        state = state.after_phase([restart.host for restart in phases[-1].restarts])
-    plan = ChangePlan(state.name, tuple(phases))
-    if not plan.refused:
-        return plan
-    return replace(plan, phases=tuple(replace(phase, operations=(), restarts=()) for phase in phases))
-
-
-def plan_phase(state: ClusterState, options: Options, roles: RoleChanges) -> Phase:
-    """Plan one phase, from the state of the cluster when it begins."""
+def plan_changes(state: ClusterState, options: Options, roles: RoleChanges = SAME_ROLES) -> ChangePlan:
+    """Plan the changes that give each node its desired properties."""
     cluster = decide_cluster(state, options)
     lines = resize_pools_alike(
         {node.host: roles.adjust(node, find_node_differences(node, cluster)) for node in state.nodes}
     )
-    every = [line for found in lines.values() for line in found]
-    merged = [*state.obstacles, *merge_cluster_lines(state.name, every), *(line for line in every if not line.wide)]
-    reasons = find_restart_reasons(every)
+    all_lines: list[Difference] = []
+    for node_lines in lines.values():
+        all_lines += node_lines
+    merged = [
+        *state.obstacles,
+        *merge_cluster_lines(state.name, all_lines),
+        *(line for line in all_lines if not line.wide),
+    ]
+    reasons = find_restart_reasons(all_lines)
     if options.everything:
-        waiting = (node for node in state.nodes if _can_restart(node) and options.resume not in node.served)
-        asked = {node.host: ["a restart of all nodes was requested"] for node in waiting}
-        reasons = {**asked, **reasons}
-    return Phase(
+        for node in state.nodes:
+            if _can_restart(node) and options.resume not in node.served:
+                reasons.setdefault(node.host, ["a restart of all nodes was requested"])
+    phase = Phase(
         properties={node.host: node.desired for node in state.nodes},
         differences=tuple(merged),
         operations=tuple(order_operations(merged)),
@@ -124,6 +115,9 @@ def plan_phase(state: ClusterState, options: Options, roles: RoleChanges) -> Pha
             node.host: find_deferred(node, lines[node.host], node.host in roles.changing) for node in state.nodes
         },
     )
+    if phase.refused:
+        phase = replace(phase, operations=(), restarts=())
+    return ChangePlan(state.name, phase)
 
 
 def _can_restart(node: NodeState) -> bool:
@@ -138,7 +132,8 @@ def find_node_differences(node: NodeState, cluster: Cluster) -> list[Difference]
     else:
         lines = fixed_changes(node, cluster)
         for key in node.spoken_of():
-            lines += [] if is_fixed(key) else find_changes(node, cluster, key)
+            if not is_fixed(key):
+                lines += find_changes(node, cluster, key)
         lines += find_unmanaged(node, cluster)
     return [_left_alone(node, line) for line in lines]
 
@@ -152,13 +147,14 @@ def _left_alone(node: NodeState, line: Difference) -> Difference:
 
 def find_restart_reasons(lines: Iterable[Difference]) -> dict[str, list[str]]:
     """Return the reasons to restart, by host; what has the same reason is listed together."""
-    found: dict[str, dict[str, list[str]]] = {}
+    by_host: dict[str, dict[str, list[str]]] = {}
     for line in lines:
         if line.apply == RESTART and not line.refused:
-            found.setdefault(line.host, {}).setdefault(line.reason, []).append(line.what)
-    return {
-        host: [f"{list_hosts(what)}: {reason}" for reason, what in reasons.items()] for host, reasons in found.items()
-    }
+            by_host.setdefault(line.host, {}).setdefault(line.reason, []).append(line.what)
+    texts = {}
+    for host, reasons in by_host.items():
+        texts[host] = [f"{list_hosts(what)}: {reason}" for reason, what in reasons.items()]
+    return texts
 
 
 def order_restarts(state: ClusterState, reasons: Mapping[str, list[str]], voting: Collection[str]) -> list[Restart]:
@@ -177,18 +173,21 @@ def resize_pools_alike(differences: Mapping[str, list[Difference]]) -> dict[str,
 
     A cluster-wide value that one node refuses would keep that node from applying any further dynamic change.
     """
-    stuck = {
-        line.what for found in differences.values() for line in found if line.thread_pool and line.apply == RESTART
-    }
+    restarted_pools: set[str] = set()
+    for lines in differences.values():
+        restarted_pools.update(line.what for line in lines if line.thread_pool and line.apply == RESTART)
     reason = "another node can resize this pool only with a restart"
 
     def alike(line: Difference) -> Difference:
         sets = line.operation is not None and (line.operation.scope, line.operation.kind) == (CLUSTER, SET)
-        if line.what not in stuck or not sets:
+        if line.what not in restarted_pools or not sets:
             return line
         return replace(line, kind=RESTART, apply=RESTART, operation=None, wide=False, reason=reason)
 
-    return {host: [alike(line) for line in found] for host, found in differences.items()}
+    adjusted = {}
+    for host, lines in differences.items():
+        adjusted[host] = [alike(line) for line in lines]
+    return adjusted
 
 
 def merge_cluster_lines(name: str, lines: Iterable[Difference]) -> list[Difference]:
@@ -220,8 +219,8 @@ def _format_old(group: list[Difference]) -> str:
 
 def order_operations(lines: Iterable[Difference]) -> list[Operation]:
     """Return the operations of the lines in the order in which they are applied."""
-    found = [line.operation for line in lines if line.operation and not line.refused]
-    return sorted(found, key=lambda operation: ORDER.index((operation.scope == CLUSTER, operation.kind)))
+    operations = [line.operation for line in lines if line.operation and not line.refused]
+    return sorted(operations, key=lambda operation: ORDER.index((operation.scope == CLUSTER, operation.kind)))
 
 
 def find_deferred(node: NodeState, lines: list[Difference], whole: bool) -> list[str]:

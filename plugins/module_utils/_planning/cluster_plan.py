@@ -5,32 +5,34 @@
 from __future__ import annotations
 
 import time
-from dataclasses import asdict, replace
-from typing import Any, Optional
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from typing import Optional
 
 from .._base.confirmations import split_items
 from .._base.versions import METADATA
 from .._config.properties import complete_properties
 from .._config.synonyms import head_of
 from .._config.update_mode import CLEARS_ELR
-from .._logging.config import build_log_config
 from .._model.model import Model
 from .._model.results import RunResults, find_health
+from .._results.health import ClusterInfoResult, TieredUse
+from .._results.plan import ClusterPlan, RunPlan, StagedFile
 from .._rolling.order import find_ill
-from . import facts as _plan_facts
 from .change_plan import ChangePlan, plan_changes
 from .components import find_components, format_components
 from .controller_addresses import describe_moved, find_unsafe_moves
-from .difference import RESTART
+from .difference import RESTART, Difference
 from .disks import DiskChange, find_disk_change
 from .dynamic_keys import find_claims, find_dynamic_keys
+from .facts import planner_input
 from .former_plugins import describe_former_plugins
 from .membership import describe_held, describe_joining, find_unsafe_starts, find_verdict
 from .node_input import ClusterState, NodeState, read_node_state
 from .operation import CLUSTER, DELETE
 from .options import Options
 from .phase import Phase
-from .roles import plan_roles
+from .roles import RoleChanges, plan_roles
 from .spare_replicas import find_unsafe_minimum
 from .staged_files import stage_files
 from .tiered_storage import describe_tiering, find_unsafe_tiering
@@ -40,106 +42,167 @@ from .upgrade import Upgrade, plan_upgrade
 ELR_FEATURE = "eligible.leader.replicas.version"
 
 
-def plan_cluster(model: Model, name: str, results: RunResults, options: Options) -> dict[str, Any]:
-    """Plan one cluster from the results of the nodes that answered. The data for the tasks belongs to the first phase."""
-    desired = {host: complete_properties(model, host)[0] for host in model.clusters[name].nodes}
-    facts = {
-        host: {
-            **_plan_facts.gather_facts(host, result),
-            "log_config": build_log_config(model, host),
-            "disks": find_disk_change(model.nodes[host], result),
-        }
-        for host, result in results.items()
-    }
+def plan_cluster(model: Model, name: str, results: RunResults, options: Options) -> RunPlan:
+    """Plan one cluster from the results of the nodes that answered."""
+    disks = {host: find_disk_change(model.nodes[host], result) for host, result in results.items()}
     health = find_health(results, results)
-    state = _cluster_state(model, name, desired, facts, health)
+    tiered = health.get("summary", {}).get("tiered")
+    state = _cluster_state(model, name, results, disks, health)
     upgrade = Upgrade()
     if options.upgrade and not options.settle:
         upgrade = plan_upgrade(model, name, state.nodes, results, confirmed=name in split_items(options.old_clients))
-    obstacles = (
-        *upgrade.obstacles,
-        *(() if options.settle else find_unsafe_minimum(model, name, results)),
-        *find_unsafe_starts(model, name, results),
-        *find_unsafe_moves(model, name, results),
-        *(() if options.settle else find_unsafe_tls(model.clusters[name], state)),
-    )
+    state = replace(state, obstacles=(*upgrade.obstacles, *_find_obstacles(model, state, results, options)))
     roles = plan_roles(model, state, results, options)
-    plan = plan_changes(replace(state, obstacles=obstacles), [desired], options, roles)
-    tiered = health.get("summary", {}).get("tiered")
-    restarting = [restart.host for restart in plan.phases[0].restarts]
-    if not options.settle and (unsafe := tuple(find_unsafe_tiering(state, tiered, restarting, options.confirmed))):
-        plan = plan_changes(replace(state, obstacles=obstacles + unsafe), [desired], options, roles)
-    plan = replace(plan, in_batches=model.clusters[name].batch_size != 1)
-    phase = plan.phases[0]
+    plan = replace(_plan_with_tiering(state, options, roles, tiered), in_batches=model.clusters[name].batch_size != 1)
+
     ours = state.managed - (CLEARS_ELR if state.elr else frozenset())  # with ELR, Kafka manages that key itself
-    keys = {node.host: find_dynamic_keys(node, ours, phase.operations) for node in state.nodes}
-    noted = {host: found["state"]["disk"]["dynamic_keys"] for host, found in facts.items()}
-    declared = {head_of(key) for properties in desired.values() for key in properties}
+    keys = {node.host: find_dynamic_keys(node, ours, plan.phase.operations) for node in state.nodes}
+    noted = {host: result.loaded["state"]["disk"]["dynamic_keys"] for host, result in results.items()}
+    declared = _list_declared(state)
+    until_restart: set[str] = set()
+    for node_keys in keys.values():
+        until_restart.update(set(node_keys) - declared)
     if options.settle:
-        phase = settle_phase(phase, declared)
-        plan = replace(plan, phases=(phase,))
-    on_disk = {host: found["state"]["disk"]["properties"] for host, found in facts.items()}
-    # Another installation may have its file at the same path, and needs it unchanged until its turn, and for a rollback.
-    open_to_change = [node.host for node in state.nodes if not node.left_alone and not node.predecessor]
-    plain, components = plan.as_dict(), find_components(state, results) if options.set_up else {}
-    lines = format_components(components)
-    if not options.settle:
-        lines += describe_joining(model, name, results) + describe_moved(model, name, results)
-        lines += [] if plan.refused or not options.set_up else describe_held(model, name, results)
-    # The line "no differences" is true only if no component differs either.
-    own = plain["lines"] if plan.differs or not lines else []
+        plan = replace(plan, phase=settle_phase(plan.phase, declared))
+
+    plain = _describe_plan(model, state, results, options, plan, upgrade)
+    plain["lines"] += describe_tiering(state, tiered)
     return {
-        "plan": {
-            **plain,
-            "components": components,
-            "lines": [
-                *own,
-                *_format_served(state, options),
-                *_format_reach(plan, state),
-                *([] if plan.refused else upgrade.lines),
-                *lines,
-                *([] if plan.refused else describe_former_plugins(model, results)),
-                *describe_tiering(state, tiered),
-            ],
-        },
-        "staged": {} if options.settle else stage_files(phase, on_disk, open_to_change),
+        "clusters": {name: plain},
+        "lines": plain["lines"],
+        "changed": plan.changed,
+        "refused": plan.refused,
+        "next_steps": plain.get("next_steps", []),
+        "restart": [restart.host for restart in plan.phase.restarts],
         "held": find_verdict(model, name, results).get("held", []),
-        "disks": {host: asdict(found["disks"]) for host, found in facts.items() if found["disks"] != DiskChange()},
-        "claimed": find_claims(phase.operations, noted, keys),
-        "dynamic_keys": {host: found for host, found in keys.items() if found or noted[host]},
-        "until_restart": sorted({key for found in keys.values() for key in found} - declared),
+        "disks": {host: change.as_dict() for host, change in disks.items() if change != DiskChange()},
+        "claimed": find_claims(plan.phase.operations, noted, keys),
+        "dynamic_keys": {host: node_keys for host, node_keys in keys.items() if node_keys or noted[host]},
+        "until_restart": {name: sorted(until_restart)} if until_restart else {},
         "leaving_quorum": list(roles.leaving),
-        "unregister": list(roles.unregister),
-        "waiting": {node.host: _find_waiting(phase, node.host) for node in state.nodes if node.running},
+        "unregister": {name: list(roles.unregister)} if roles.unregister else {},
+        "waiting": {node.host: _find_waiting(plan.phase, node.host) for node in state.nodes if node.running},
+        "staged": {} if options.settle else _stage_files(state, results, plan.phase),
     }
 
 
+def merge_plans(plans: Iterable[RunPlan]) -> RunPlan:
+    """Return one plan for all clusters."""
+    merged: RunPlan = {
+        "clusters": {},
+        "lines": [],
+        "changed": False,
+        "refused": False,
+        "next_steps": [],
+        "restart": [],
+        "held": [],
+        "disks": {},
+        "claimed": {},
+        "dynamic_keys": {},
+        "until_restart": {},
+        "leaving_quorum": [],
+        "unregister": {},
+        "waiting": {},
+        "staged": {},
+    }
+    for plan in plans:
+        merged["clusters"] |= plan["clusters"]
+        merged["lines"] += plan["lines"]
+        merged["changed"] |= plan["changed"]
+        merged["refused"] |= plan["refused"]
+        merged["next_steps"] += plan["next_steps"]
+        merged["restart"] += plan["restart"]
+        merged["held"] += plan["held"]
+        merged["disks"] |= plan["disks"]
+        merged["claimed"] |= plan["claimed"]
+        merged["dynamic_keys"] |= plan["dynamic_keys"]
+        merged["until_restart"] |= plan["until_restart"]
+        merged["leaving_quorum"] += plan["leaving_quorum"]
+        merged["unregister"] |= plan["unregister"]
+        merged["waiting"] |= plan["waiting"]
+        merged["staged"] |= plan["staged"]
+    return merged
+
+
 def _cluster_state(
-    model: Model, name: str, desired: dict[str, dict[str, str]], facts: dict[str, Any], health: dict[str, Any]
+    model: Model, name: str, results: RunResults, disks: dict[str, DiskChange], health: ClusterInfoResult
 ) -> ClusterState:
-    nodes, version = {node.name: asdict(node) for node in model.nodes_of(name)}, model.clusters[name].version
-    states = [
-        read_node_state(_plan_facts.planner_input(nodes[host], version, desired[host], found))
-        for host, found in facts.items()
-    ]
-    ailing = find_ill(health.get("summary") or {})
+    cluster, summary, features = model.clusters[name], health.get("summary", {}), health.get("features", {})
+    desired = {host: complete_properties(model, host)[0] for host in cluster.nodes}
+    unhealthy = find_ill(summary)
+    nodes = []
+    for host, result in results.items():
+        node = read_node_state(planner_input(model, host, desired[host], result, disks[host]))
+        nodes.append(replace(node, healthy=node.healthy and node.roll_node.node_id not in unhealthy))
+    unread = [host for host in cluster.nodes if host not in results]
+    leader = (summary.get("quorum") or {}).get("leader_id")
     return ClusterState(
         name,
-        [replace(state, healthy=state.healthy and state.roll_node.node_id not in ailing) for state in states],
-        elsewhere=[
-            NodeState(host, nodes[host]["role"], version, properties)
-            for host, properties in desired.items()
-            if host not in facts
-        ],
-        active=_active_controller(nodes, list(facts), health),
-        elr=bool(health.get("features", {}).get(ELR_FEATURE)),
-        metadata_level=int(health.get("features", {}).get(METADATA, 0)),
+        nodes,
+        elsewhere=[NodeState(host, model.nodes[host].role, cluster.version, desired[host]) for host in unread],
+        active=next((host for host in results if model.nodes[host].node_id == leader), None),
+        elr=bool(features.get(ELR_FEATURE)),
+        metadata_level=int(features.get(METADATA, 0)),
     )
 
 
-def _active_controller(nodes: dict[str, Any], hosts: list[str], health: dict[str, Any]) -> Optional[str]:
-    leader = (health.get("summary", {}).get("quorum") or {}).get("leader_id")
-    return next((host for host in hosts if nodes[host]["node_id"] == leader), None)
+def _find_obstacles(model: Model, state: ClusterState, results: RunResults, options: Options) -> Iterator[Difference]:
+    if not options.settle:
+        yield from find_unsafe_minimum(model, state.name, results)
+    yield from find_unsafe_starts(model, state.name, results)
+    yield from find_unsafe_moves(model, state.name, results)
+    if not options.settle:
+        yield from find_unsafe_tls(model.clusters[state.name], state)
+
+
+def _plan_with_tiering(
+    state: ClusterState, options: Options, roles: RoleChanges, tiered: Optional[TieredUse]
+) -> ChangePlan:
+    """Plan the changes. The check of tiered storage needs the planned restarts, so its refusals take a second pass."""
+    plan = plan_changes(state, options, roles)
+    if options.settle:
+        return plan
+    restarting = [restart.host for restart in plan.phase.restarts]
+    unsafe = tuple(find_unsafe_tiering(state, tiered, restarting, options.confirmed))
+    if not unsafe:
+        return plan
+    return plan_changes(replace(state, obstacles=state.obstacles + unsafe), options, roles)
+
+
+def _list_declared(state: ClusterState) -> set[str]:
+    declared: set[str] = set()
+    for node in (*state.nodes, *state.elsewhere):
+        declared.update(head_of(key) for key in node.desired)
+    return declared
+
+
+def _stage_files(state: ClusterState, results: RunResults, phase: Phase) -> dict[str, StagedFile]:
+    on_disk = {host: result.loaded["state"]["disk"]["properties"] for host, result in results.items()}
+    # Another installation may have its file at the same path, and needs it unchanged until its turn, and for a rollback.
+    open_to_change = [node.host for node in state.nodes if not node.left_alone and not node.predecessor]
+    return stage_files(phase, on_disk, open_to_change)
+
+
+def _describe_plan(
+    model: Model, state: ClusterState, results: RunResults, options: Options, plan: ChangePlan, upgrade: Upgrade
+) -> ClusterPlan:
+    """Return the plan as plain data, with the components and the lines about the rest of the run."""
+    plain = plan.as_dict()
+    plain["components"] = find_components(state, results) if options.set_up else {}
+    other_work = format_components(plain["components"])
+    if not options.settle:
+        other_work += describe_joining(model, state.name, results) + describe_moved(model, state.name, results)
+        if options.set_up and not plan.refused:
+            other_work += describe_held(model, state.name, results)
+    # The line "no differences" is true only if no component differs either.
+    if other_work and not plan.differs:
+        plain["lines"] = []
+    plain["lines"] += _format_served(state, options) + _format_reach(plan, state)
+    if plan.refused:
+        plain["lines"] += other_work
+    else:
+        plain["lines"] += [*upgrade.lines, *other_work, *describe_former_plugins(model, results)]
+    return plain
 
 
 def _find_waiting(phase: Phase, host: str) -> list[str]:
@@ -169,7 +232,7 @@ def _format_served(state: ClusterState, options: Options) -> list[str]:
 
 def _format_reach(plan: ChangePlan, state: ClusterState) -> list[str]:
     """Return a line if cluster-wide values also apply to nodes that were not compared."""
-    wide = any(operation.scope == CLUSTER for phase in plan.phases for operation in phase.operations)
+    wide = any(operation.scope == CLUSTER for operation in plan.phase.operations)
     if not state.elsewhere or not wide:
         return []
     hosts = ", ".join(node.host for node in state.elsewhere)

@@ -23,18 +23,21 @@ Lines = dict[str, dict[str, list[str]]]
 
 def find_components(state: ClusterState, results: RunResults) -> Lines:
     """Return by host and component what would be changed. Kafka may have no lines of its own, because the plan has them."""
-    found = {}
+    by_host = {}
     for node in state.nodes:
         lines = compare_components(results[node.host])
         needs = find_service_needs(node, results[node.host])
         if KAFKA in lines or needs or node.need_daemon_reload or not node.running:
-            own = [
-                line for line in lines.get(KAFKA, []) if not any(path in line.partition("\n")[0] for path in PLANNED)
-            ]
+            own = [line for line in lines.get(KAFKA, []) if not _is_planned(line)]
             lines[KAFKA] = own + needs
         if lines and not node.left_alone:
-            found[node.host] = lines
-    return found
+            by_host[node.host] = lines
+    return by_host
+
+
+def _is_planned(line: str) -> bool:
+    heading = line.partition("\n")[0]
+    return any(path in heading for path in PLANNED)
 
 
 def find_service_needs(node: NodeState, results: HostResults) -> list[str]:
@@ -52,18 +55,25 @@ def compare_components(results: HostResults) -> dict[str, list[str]]:
 def format_components(components: Mapping[str, Mapping[str, list[str]]]) -> list[str]:
     """Return the differences for people, with one file on a line; hosts with the same ones share them."""
     hosts: dict[tuple[str, tuple[str, ...]], list[str]] = {}
-    for host, found in components.items():
-        for name, lines in (_summarize_new(found) or found).items():
+    for host, host_components in components.items():
+        for name, lines in (_summarize_new(host_components) or host_components).items():
             if lines:
                 hosts.setdefault((name, tuple(lines)), []).append(host)
-    return [line for (name, own), names in hosts.items() for line in _format_component(names, name, own)]
+    text = []
+    for (name, shared_lines), names in hosts.items():
+        text += _format_component(names, name, shared_lines)
+    return text
 
 
 def _summarize_new(components: Mapping[str, list[str]]) -> dict[str, list[str]]:
     """Return one line for a host that lacks the users of several components, with what is formatted; nothing for other hosts."""
-    if sum(any(line.startswith("create ") for line in lines) for lines in components.values()) < 2:
+    new_components, formats = 0, []
+    for lines in components.values():
+        if any(line.startswith("create ") for line in lines):
+            new_components += 1
+        formats += [line for line in lines if line.startswith("format ")]
+    if new_components < 2:
         return {}
-    formats = [line for lines in components.values() for line in lines if line.startswith("format ")]
     return {"new": [f"set up {', '.join(components)}", *formats]}
 
 
@@ -73,4 +83,7 @@ def _format_component(hosts: list[str], name: str, lines: tuple[str, ...]) -> li
     shown = [line for index, line in enumerate(actions) if index < SHOWN or line.startswith(ALWAYS_SHOWN)]
     others = shorten_changes([*shown, *(line for line in actions if line not in shown)], len(shown))
     head = f"{shorten_names(hosts)}: {name}: {others or count_things(len(files), 'file')}"
-    return [head, *(f"  {part}" for line in files for part in line.splitlines())]
+    text = [head]
+    for line in files:
+        text += [f"  {part}" for part in line.splitlines()]
+    return text

@@ -33,27 +33,31 @@ def find_moved(model: Model, name: str, results: RunResults) -> dict[str, str]:
     if cluster.quorum_voters or cluster.is_found:
         return {}
     recorded = _read_recorded(cluster, results)
-    found = {}
+    moved = {}
     for node in model.controllers_of(name):
         places = recorded.get(node.node_id, {})
         if node.name in results and has_moved(places, find_listeners(cluster, node)):
-            found[node.name] = str(Endpoint(*next(iter(places.values()))))
-    return found
+            moved[node.name] = str(Endpoint(*next(iter(places.values()))))
+    return moved
 
 
 def _read_recorded(cluster: Cluster, results: RunResults) -> dict[int, Listeners]:
     """Return the listeners that the metadata log has for each voter."""
     quorum = find_health(results, cluster.nodes).get("summary", {}).get("quorum") or {}
-    return {
-        voter["node_id"]: {key: (host, port) for key, (host, port) in voter.get("listeners", {}).items()}
-        for voter in quorum.get("voters", [])
-    }
+    recorded: dict[int, Listeners] = {}
+    for voter in quorum.get("voters", []):
+        listeners = voter.get("listeners", {})
+        recorded[voter["node_id"]] = {name: (host, port) for name, (host, port) in listeners.items()}
+    return recorded
 
 
 def list_recorded(cluster: Cluster, results: RunResults, without: int = -1) -> list[str]:
     """Return the hosts that the metadata log records for the voters, except for the voter `without`."""
-    recorded = _read_recorded(cluster, results)
-    return [host for voter, places in recorded.items() if voter != without for host, _port in places.values()]
+    hosts = []
+    for voter, listeners in _read_recorded(cluster, results).items():
+        if voter != without:
+            hosts += [host for host, _port in listeners.values()]
+    return hosts
 
 
 def find_unsafe_moves(model: Model, name: str, results: RunResults) -> Iterator[Difference]:
@@ -101,8 +105,8 @@ def find_arrived(model: Model, name: str, results: RunResults) -> list[str]:
     """Return the controllers that already serve at their new addresses, because this run or an earlier one has restarted them."""
 
     def was_restarted(host: str) -> bool:
-        found = results[host]
-        return any(result.get("changed") for result in (found.restart, found.rebooted, found.started))
+        node = results[host]
+        return any(result.get("changed") for result in (node.restart, node.rebooted, node.started))
 
     moved = find_moved(model, name, results)
     return [host for host in moved if was_restarted(host) or _has_arrived(model, host, results)]

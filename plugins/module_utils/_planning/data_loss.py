@@ -57,7 +57,9 @@ def add_sizes(parts: Mapping[str, Optional[Beyond]]) -> Optional[Beyond]:
     known = [part for part in parts.values() if part is not None]
     if not known:
         return None
-    own = frozenset(topic for part in known for topic in part.own)
+    own: frozenset[str] = frozenset()
+    for part in known:
+        own |= part.own
     silent = tuple(sorted(host for host, part in parts.items() if part is None))
     is_tiered = any(part.is_tiered for part in known)
     return Beyond(sum(part.bytes for part in known), sum(part.of for part in known), own, silent, is_tiered)

@@ -5,18 +5,19 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Any, Optional
+from typing import Any, Final, Optional
 
 from .._base.next_step import NextStep
 from .._base.problems import HIDDEN
 from .._base.secrets import digest_secret
+from .._results.plan import PlannedDifference
 from .operation import Operation
 
 NONE, DYNAMIC_CLUSTER, DYNAMIC_NODE = "none", "dynamic-cluster", "dynamic-broker"
 RESTART, FORBIDDEN, DESTROYS_DATA = "restart", "forbidden", "destroys-data"
 CLASSES = (NONE, DYNAMIC_CLUSTER, DYNAMIC_NODE, RESTART, FORBIDDEN, DESTROYS_DATA)
 # Differences that agree in these fields are shown as one line for all their nodes.
-SHARED = ("what", "from", "to", "class", "apply", "refused", "unmanaged", "reason")
+SHARED: Final = ("what", "from", "to", "class", "apply", "refused", "unmanaged", "reason")
 ABSENT = "(absent)"
 
 
@@ -55,7 +56,7 @@ class Difference:
         """Whether it leads to an action: a value is applied, or a file is written."""
         return not self.refused and not self.left_alone and (self.apply != NONE or not self.unmanaged)
 
-    def as_dict(self) -> dict[str, Any]:
+    def as_dict(self) -> PlannedDifference:
         """Return it for the JSON plan."""
         return {
             "host": self.host,
@@ -82,20 +83,24 @@ def show_value(key: str, value: Optional[str], secret: bool) -> str:
     return digest_secret(key, value) if secret else value
 
 
-def group_shared(differences: Iterable[dict[str, Any]]) -> list[dict[str, Any]]:
+def group_shared(differences: Iterable[PlannedDifference]) -> list[PlannedDifference]:
     """Return each difference once, in order; `host` names all nodes that share it."""
-    groups: dict[tuple[Any, ...], list[dict[str, Any]]] = {}
+    groups: dict[tuple[Any, ...], list[PlannedDifference]] = {}
     for difference in differences:
         groups.setdefault(tuple(difference[key] for key in SHARED), []).append(difference)
-    return [{**group[0], "host": ", ".join(item["host"] for item in group)} for group in groups.values()]
+    shared: list[PlannedDifference] = []
+    for group in groups.values():
+        hosts = ", ".join(difference["host"] for difference in group)
+        shared.append({**group[0], "host": hosts})
+    return shared
 
 
-def format_differences(differences: Iterable[dict[str, Any]]) -> list[str]:
+def format_differences(differences: Iterable[PlannedDifference]) -> list[str]:
     """Return differences as lines for people; nodes with the same difference share one."""
     return [_format_difference(difference) for difference in group_shared(differences)]
 
 
-def _format_difference(difference: dict[str, Any]) -> str:
+def _format_difference(difference: PlannedDifference) -> str:
     old, new = difference["from"], difference["to"]
     change = old if old == new else f"{old} → {new}"
     refused = ", refused" if difference["refused"] else ""

@@ -97,7 +97,10 @@ def find_shifts(stored: Sequence[Stored], leaving: Collection[str]) -> list[Shif
 
     An unfinished copy whose original is on a failed disk is not a replica: Kafka can neither serve nor move it.
     """
-    coming = {name: (directory.path, size) for directory in stored for name, size in directory.coming.items()}
+    coming = {}
+    for directory in stored:
+        for name, size in directory.coming.items():
+            coming[name] = (directory.path, size)
     shifts = []
     for directory in stored:
         for name, size in directory.replicas.items():
@@ -119,7 +122,9 @@ def plan_drain(
     targets = [directory for directory in staying if directory.path not in closed]
     device = {directory.path: devices.get(directory.path, directory.path) for directory in targets}
     room = {device[directory.path]: Disk(directory.total, directory.usable).room for directory in targets}
-    sizes = {name: size for directory in stored for name, size in directory.replicas.items()}
+    sizes: dict[Name, int] = {}
+    for directory in stored:
+        sizes.update(directory.replicas)
     counts = Counter({directory.path: len(directory.replicas) + len(directory.coming) for directory in targets})
     for directory in targets:
         promised = sum(max(sizes.get(name, 0) - copied, 0) for name, copied in directory.coming.items())
@@ -128,13 +133,14 @@ def plan_drain(
     shifts = find_shifts(stored, leaving)
     # Moving a replica to the directory that already holds it keeps it there.
     shifts = [shift._replace(target=shift.source) if shift.source in device else shift for shift in shifts]
-    homeless, before = [shift for shift in shifts if not shift.target], sum(room.values())
+    unplaced = [shift for shift in shifts if not shift.target]
+    total_room = sum(room.values())
     for index, shift in enumerate(shifts):
         if shift.target:
             continue
         roomy = [path for path in sorted(device) if room[device[path]] >= shift.bytes]
         if not roomy:
-            return Drain(healthy, shifts, _refuse(homeless, shift, sorted(device), before, closed))
+            return Drain(healthy, shifts, _refuse(unplaced, shift, sorted(device), total_room, closed))
         # Replicas without data would all go to one directory, and grow there.
         small = shift.bytes < MIB
         ranks = [(0 if small else -room[device[path]], counts[path], path) for path in roomy]
@@ -145,10 +151,10 @@ def plan_drain(
     return Drain(healthy, shifts)
 
 
-def _refuse(homeless: list[Shift], first: Shift, targets: list[str], room: float, closed: list[str]) -> Refusal:
-    needed = sum(shift.bytes for shift in homeless)
-    sources = ", ".join(sorted({shift.source for shift in homeless}))
-    reason = f"{count_things(len(homeless), 'replica')} with {format_size(needed)} must leave {sources}, but "
+def _refuse(unplaced: list[Shift], first: Shift, targets: list[str], room: float, closed: list[str]) -> Refusal:
+    needed = sum(shift.bytes for shift in unplaced)
+    sources = ", ".join(sorted({shift.source for shift in unplaced}))
+    reason = f"{count_things(len(unplaced), 'replica')} with {format_size(needed)} must leave {sources}, but "
     if not targets:
         reason += "the broker has no other healthy data directory that accepts replicas"
     else:

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from .._base.confirmations import split_items
 from .._model.model import Node
 from .._model.results import HostResults
+from .._results.plan import PlannedDisks
 
 
 @dataclass(frozen=True)
@@ -30,6 +31,16 @@ class DiskChange:
         """Whether the broker may have other copies after its restart than before."""
         return bool(self.leaving or self.blank)
 
+    def as_dict(self) -> PlannedDisks:
+        """Return it for the tasks of the turn."""
+        return {
+            "leaving": self.leaving,
+            "healthy": self.healthy,
+            "kept_meanwhile": self.kept_meanwhile,
+            "blank": self.blank,
+            "moves_metadata": self.moves_metadata,
+        }
+
 
 def find_disk_change(node: Node, results: HostResults) -> DiskChange:
     """Return the change of a node; none if it does not run."""
@@ -40,7 +51,8 @@ def find_disk_change(node: Node, results: HostResults) -> DiskChange:
     )
     decision = results.read_part("preflight", "nodes", node.name) or {}
     used = split_items(loaded.get("log.dirs")) if node.is_broker else []
-    leaving, counts = [path for path in used if path not in node.log_dirs], results.data.get("replicas", {})
+    leaving = [path for path in used if path not in node.log_dirs]
+    counts = results.data.get("replicas", {})
     blank = [path for path in decision.get("added", {}).get("directories", ()) if path in node.log_dirs]
     is_growing = bool(blank or set(node.log_dirs) - set(used))
     return DiskChange(

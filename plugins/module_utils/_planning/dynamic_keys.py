@@ -21,13 +21,13 @@ def find_dynamic_keys(node: NodeState, managed: frozenset[str], operations: Iter
         (node.roll_node.node_id, FROM_NODE, managed.intersection(node.spoken_of())),
         (None, FROM_CLUSTER, managed),
     )
-    found = set() if node.live is not None else set(node.owned)
+    dynamic = set() if node.live is not None else set(node.owned)
     for node_id, source, keys in levels:
         for key in keys:
             is_set = node.live is not None and find_override(key, node.live, source) is not None
             if done.get((node_id, key), SET if is_set else DELETE) == SET:
-                found.add(key)
-    return sorted(found)
+                dynamic.add(key)
+    return sorted(dynamic)
 
 
 def find_claims(operations: Iterable[Operation], noted: Keys, keys: Keys) -> dict[str, list[str]]:
@@ -37,4 +37,4 @@ def find_claims(operations: Iterable[Operation], noted: Keys, keys: Keys) -> dic
     """
     if not any(operation.kind == SET for operation in operations):
         return {}
-    return {host: sorted({*noted[host], *found}) for host, found in keys.items() if set(found) - set(noted[host])}
+    return {host: sorted({*noted[host], *final}) for host, final in keys.items() if set(final) - set(noted[host])}

@@ -6,13 +6,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import TypedDict
 
 from .._base.next_step import AGAIN, DIAGNOSE, NO_LIMIT, NextStep, Refusal, list_steps
 from .._base.text import shorten_names
 from .._base.versions import METADATA, minor_of, release_features, select_higher
 from .._model.model import Cluster, Model
 from .._model.results import RunResults, find_decision
+from .._results.health import FeatureInfoResult
+from .._results.next_steps import PlainNextStep
 
 # The kind of quorum: the controllers are a list in every file (0), or recorded in the metadata log (1; KIP-853).
 KRAFT = "kraft.version"
@@ -35,6 +37,15 @@ MEANINGS = {
 }
 
 
+class FeaturePlanResult(TypedDict):
+    """The result of the filter feature_plan."""
+
+    levels: dict[str, int]
+    problems: list[str]
+    lines: list[str]
+    next_steps: list[PlainNextStep]
+
+
 @dataclass(frozen=True)
 class FeaturePlan:
     """The levels to finalize in a cluster, in order, what prevents it, and both as text."""
@@ -45,7 +56,7 @@ class FeaturePlan:
     steps: list[NextStep]
     """The next steps for the problems; if there are no problems, the steps to take if Kafka refuses a level."""
 
-    def as_dict(self) -> dict[str, Any]:
+    def as_dict(self) -> FeaturePlanResult:
         """Return it as plain data."""
         return {
             "levels": self.levels,
@@ -55,13 +66,21 @@ class FeaturePlan:
         }
 
 
+def find_feature_info(results: RunResults) -> FeatureInfoResult:
+    """Return what kafka_feature_info returned on one of the hosts; empty if it did not run."""
+    for result in results.values():
+        if "registered" in result.features:
+            return result.features
+    return {}
+
+
 def plan_features(model: Model, name: str, results: RunResults, release: str) -> FeaturePlan:
     """Plan one cluster; `release` is what the operator typed to confirm, such as 4.4 or kraft.version, or empty for a preview."""
     cluster = model.clusters[name]
-    found = next((result.features for result in results.values() if "registered" in result.features), {})
-    present = found.get("finalized", {})
+    features = find_feature_info(results)
+    present = features.get("finalized", {})
     if not present:
-        why = f"{name}: the cluster did not answer: {found.get('reason') or 'it was not asked'}."
+        why = f"{name}: the cluster did not answer: {features.get('reason') or 'it was not asked'}."
         return FeaturePlan({}, [why], [], [DIAGNOSE])
     wanted = {KRAFT: 1} if release == KRAFT else release_features(cluster.version)
     levels = select_higher(wanted, present)
@@ -72,12 +91,16 @@ def plan_features(model: Model, name: str, results: RunResults, release: str) ->
     lines = [f"{name}: {text}" for text in (*texts, *_describe_quorum(cluster, present, release))]
     if not levels:
         return FeaturePlan({}, [], lines, [])
-    problems = [*_find_other_versions(cluster, results), *_check_release(cluster, release), *_check_elr(levels, found)]
+    problems = [
+        *_find_other_versions(cluster, results),
+        *_check_release(cluster, release),
+        *_check_elr(levels, features),
+    ]
     return FeaturePlan(
         levels,
         [f"{name}: {problem.reason}" for problem in problems],
-        [*lines, *_list_strangers(model, cluster, found)],
-        [problem.step for problem in problems] or _advise_strangers(model, cluster, found),
+        [*lines, *_list_strangers(model, cluster, features)],
+        [problem.step for problem in problems] or _advise_strangers(model, cluster, features),
     )
 
 
@@ -134,11 +157,11 @@ def _check_release(cluster: Cluster, release: str) -> Iterator[Refusal]:
         )
 
 
-def _check_elr(levels: Mapping[str, int], found: Mapping[str, Any]) -> Iterator[Refusal]:
+def _check_elr(levels: Mapping[str, int], features: FeatureInfoResult) -> Iterator[Refusal]:
     """Refuse eligible leader replicas if the active controller's file would set another min.insync.replicas for the whole cluster."""
-    values = {str(value) for value in found["min_insync_replicas"].values()}
+    values = {str(value) for value in features["min_insync_replicas"].values()}
     if ELR in levels and (len(values) != 1 or "" in values):
-        listed = ", ".join(f"{value or 'none'} on {node}" for node, value in found["min_insync_replicas"].items())
+        listed = ", ".join(f"{value or 'none'} on {node}" for node, value in features["min_insync_replicas"].items())
         yield Refusal(
             f"{ELR} applies the active controller's min.insync.replicas to the whole cluster, but the controllers have different values "
             f"({listed or 'none answered'}). Run kraftops.kafka.site first.",
@@ -146,10 +169,11 @@ def _check_elr(levels: Mapping[str, int], found: Mapping[str, Any]) -> Iterator[
         )
 
 
-def _advise_strangers(model: Model, cluster: Cluster, found: Mapping[str, Any]) -> list[NextStep]:
+def _advise_strangers(model: Model, cluster: Cluster, features: FeatureInfoResult) -> list[NextStep]:
     """Return what to do if Kafka refuses a level, which it does while any registered node lacks it."""
     known = {node.node_id for node in model.nodes_of(cluster.name)}
-    brokers, controllers = (sorted(set(found["registered"][kind]) - known) for kind in ("brokers", "controllers"))
+    brokers = sorted(set(features["registered"]["brokers"]) - known)
+    controllers = set(features["registered"]["controllers"]) - known
     gone = "If Kafka names a broker that is gone for good"
     steps = [NextStep(gone, "remove", {"kafka_remove": str(node_id)}) for node_id in brokers]
     if controllers:
@@ -161,11 +185,12 @@ def _advise_strangers(model: Model, cluster: Cluster, found: Mapping[str, Any]) 
     return [*steps, NextStep("Fix the cause that Kafka reports above, then run again", AGAIN)]
 
 
-def _list_strangers(model: Model, cluster: Cluster, found: Mapping[str, Any]) -> Iterator[str]:
+def _list_strangers(model: Model, cluster: Cluster, features: FeatureInfoResult) -> Iterator[str]:
     known = {node.node_id for node in model.nodes_of(cluster.name)}
-    for kind, ids in found["registered"].items():
+    registered = features["registered"]
+    for kind, ids in (("broker", registered["brokers"]), ("controller", registered["controllers"])):
         for node_id in sorted(set(ids) - known):
             yield (
-                f"{cluster.name}: {kind[:-1]} {node_id} is registered but not in the inventory. If Kafka refuses because of it, "
+                f"{cluster.name}: {kind} {node_id} is registered but not in the inventory. If Kafka refuses because of it, "
                 "see docs/kafka_upgrade.md."
             )

@@ -21,8 +21,8 @@ _OLD_DIRECTORIES = "-RequiresMountsFor="
 def describe_former_plugins(model: Model, results: RunResults) -> list[str]:
     """Return one line for all nodes that stop using the same folders."""
     hosts: dict[str, list[str]] = {}
-    for host, found in results.items():
-        if folders := _find_former(model.nodes[host], found):
+    for host, result in results.items():
+        if folders := _find_former(model.nodes[host], result):
             hosts.setdefault(", ".join(folders), []).append(host)
     return [
         f"{list_hosts(names)}: these folders of plug-ins stay, although Kafka will no longer use them: {folders}. "
@@ -34,7 +34,8 @@ def describe_former_plugins(model: Model, results: RunResults) -> list[str]:
 def _find_former(node: Node, results: HostResults) -> list[str]:
     state = results.loaded["state"]
     loaded = state["properties"] or {}
-    used = set(_JARS.findall(f"{(state['kafka'] or {}).get('class_path')}:{loaded.get(STORAGE_PATH)}"))
+    class_path = state["kafka"].get("class_path") if state["kafka"] else ""
+    used = set(_JARS.findall(f"{class_path}:{loaded.get(STORAGE_PATH)}"))
     # Only a unit of the collection lists nothing but its data directories and those of the plug-ins.
     for file in find_files(results).get("held", []) if state["known"] else ():
         for line in file["lines"]:
@@ -43,7 +44,11 @@ def _find_former(node: Node, results: HostResults) -> list[str]:
     kept = {*node.plugin_dirs, *node.log_dirs, node.metadata_log_dir, *(plugin["folder"] for plugin in node.plugins)}
     for properties in (loaded, state["disk"]["properties"]):
         kept.update([*split_list(properties.get("log.dirs", "")), properties.get("metadata.log.dir", "")])
-    return sorted(path for path in used if not any(_overlaps(path, other) for other in kept if other))
+    former = []
+    for path in sorted(used):
+        if not any(_overlaps(path, other) for other in kept if other):
+            former.append(path)
+    return former
 
 
 def _overlaps(path: str, other: str) -> bool:

@@ -13,22 +13,24 @@ from .._guard.verdict import RECOVER_QUORUM
 from .._model.model import Model, Node
 from .._model.results import RunResults, find_decision, find_health
 from .._preflight.moved_directories import find_metadata
+from .._results.starts import StartVerdict
+from .._rolling.summary import list_voters
 from .difference import FORBIDDEN, Difference
 
 
 def find_joining(model: Model, results: RunResults) -> list[str]:
     """Return the controllers among these hosts that are not voters of their running cluster, with the disk that they have now."""
-    found = []
+    joining = []
     # A static quorum lists its controllers in every node's file, so no controller can join it.
     for cluster in (cluster for cluster in model.clusters.values() if not cluster.quorum_voters):
-        voters = find_health(results, cluster.nodes).get("summary", {}).get("quorum", {}).get("voters", [])
+        voters = list_voters(find_health(results, cluster.nodes).get("summary", {}))
         known = {(voter["node_id"], parse_directory(voter["directory_id"])) for voter in voters}
-        found += [
+        joining += [
             node.name
             for node in model.controllers_of(cluster.name)
             if known and node.name in results and _identify(node, results) not in known
         ]
-    return found
+    return joining
 
 
 def describe_joining(model: Model, name: str, results: RunResults) -> list[str]:
@@ -37,11 +39,12 @@ def describe_joining(model: Model, name: str, results: RunResults) -> list[str]:
     return [f"{host}: joins the quorum as a voter once it has caught up; no other node restarts" for host in joining]
 
 
-def find_verdict(model: Model, name: str, results: RunResults) -> dict[str, Any]:
+def find_verdict(model: Model, name: str, results: RunResults) -> StartVerdict:
     """Return what the guard has said about the brokers that start; empty if none does."""
-    return next(
-        (results[host].starts for host in model.clusters[name].nodes if host in results and results[host].starts), {}
-    )
+    for host in model.clusters[name].nodes:
+        if host in results and results[host].starts:
+            return results[host].starts
+    return {}
 
 
 def describe_held(model: Model, name: str, results: RunResults) -> list[str]:

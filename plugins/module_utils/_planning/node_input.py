@@ -4,8 +4,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
-from typing import Any, Optional
+from dataclasses import dataclass, field
+from typing import Optional, TypedDict
 
 from .._config.synonyms import (
     LiveProperties,
@@ -18,6 +18,8 @@ from .._config.synonyms import (
 )
 from .._config.tiered_storage import has_switch
 from .._config.update_mode import cluster_wide, ignored_by
+from .._results.health import BytesBeyond
+from .._results.live_configs import ConfigEntry
 from .._rolling.order import RollNode
 from .data_loss import Beyond, add_sizes
 from .difference import Difference
@@ -105,13 +107,6 @@ class NodeState:
         on_disk = self.file or {}
         return any(on_disk.get(name) != self.desired.get(name) for name in {key, *members})
 
-    def after_phase(self) -> NodeState:
-        """Return the node as it will be with its desired properties; its live values are not known yet."""
-        if self.left_alone:
-            return self
-        desired = self.desired
-        return NodeState(self.host, self.role, self.version, desired, file=desired, loaded=desired, rack=self.rack)
-
 
 Nodes = Sequence[NodeState]
 
@@ -135,19 +130,10 @@ class ClusterState:
     @property
     def managed(self) -> frozenset[str]:
         """The properties that this collection manages on any node."""
-        return frozenset(key for node in (*self.nodes, *self.elsewhere) for key in node.spoken_of())
-
-    def with_desired(self, properties: Mapping[str, Properties]) -> ClusterState:
-        """Return the cluster with other desired properties, by host."""
-        nodes, elsewhere = (
-            [replace(node, desired=properties[node.host]) for node in part] for part in (self.nodes, self.elsewhere)
-        )
-        return replace(self, nodes=nodes, elsewhere=elsewhere)
-
-    def after_phase(self, restarted: Sequence[str]) -> ClusterState:
-        """Return the cluster as it will be after a phase. A restarted active controller is no longer the leader."""
-        active = None if self.active in restarted else self.active
-        return replace(self, nodes=[node.after_phase() for node in self.nodes], active=active)
+        keys: set[str] = set()
+        for node in (*self.nodes, *self.elsewhere):
+            keys.update(node.spoken_of())
+        return frozenset(keys)
 
 
 @dataclass(frozen=True)
@@ -176,19 +162,25 @@ class Cluster:
 
 def decide_cluster(state: ClusterState, options: Options) -> Cluster:
     """Return the decisions for all nodes, from the desired and the existing properties of each."""
-    every, managed = [*state.nodes, *state.elsewhere], state.managed
+    all_nodes, managed = [*state.nodes, *state.elsewhere], state.managed
     defaults = {key: _known_default(key, state.nodes) for key in managed}
-    users = {key: _users(key, every) for key in managed}
-    desired = {key: [_desired_value(key, node, defaults) for node in users[key]] for key in managed}
+    divergent, needed = set(), set()
+    for key in managed:
+        users = _users(key, all_nodes)
+        desired = [_desired_value(key, node, defaults) for node in users]
+        if len(set(desired)) > 1:
+            divergent.add(key)
+        if [find_fallback(key, node) for node in users] != desired:
+            needed.add(key)
     return Cluster(
         options.confirmed,
         state.elr,
         options.remove_unmanaged,
-        divergent=frozenset(key for key in managed if len(set(desired[key])) > 1),
+        divergent=frozenset(divergent),
         managed=managed,
-        needed=frozenset(key for key in managed if [find_fallback(key, node) for node in users[key]] != desired[key]),
+        needed=frozenset(needed),
         whole=not state.elsewhere,
-        beyond=_beyond(every),
+        beyond=_beyond(all_nodes),
         metadata_level=state.metadata_level,
         upgrade=options.upgrade,
         upgrade_begun=any(node.running and node.loaded_version == node.version for node in state.nodes),
@@ -200,10 +192,15 @@ def decide_cluster(state: ClusterState, options: Options) -> Cluster:
 def _beyond(nodes: Nodes) -> dict[str, Beyond]:
     """Return by property the data that all brokers together would lose."""
     brokers = [node for node in nodes if node.role != "controller"]
-    added = {
-        key: add_sizes({node.host: node.beyond.get(key) for node in brokers}) for node in brokers for key in node.beyond
-    }
-    return {key: size for key, size in added.items() if size is not None}
+    keys: set[str] = set()
+    for node in brokers:
+        keys.update(node.beyond)
+    totals = {}
+    for key in sorted(keys):
+        total = add_sizes({node.host: node.beyond.get(key) for node in brokers})
+        if total is not None:
+            totals[key] = total
+    return totals
 
 
 def _known_default(key: str, nodes: Nodes) -> Optional[str]:
@@ -234,7 +231,46 @@ def find_fallback(key: str, node: NodeState) -> Optional[str]:
     return value if value is not None else find_default(key, None)
 
 
-def read_node_state(data: Mapping[str, Any]) -> NodeState:
+class StartFileInput(TypedDict, total=False):
+    """A StartFile as plain data."""
+
+    what: str
+    desired: str
+    disk: Optional[str]
+    loaded: Optional[str]
+    lines: list[str]
+
+
+class NodeInput(TypedDict, total=False):
+    """A node as plain data; planner_input explains the keys."""
+
+    host: str
+    role: str
+    rack: Optional[str]
+    has_plugins: bool
+    version: str
+    desired: Properties
+    file: Optional[Properties]
+    loaded: Optional[Properties]
+    live: Optional[dict[str, ConfigEntry]]
+    running: bool
+    healthy: bool
+    predecessor: str
+    loaded_version: Optional[str]
+    start_files: list[StartFileInput]
+    served: dict[str, float]
+    need_daemon_reload: bool
+    cluster_id: str
+    found_cluster_id: str
+    replicas: dict[str, int]
+    disks: DiskChange
+    metadata_is_free: bool
+    beyond: dict[str, BytesBeyond]
+    owned: list[str]
+    left_alone: str
+
+
+def read_node_state(data: NodeInput) -> NodeState:
     """Read a node from plain data; see planner_input."""
     live, is_tiered = data.get("live"), has_switch(data.get("loaded") or data.get("file") or {})
     return NodeState(

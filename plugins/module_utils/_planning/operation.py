@@ -5,7 +5,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, Optional
+from typing import Optional
+
+from .._results.plan import PlannedOperation
 
 CLUSTER, BROKER, CONTROLLER = "cluster", "broker", "controller"
 SCOPES = (CLUSTER, BROKER, CONTROLLER)
@@ -29,7 +31,7 @@ class Operation:
         """Return `set` or `delete`."""
         return DELETE if self.value is None else SET
 
-    def as_dict(self) -> dict[str, Any]:
+    def as_dict(self) -> PlannedOperation:
         """Return it for the JSON plan and for kafka_configs."""
         return {
             "scope": self.scope,

@@ -14,6 +14,7 @@ from .._config.property_types import normalize_value
 from .._config.secret_values import is_secret
 from .._config.synonyms import FROM_CLUSTER, FROM_NODE, LiveProperties, current_value, find_override
 from .._config.update_mode import beyond_one_step, is_thread_pool
+from .._results.plan import LiveChange
 from .operation import Operation
 
 LISTENER_PREFIX = "listener.name."
@@ -38,14 +39,14 @@ class ConfigSnapshot:
 
 
 @dataclass(frozen=True)
-class Change:
+class ConfigChange:
     """An operation that changes something, with the dynamic value that it replaces, if any."""
 
     operation: Operation
     before: Optional[str] = None
     sensitive: bool = False
 
-    def as_dict(self, resource: str) -> dict[str, Optional[str]]:
+    def as_dict(self, resource: str) -> LiveChange:
         """Return the change as reported; digests replace secret values."""
         before, after = (self.show(value) for value in (self.before, self.operation.value))
         return {"resource": resource, "key": self.operation.key, "from": before, "to": after}
@@ -65,7 +66,7 @@ class Change:
 
 def find_changes(
     operations: Iterable[Operation], snapshot: ConfigSnapshot, secrets: frozenset[str] = frozenset()
-) -> list[Change]:
+) -> list[ConfigChange]:
     """Return the operations that change something, in order. `secrets` are secret keys that their names do not reveal.
 
     Kafka does not show a secret, so setting one always counts as a change.
@@ -77,7 +78,7 @@ def find_changes(
         before = values[place] if place in values else _read_override(operation, live)
         if _is_hidden(operation.key, before, live) or not _is_same(operation.key, before, operation.value):
             sensitive = operation.key in secrets or is_secret(operation.key, (before, operation.value), live)
-            changes.append(Change(operation, before, sensitive))
+            changes.append(ConfigChange(operation, before, sensitive))
             values[place] = operation.value
     return changes
 
@@ -97,7 +98,7 @@ def _is_same(key: str, value: Optional[str], other: Optional[str]) -> bool:
     return normalize_value(key, value) == normalize_value(key, other)
 
 
-def is_shown(change: Change, live: LiveProperties) -> bool:
+def is_shown(change: ConfigChange, live: LiveProperties) -> bool:
     """Return whether a node shows the dynamic value that an operation leaves. For a secret, it shows only that one exists."""
     value, expected = _read_override(change.operation, live), change.operation.value
     if _is_hidden(change.operation.key, value, live):
@@ -132,12 +133,12 @@ def find_objection(key: str, value: str, live: LiveProperties, kind: str) -> str
     return ""
 
 
-def group_changes(changes: Iterable[Change]) -> list[list[Change]]:
+def group_changes(changes: Iterable[ConfigChange]) -> list[list[ConfigChange]]:
     """Group the changes into requests, in order.
 
     Consecutive changes of one resource share a request, which Kafka accepts as a whole or not at all, with each key once.
     """
-    groups: list[list[Change]] = []
+    groups: list[list[ConfigChange]] = []
     for change in changes:
         last = groups[-1] if groups else []
         same_resource = bool(last) and last[0].operation.node_id == change.operation.node_id

@@ -1,16 +1,16 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""A phase of a change plan: everything that is done and checked before the next phase begins."""
+"""The work of a change plan. The JSON plan has it as the only entry of `phases`."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from itertools import groupby
-from typing import Any
 
 from .._base.text import count_things
 from .._config.synonyms import Properties
+from .._results.plan import PlannedPhase, PlannedRestart
 from .difference import Difference, format_differences
 from .operation import Operation
 
@@ -26,7 +26,7 @@ class Restart:
     place: str
     reasons: tuple[str, ...]
 
-    def as_dict(self) -> dict[str, Any]:
+    def as_dict(self) -> PlannedRestart:
         """Return it for the JSON plan."""
         return {"host": self.host, "place": self.place, "reasons": list(self.reasons)}
 
@@ -55,7 +55,7 @@ class Phase:
         """Whether it changes anything."""
         return bool(self.restarts) or any(line.acts for line in self.differences)
 
-    def as_dict(self) -> dict[str, Any]:
+    def as_dict(self) -> PlannedPhase:
         """Return it for the JSON plan."""
         return {
             "differences": [line.as_dict() for line in self.differences],
@@ -72,8 +72,10 @@ class Phase:
         """Return which nodes start or restart, and the reasons for their order, to follow the name of the cluster."""
         starts = [restart.host for restart in self.restarts if restart.place == STOPPED]
         restarts = [restart for restart in self.restarts if restart.place != STOPPED]
-        groups = groupby(restarts, key=lambda restart: restart.place)
-        turns = [f"{', '.join(restart.host for restart in group)} ({place})" for place, group in groups]
+        turns = []
+        for place, group in groupby(restarts, key=lambda restart: restart.place):
+            hosts = ", ".join(restart.host for restart in group)
+            turns.append(f"{hosts} ({place})")
         parts = [f"{count_things(len(starts), 'node')} to start: {', '.join(starts)}"] if starts else []
         if restarts:
             how = "" if in_batches else ", one at a time"

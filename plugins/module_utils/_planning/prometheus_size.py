@@ -103,7 +103,7 @@ def describe_needs(model: Model, host: str, usage: Usage) -> list[str]:
 def _check_memory(model: Model, host: str, usage: Usage, needs: Estimate) -> Iterator[Problem]:
     node = model.nodes.get(host)
     total = needs.memory_bytes + OTHER_MEMORY + (node.heap_bytes + BESIDE_HEAP if node else 0)
-    if not has_memory(usage._asdict(), total):
+    if not has_memory(usage.memory_bytes, total):
         programs = "Kafka and the monitoring" if node else "Prometheus and the other programs"
         why = f"has {format_size(usage.memory_bytes)} of memory, but {programs} need about {format_size(total)}"
         fix = (

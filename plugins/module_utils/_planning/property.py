@@ -61,7 +61,9 @@ class Property:
     def secret(self) -> bool:
         """Whether its values are never shown."""
         files = (self.node.desired, self.node.file or {}, self.node.loaded or {})
-        values = [file.get(name) for file in files for name in self.members]
+        values = []
+        for file in files:
+            values += [file.get(name) for name in self.members]
         entry = (self.node.live or {}).get(self.key)
         if entry is not None:
             values += [entry.value, *(value for _name, value, _source in entry.synonyms)]

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import TypedDict
 
 from .._base.next_step import AGAIN, DIAGNOSE, NO_LIMIT, NextStep, Refusal, advise_start, list_steps
 from .._base.text import count_things, shorten_names
@@ -15,6 +15,11 @@ from .._guard.actions import Known, RemoveVoters
 from .._guard.verdict import judge_action
 from .._model.model import Cluster, Model, Node
 from .._model.results import RunResults, find_decision, find_health
+from .._results.health import ClusterSummary
+from .._results.next_steps import PlainNextStep
+from .._results.plan import PlannedOperation
+from .._results.preflight import PreflightResult
+from .._rolling.summary import list_voters
 from .bootstrap_servers import THEN_AGAIN, advise_restart, find_stranded
 
 # A broker gets no new replicas in these directories (KIP-1066, from Kafka 4.3 on).
@@ -41,6 +46,26 @@ class Leaving:
     """Whether the run can stop it."""
 
 
+class RemovalPlan(TypedDict):
+    """The result of the filter removal_plan."""
+
+    cluster: str
+    brokers: list[int]
+    drain: list[str]
+    hosts: list[str]
+    voters: list[int]
+    controllers: list[int]
+    through: str
+    cordon: list[PlannedOperation]
+    uncordon: list[PlannedOperation]
+    problems: list[str]
+    next_steps: list[PlainNextStep]
+    lines: list[str]
+    after: list[str]
+    undone: list[str]
+    later: list[str]
+
+
 @dataclass(frozen=True)
 class Removal:
     """The removal of some nodes of one cluster. If there are problems, nothing is changed."""
@@ -60,7 +85,7 @@ class Removal:
         """Why nothing is changed."""
         return [refusal.reason for refusal in self.refusals]
 
-    def as_dict(self) -> dict[str, Any]:
+    def as_dict(self) -> RemovalPlan:
         """Return it as plain data for the tasks."""
         return {
             "cluster": self.cluster,
@@ -83,15 +108,21 @@ class Removal:
                 if node.host and not node.takes_part
             ],
             "later": [
-                "Controllers stay registered until Kafka 4.4 is finalized. That can prevent kraftops.kafka.finalize; see docs/kafka_upgrade.md."
+                "Controllers stay registered until Kafka 4.4 is finalized. "
+                "That can prevent kraftops.kafka.finalize; see docs/kafka_upgrade.md."
             ],
         }
 
-    def _cordon(self, operation: str) -> list[dict[str, Any]]:
+    def _cordon(self, operation: str) -> list[PlannedOperation]:
         """Return the operations for kafka_configs that set or lift the cordon."""
         brokers = [node.node_id for node in self.nodes if node.is_broker and node.host and node.is_running]
-        common = {"scope": "broker", "key": CORDON, "operation": operation}
-        return [{**common, "id": node_id, **({"value": "*"} if operation == "set" else {})} for node_id in brokers]
+        operations = []
+        for node_id in brokers:
+            planned: PlannedOperation = {"scope": "broker", "key": CORDON, "operation": operation, "id": node_id}
+            if operation == "set":
+                planned["value"] = "*"
+            operations.append(planned)
+        return operations
 
     def _describe_rest(self) -> list[str]:
         """Return what the operator has to do afterwards."""
@@ -122,7 +153,10 @@ def plan_removal(model: Model, results: RunResults, names: Sequence[str]) -> Rem
     if unknown:
         why = "neither a host in the group kafka nor the id of a node in any cluster"
         return Removal(refusals=[Refusal(f"kafka_remove = {name}: {why}", RENAME) for name in unknown])
-    clusters = sorted({cluster for found in places.values() for cluster in found})
+    matching: set[str] = set()
+    for node_clusters in places.values():
+        matching.update(node_clusters)
+    clusters = sorted(matching)
     if len(clusters) > 1:
         why = f"matches nodes of {' and '.join(clusters)}. Remove nodes of one cluster at a time, by their inventory names"
         return Removal(refusals=[Refusal(f"kafka_remove = {', '.join(names)}: {why}", RENAME)])
@@ -162,28 +196,28 @@ def _find_clusters(model: Model, results: RunResults, name: str) -> list[str]:
     return [cluster for cluster, summary in summaries.items() if name in map(str, _list_ids(summary))]
 
 
-def _list_ids(summary: Mapping[str, Any]) -> set[int]:
+def _list_ids(summary: ClusterSummary) -> set[int]:
     if not summary:
         return set()
-    return {*_list_brokers(summary), *(voter["node_id"] for voter in summary["quorum"]["voters"])}
+    return {*_list_brokers(summary), *(voter["node_id"] for voter in list_voters(summary))}
 
 
-def _list_brokers(summary: Mapping[str, Any]) -> set[int]:
+def _list_brokers(summary: ClusterSummary) -> set[int]:
     """Return the registered brokers, and those with replicas."""
     return {*(broker["node_id"] for broker in summary["brokers"]), *summary["partitions"]["holders"]}
 
 
-def _list_running(summary: Mapping[str, Any]) -> set[int]:
+def _list_running(summary: ClusterSummary) -> set[int]:
     """Return the brokers that serve, and the voters that keep up."""
-    voters = (voter["node_id"] for voter in summary["quorum"]["voters"] if voter["caught_up"])
+    voters = (voter["node_id"] for voter in list_voters(summary) if voter["caught_up"])
     return {*_list_serving(summary), *voters}
 
 
-def _list_serving(summary: Mapping[str, Any]) -> set[int]:
+def _list_serving(summary: ClusterSummary) -> set[int]:
     return {broker["node_id"] for broker in summary["brokers"] if not broker["fenced"]}
 
 
-def _find_node(model: Model, cluster: str, summary: Mapping[str, Any], name: str, results: RunResults) -> Leaving:
+def _find_node(model: Model, cluster: str, summary: ClusterSummary, name: str, results: RunResults) -> Leaving:
     host = next((node.name for node in model.nodes_of(cluster) if name in (node.name, str(node.node_id))), "")
     node_id = model.nodes[host].node_id if host else int(name)
     return Leaving(
@@ -192,14 +226,14 @@ def _find_node(model: Model, cluster: str, summary: Mapping[str, Any], name: str
         host,
         node_id in _list_brokers(summary) or (bool(host) and model.nodes[host].is_broker),
         node_id in summary["partitions"]["holders"],
-        any(voter["node_id"] == node_id for voter in summary["quorum"]["voters"]),
+        any(voter["node_id"] == node_id for voter in list_voters(summary)),
         bool(host) and model.nodes[host].is_controller,
         node_id in _list_running(summary),
         host in results,
     )
 
 
-def _check_hosts(preflight: Mapping[str, Any], nodes: Iterable[Leaving]) -> Iterator[Refusal]:
+def _check_hosts(preflight: PreflightResult, nodes: Iterable[Leaving]) -> Iterator[Refusal]:
     """Yield the nodes that would keep running. A stopped node can be removed even if its host is down or not in the inventory."""
     for node in (node for node in nodes if not node.takes_part):
         step = NextStep("Do what the lines above say, then run again", AGAIN)
@@ -217,7 +251,7 @@ def _check_hosts(preflight: Mapping[str, Any], nodes: Iterable[Leaving]) -> Iter
         yield Refusal(f"{node.name} cannot be removed: {why}", step)
 
 
-def _check_brokers(summary: Mapping[str, Any], nodes: Iterable[Leaving], names: Mapping[int, str]) -> Iterator[Refusal]:
+def _check_brokers(summary: ClusterSummary, nodes: Iterable[Leaving], names: Mapping[int, str]) -> Iterator[Refusal]:
     leaving = {node.node_id: node for node in nodes if node.is_broker}
     staying = _list_brokers(summary) - leaving.keys()
     most, listed = summary["partitions"]["most_replicas"], ", ".join(node.name for node in leaving.values())
@@ -240,9 +274,9 @@ def _check_brokers(summary: Mapping[str, Any], nodes: Iterable[Leaving], names: 
         yield Refusal(why, step if strangers else advise_start(names[node_id] for node_id in sorted(needed)))
 
 
-def _check_voters(summary: Mapping[str, Any], nodes: Iterable[Leaving], cluster: Cluster) -> Iterator[Refusal]:
+def _check_voters(summary: ClusterSummary, nodes: Iterable[Leaving], cluster: Cluster) -> Iterator[Refusal]:
     leaving = {node.node_id: node.name for node in nodes if node.is_voter}
-    voters = {voter["node_id"]: voter["caught_up"] for voter in summary["quorum"]["voters"]}
+    voters = {voter["node_id"]: voter["caught_up"] for voter in list_voters(summary)}
     names, staying = ", ".join(leaving.values()), len(voters) - len(leaving)
     if leaving and cluster.quorum_voters:
         why = f"{names} cannot be removed: the quorum is static (kafka_quorum_voters). Make it dynamic with kraftops.kafka.finalize first"
@@ -261,10 +295,10 @@ def _check_voters(summary: Mapping[str, Any], nodes: Iterable[Leaving], cluster:
 
 
 def _check_bootstrap(
-    members: list[Node], results: RunResults, summary: Mapping[str, Any], nodes: Sequence[Leaving]
+    members: list[Node], results: RunResults, summary: ClusterSummary, nodes: Sequence[Leaving]
 ) -> Iterator[Refusal]:
     names = ", ".join(node.name for node in nodes if node.is_voter)
-    leaving, voters = {node.node_id for node in nodes}, {voter["node_id"] for voter in summary["quorum"]["voters"]}
+    leaving, voters = {node.node_id for node in nodes}, {voter["node_id"] for voter in list_voters(summary)}
     staying = [node for node in members if node.node_id not in leaving]
     addresses = [node.address for node in staying if node.is_controller and node.node_id in voters]
     if names and (hosts := find_stranded(staying, results, addresses)):

@@ -73,10 +73,10 @@ def _cluster_id(node: NodeState) -> list[Difference]:
 
 def _before(node: NodeState, key: str) -> Optional[str]:
     """Return the node's current value: the loaded one, else the live one, else the one in its file."""
-    found = None if node.loaded is None else stated_value(key, node.loaded)
-    if found is None and node.live is not None:
-        found = current_value(key, node.live)
-    return found if found is not None or node.file is None else stated_value(key, node.file)
+    value = None if node.loaded is None else stated_value(key, node.loaded)
+    if value is None and node.live is not None:
+        value = current_value(key, node.live)
+    return value if value is not None or node.file is None else stated_value(key, node.file)
 
 
 def _items(value: str) -> set[str]:

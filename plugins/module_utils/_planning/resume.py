@@ -34,17 +34,24 @@ def advise_pause(host: str) -> NextStep:
 
 def advise_turn(results: RunResults, cluster: Collection[str]) -> list[NextStep]:
     """Return the steps that resume a rolling restart after a failed turn. `cluster` are the hosts of that cluster."""
-    answers = (
-        answer for host in cluster if host in results for answer in (results[host].drained, results[host].starts)
-    )
-    if own := [NextStep(**step) for answer in answers for step in answer.get("next_steps", ())]:
-        return own
+    own_steps = []
+    for host in cluster:
+        if host in results:
+            own_steps += results[host].drained.get("next_steps", [])
+            own_steps += results[host].starts.get("next_steps", [])
+    if own_steps:
+        return [NextStep(**step) for step in own_steps]
     if lacking := [host for host in cluster if host in results and results[host].start_files.get("problems")]:
         text = "Restore your own files among these, or remove the settings that name them. To restore the files of the collection"
         return [NextStep(text, "site", limit=",".join(lacking)), NextStep("Then resume", AGAIN)]
     stopped = find_stopped(results, cluster)
     waiting = [host for host in cluster if host in results and results[host].gate_before.get("deadlocked")]
-    first = advise_start(stopped) if stopped else advise_pause(waiting[0]) if waiting else DIAGNOSE
+    if stopped:
+        first = advise_start(stopped)
+    elif waiting:
+        first = advise_pause(waiting[0])
+    else:
+        first = DIAGNOSE
     return [first, NextStep("When the cause is gone, resume", AGAIN)]
 
 

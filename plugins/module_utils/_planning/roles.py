@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
-from typing import Any, Optional
+from typing import Optional
 
 from .._admin.registration import UNREGISTERS_CONTROLLERS
 from .._base.confirmations import split_items
@@ -22,6 +22,8 @@ from .._config.listeners import DYNAMIC, STATIC, find_step
 from .._config.synonyms import FROM_CLUSTER, FROM_NODE, current_value, find_override
 from .._model.model import Model
 from .._model.results import RunResults, find_health
+from .._results.health import ClusterSummary
+from .._rolling.summary import list_voters
 from .bootstrap_servers import knows_none
 from .controller_addresses import list_recorded
 from .difference import FORBIDDEN, NONE, RESTART, Difference
@@ -89,8 +91,8 @@ def _defer(node: NodeState, line: Difference) -> Difference:
 def plan_roles(model: Model, state: ClusterState, results: RunResults, options: Options) -> RoleChanges:
     """Decide about each node of the run whose roles, or whose place in the quorum, differ from the inventory."""
     # After the restarts, what the cluster said at the beginning of the run is no longer true.
-    summary = {} if options.settle else find_health(results, results).get("summary", {})
-    voters = {voter["node_id"] for voter in (summary.get("quorum") or {}).get("voters", ())}
+    summary: ClusterSummary = {} if options.settle else find_health(results, results).get("summary", {})
+    voters = {voter["node_id"] for voter in list_voters(summary)}
     nodes = [node for node in state.nodes if read_roles(node) and not node.left_alone]
     changing = [node for node in nodes if read_roles(node) != _read_desired(node)]
     lines: dict[str, list[Difference]] = {}
@@ -153,7 +155,7 @@ def _add_cost(reason: str, metadata_level: int) -> str:
 
 
 def _find_obstacle(
-    model: Model, state: ClusterState, summary: Mapping[str, Any], giving_up: list[NodeState]
+    model: Model, state: ClusterState, summary: ClusterSummary, giving_up: list[NodeState]
 ) -> Optional[Refusal]:
     """Return why no node of the cluster may give up its vote now."""
     cluster = model.clusters[state.name]
@@ -161,7 +163,7 @@ def _find_obstacle(
     first = advise_first_step(back) if back else NextStep("Correct that, then run again", AGAIN)
     if cluster.quorum_voters:
         return Refusal("a static quorum cannot lose a controller", _advise_dynamic())
-    voters = {voter["node_id"] for voter in (summary.get("quorum") or {}).get("voters", ())}
+    voters = {voter["node_id"] for voter in list_voters(summary)}
     serving = {broker["node_id"] for broker in summary.get("brokers", ()) if not broker["fenced"]}
     # With itself among the voters in its copy of the metadata log, a broker would stand for election.
     stopped = [node.host for node in giving_up if not node.running and node.roll_node.node_id in voters]
@@ -185,7 +187,7 @@ def _find_obstacle(
             NextStep("Make every running broker reachable, and end any maintenance", AGAIN, limit=NO_LIMIT),
         ),
     )
-    return next((Refusal(reason, step) for found, reason, step in obstacles if found), None)
+    return next((Refusal(reason, step) for applies, reason, step in obstacles if applies), None)
 
 
 def _advise_dynamic() -> NextStep:

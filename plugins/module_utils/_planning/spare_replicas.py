@@ -19,6 +19,7 @@ from .._base.text import count_things, shorten_names
 from .._config.property_types import whole_number
 from .._model.model import Cluster, Model
 from .._model.results import HostResults, RunResults
+from .._results.health import ReplicationInfoResult
 from .difference import FORBIDDEN, Difference
 from .facts import find_version
 
@@ -28,7 +29,9 @@ NAMED = 20
 
 def find_lower_minimum(cluster: Cluster, results: RunResults) -> Optional[int]:
     """Return the cluster's current minimum if the inventory declares a higher one."""
-    live = [whole_number(found.read_part("loaded", "live", "configs", MIN_ISR, "value")) for found in results.values()]
+    live = [
+        whole_number(result.read_part("loaded", "live", "configs", MIN_ISR, "value")) for result in results.values()
+    ]
     # A node that was down during the last change has an older file, so the highest value in a file counts only if no node answers.
     current = min(filter(None, live), default=0) or max((_read_stated(*item) for item in results.items()), default=0)
     return current if 0 < current < cluster.min_insync_replicas else None
@@ -37,8 +40,12 @@ def find_lower_minimum(cluster: Cluster, results: RunResults) -> Optional[int]:
 def _read_stated(host: str, results: HostResults) -> int:
     """Return the value that a node was started with, or would be; 0 if it has never run."""
     state = results.loaded.get("state")
-    properties = state and (state["properties"] or state["disk"]["properties"])
-    return whole_number(properties.get(MIN_ISR)) or 1 if properties and find_version(host, results) else 0
+    if not state:
+        return 0
+    properties = state["properties"] or state["disk"]["properties"]
+    if not properties or not find_version(host, results):
+        return 0
+    return whole_number(properties.get(MIN_ISR)) or 1
 
 
 def find_unsafe_minimum(model: Model, name: str, results: RunResults) -> Iterator[Difference]:
@@ -47,12 +54,13 @@ def find_unsafe_minimum(model: Model, name: str, results: RunResults) -> Iterato
     old, new = find_lower_minimum(cluster, results), cluster.min_insync_replicas
     if old is None:
         return
-    answer = next((found.replication for found in results.values() if found.replication), {})
+    answers = [result.replication for result in results.values() if result.replication]
+    answer: ReplicationInfoResult = answers[0] if answers else {}
     # A topic that has no spare replica now gets no worse: Kafka caps the minimum at the number of replicas.
     weak = {
-        topic: found["replicas"]
-        for topic, found in sorted(answer.get("topics", {}).items())
-        if not found["own"] and found["min_isr"] < found["replicas"] <= new
+        topic: replication["replicas"]
+        for topic, replication in sorted(answer.get("topics", {}).items())
+        if not replication["own"] and replication["min_isr"] < replication["replicas"] <= new
     }
     if "topics" not in answer:
         failure = f" ({answer['msg']})" if answer.get("msg") else ""
@@ -104,13 +112,10 @@ def _add_replicas(cluster: Cluster, weak: Collection[str], host: HostResults) ->
         names += (
             f" (kafka-topics --describe shows them with a ReplicationFactor of at most {cluster.min_insync_replicas})"
         )
-    edits = [
-        *(
-            [f"Give these topics replication_factor: {cluster.replication_factor} in kafka_topics: {names}"]
-            if undeclared
-            else []
-        ),
-        *([f"Take {', '.join(excluded)} out of kafka_balance_exclude_topics"] if excluded else []),
-    ]
+    edits = []
+    if undeclared:
+        edits.append(f"Give these topics replication_factor: {cluster.replication_factor} in kafka_topics: {names}")
+    if excluded:
+        edits.append(f"Take {', '.join(excluded)} out of kafka_balance_exclude_topics")
     run = f"{'Then add' if edits else 'Add'} the replicas, which also balances the brokers, and repeat this run afterwards"
     return NextStep(". ".join([*edits, run]), "balance", {"kafka_balance_execute": cluster.name})

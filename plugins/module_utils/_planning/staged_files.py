@@ -5,33 +5,34 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.secrets import DIGEST
 from .._config.synonyms import Properties
+from .._results.plan import StagedFile
 from .facts import with_known_secrets
 from .phase import Phase
 
 
-def stage_files(phase: Phase, on_disk: Mapping[str, dict[str, str]], hosts: Iterable[str]) -> dict[str, dict[str, Any]]:
+def stage_files(phase: Phase, on_disk: Mapping[str, dict[str, str]], hosts: Iterable[str]) -> dict[str, StagedFile]:
     """Return the properties that each file defers, by host, without hosts whose whole file must wait for their turn."""
     files = {host: stage_file(phase.properties[host], on_disk[host], phase.deferred[host]) for host in hosts}
     return {host: staged for host, staged in files.items() if staged is not None}
 
 
-def stage_file(desired: Properties, on_disk: dict[str, str], deferred: list[str]) -> Optional[dict[str, Any]]:
+def stage_file(desired: Properties, on_disk: dict[str, str], deferred: list[str]) -> Optional[StagedFile]:
     """Return the properties that a node's file must defer (`deferred`) and their `previous` values, never a secret.
 
     None when an old secret would have to stay: it is not known here, so the node's turn writes the whole file.
     """
-    found = with_known_secrets(on_disk, dict(desired))
-    waiting = [key for key in deferred if found.get(key) != desired.get(key)]
-    previous = {key: found[key] for key in waiting if key in found}
+    current = with_known_secrets(on_disk, dict(desired))
+    waiting = [key for key in deferred if current.get(key) != desired.get(key)]
+    previous = {key: current[key] for key in waiting if key in current}
     if any(DIGEST.fullmatch(value) for value in previous.values()):
         return None
     return {"deferred": waiting, "previous": previous}
 
 
-def apply_stage(desired: dict[str, str], staged: Mapping[str, Any]) -> dict[str, str]:
+def apply_stage(desired: dict[str, str], staged: StagedFile) -> dict[str, str]:
     """Return the properties for a node's file before its turn; `staged` is what stage_file returned."""
     return {**{key: value for key, value in desired.items() if key not in staged["deferred"]}, **staged["previous"]}

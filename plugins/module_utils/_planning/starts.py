@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import Any
+from typing import TypedDict
 
 from .._base.next_step import AGAIN, NO_LIMIT, NextStep, Refusal, join_variables, list_steps
 from .._guard.actions import Known
@@ -19,6 +19,8 @@ from .._model.model import Model, Node
 from .._model.results import HostResults, RunResults
 from .._preflight.answers import find_reports, gather_answers
 from .._recovery.start_order import Candidate, Round, plan_round
+from .._results.host_report import HostReport
+from .._results.starts import BrokerDirectories, FencingQuestion, LogLocation, OfflineInfoResult, StartVerdict
 from .disks import find_disk_change
 
 # When the guard is asked: for the plan, before a round of held brokers, and at a node's turn.
@@ -27,14 +29,34 @@ PLAN, RELEASE, TURN = "plan", "release", "turn"
 SETTLE_SECONDS = 40
 
 
+class PartitionsQuestion(TypedDict):
+    """Whom to ask about the partitions, and the options of kafka_offline_info."""
+
+    hosts: list[str]
+    starting: list[int]
+    restarting: list[int]
+    through: str
+    bootstrap: list[str]
+    logs: list[LogLocation]
+    timeout: int
+
+
+class CopiesQuestion(TypedDict):
+    """Which brokers' disks to read, and the options of kafka_replica_info."""
+
+    partitions: list[str]
+    cluster_id: str
+    brokers: list[BrokerDirectories]
+
+
 def is_held(node: Node, results: HostResults) -> bool:
     """Return whether a broker is held back now, and may be released: one in maintenance stays as it is."""
     is_skipped = node.maintenance or results.read_part("report", "report", "kafka_masked")
     return not is_skipped and bool(results.hold.get("held", results.read_part("report", "report", "kafka_held")))
 
 
-def _is_blank(report: dict[str, Any]) -> bool:
-    recorded = (report["manifest"] or {}).get("directories")
+def _is_blank(report: HostReport) -> bool:
+    recorded = report["manifest"].get("directories") if report["manifest"] else None
     return recorded is None or any(item["path"] in recorded and not item["meta"] for item in report["directories"])
 
 
@@ -54,7 +76,7 @@ class Starts:
         return self.model.nodes_of(self.model.nodes[self.host].cluster)
 
     @cached_property
-    def reports(self) -> dict[str, Any]:
+    def reports(self) -> dict[str, HostReport]:
         """The reports of those that answered, also outside the limit."""
         return find_reports(gather_answers(self.results)[0])
 
@@ -82,55 +104,53 @@ class Starts:
         return find_disk_change(node, self.results[node.name]).changes_copies
 
     @cached_property
-    def view(self) -> dict[str, Any]:
+    def view(self) -> OfflineInfoResult:
         """What a broker has said about the partitions, or else the best copy of the metadata log."""
         live = self.own.exposed
         recorded = [answer for answer in self.own.recorded.get("results", ()) if "end" in answer]
-        unread: dict[str, Any] = {"reason": live.get("reason") or "none runs", "names": [], "holders": []}
+        unread: OfflineInfoResult = {"reason": live.get("reason") or "none runs", "names": [], "holders": []}
         return live if live.get("reason") == "" else max(recorded, key=lambda answer: answer["end"], default=unread)
 
-    def ask_partitions(self) -> dict[str, Any]:
+    def ask_partitions(self) -> PartitionsQuestion:
         """Return whom to ask about the partitions, and how."""
-        ids = {
-            runs: [node.node_id for node in self.nodes if self.candidates.get(node.name) is runs]
-            for runs in (False, True)
-        }
+        starting = [node.node_id for node in self.nodes if self.candidates.get(node.name) is False]
+        restarting = [node.node_id for node in self.nodes if self.candidates.get(node.name) is True]
         answered = [node for node in self.nodes if node.name in self.reports]
         active = [node for node in answered if self.reports[node.name]["kafka_active"]]
         # A node of another installation lacks our library.
         own = [node for node in active if not find_predecessor(self.reports[node.name])]
         askers = [node.name for node in own if node.reaches_brokers]
-        asked = active if self.moment == PLAN else answered
+        sources = active if self.moment == PLAN else answered
+        running_controllers = sum(node.is_controller for node in active)
+        all_controllers = sum(node.is_controller for node in self.nodes)
         # For the plan, the controllers may not run yet, and then no wait would end.
-        is_live = self.moment != PLAN or 2 * sum(node.is_controller for node in active) > sum(
-            node.is_controller for node in self.nodes
-        )
+        is_live = self.moment != PLAN or 2 * running_controllers > all_controllers
         return {
             "hosts": list(self.candidates),
-            "starting": ids[False],
-            "restarting": ids[True],
+            "starting": starting,
+            "restarting": restarting,
             "through": next(iter(askers if self.moment == PLAN else self.candidates), ""),
-            "bootstrap": [node.broker for node in asked if node.is_broker and node.node_id not in ids[False]],
+            "bootstrap": [node.broker for node in sources if node.is_broker and node.node_id not in starting],
             "logs": [{"host": node.name, "directory": self._find_log(node)} for node in answered if node.is_controller],
-            "timeout": SETTLE_SECONDS * is_live,
+            "timeout": SETTLE_SECONDS if is_live else 0,
         }
 
     def _find_log(self, node: Node) -> str:
         source = self.own.read_part("preflight", "nodes", node.name, "metadata_from")
         return str(source if source and self.moment == PLAN else node.metadata_log_dir)
 
-    def ask_copies(self) -> dict[str, Any]:
+    def ask_copies(self) -> CopiesQuestion:
         """Return which brokers' disks to read. If no partition is exposed, only held brokers are asked whether they are set up."""
         names = self.view["names"]
         brokers = [node for node in self.nodes if node.is_broker and node.name in self.reports]
-        asked = [node for node in brokers if names or (self.moment == RELEASE and node.name in self.candidates)]
+        to_read = [node for node in brokers if names or (self.moment == RELEASE and node.name in self.candidates)]
         manifests = (self.reports[node.name]["manifest"] for node in self.nodes if node.name in self.reports)
         return {
             "partitions": names,
             "cluster_id": next(
                 (manifest["cluster_id"] for manifest in manifests if manifest), self.view.get("cluster_id", "")
             ),
-            "brokers": [{"host": node.name, "directories": self._list_directories(node)} for node in asked],
+            "brokers": [{"host": node.name, "directories": self._list_directories(node)} for node in to_read],
         }
 
     def _list_directories(self, node: Node) -> list[str]:
@@ -138,7 +158,7 @@ class Starts:
         is_later = self.moment != TURN and node.name in self.results
         return [*node.log_dirs, *(find_disk_change(node, self.results[node.name]).healthy if is_later else ())]
 
-    def judge_round(self, confirmed: Collection[str]) -> dict[str, Any]:
+    def judge_round(self, confirmed: Collection[str]) -> StartVerdict:
         """Return the verdict; see the filter start_plan."""
         known = parse_known(self.view, self.nodes)
         answers = {answer["item"]["host"]: answer for answer in self.own.copies.get("results", ()) if "ends" in answer}
@@ -150,7 +170,8 @@ class Starts:
             for host, runs in self.candidates.items()
         }
         planned = plan_round(known, disks, candidates, frozenset(confirmed))
-        starting, unclean = ([known.name(node) for node in ids] for ids in (planned.starting, planned.unclean))
+        starting = [known.name(node) for node in planned.starting]
+        unclean = [known.name(node) for node in planned.unclean]
         stopped = [host for host, runs in self.candidates.items() if not runs]
         refusals = self._find_unnamed(known) or ([] if self._can_go_on(known, planned) else planned.refusals)
         refusals = [Refusal(reason, self._fit_step(step)) for reason, step in refusals]
@@ -168,7 +189,7 @@ class Starts:
             "next_steps": list_steps(refusal.step for refusal in refusals),
         }
 
-    def _ask_fencing(self, planned: Round) -> dict[str, Any]:
+    def _ask_fencing(self, planned: Round) -> FencingQuestion:
         """Return the host with the best metadata log, and the options of kafka_fencing; nothing if no broker needs it."""
         if not planned.unfenced:
             return {}

@@ -8,6 +8,8 @@ from typing import Any, Optional
 
 from .._base.text import count_things
 from .._base.units import format_duration
+from .._results.plan import PlannedDifference, RunPlan
+from .._results.turns import RollTurns
 from .difference import DYNAMIC_CLUSTER, DYNAMIC_NODE, NONE, RESTART, group_shared
 
 # The parts of a turn that a report measures, in seconds.
@@ -15,8 +17,8 @@ PARTS = ("gate_seconds", "restart_seconds", "ready_seconds", "back_seconds")
 
 
 def summary_lines(
-    plan: Mapping[str, Any],
-    turns: Mapping[str, Any],
+    plan: RunPlan,
+    turns: RollTurns,
     measured: Mapping[str, float],
     start_timeout: int,
     left_alone: Iterable[str] = (),
@@ -25,8 +27,9 @@ def summary_lines(
 
     `plan` and `turns` are what the filters cluster_plans and roll_turns return, `measured` is what `turn_seconds` does.
     """
-    clusters = [cluster["phases"] for cluster in plan["clusters"].values()]
-    differences = [line for phases in clusters for phase in phases for line in phase["differences"]]
+    differences = []
+    for cluster in plan["clusters"].values():
+        differences += cluster["phases"][0]["differences"]
     if not differences and not plan["restart"]:
         return []
     alone = set(left_alone)
@@ -35,51 +38,54 @@ def summary_lines(
     parts = [f"{count_things(live, 'change')} live"]
     if plan["refused"]:
         refused = sum(line["refused"] for line in touched)
-        restarts = sum(_count_restarts(phase) for phases in clusters for phase in phases)
+        restarts = _count_restarts(differences)
         return [
             f"Summary: {refused} refused, so nothing will be changed. Without them: {parts[0]}, {count_things(restarts, 'restart')}."
         ]
     now = [*turns["first"], *turns["last"]]
-    later = [restart["host"] for phases in clusters for phase in phases[1:] for restart in phase["restart"]]
-    parts += _format_restarts(len(now), len(later), len(turns["pending"]), len(plan["restart"]))
+    parts += _format_restarts(len(now), len(turns["pending"]), len(plan["restart"]))
     files = sum(line["class"] == NONE and not line["unmanaged"] for line in touched)
     parts += [f"{count_things(files, 'change')} in files only"] if files else []
     untouched = len(group_shared(line for line in differences if alone.issuperset(line["hosts"])))
     parts += [f"{count_things(untouched, 'change')} on skipped nodes"] if untouched else []
     batches = [batch["hosts"] for batch in turns.get("batches", ())]
-    duration = duration_lines([*now, *later], measured, start_timeout, batches)
+    duration = duration_lines(now, measured, start_timeout, batches)
     return [f"Summary: {', '.join([*parts, '0 refused'])}.", *duration]
 
 
-def _format_restarts(now: int, later: int, pending: int, planned: int) -> list[str]:
-    """Return how many nodes restart in this phase and in later ones, wait for another run, or only start."""
+def _format_restarts(now: int, pending: int, planned: int) -> list[str]:
+    """Return how many nodes restart in this run, wait for another run, or only start."""
     parts, starts = [count_things(now, "restart")], planned - now - pending
-    parts += [f"{count_things(later, 'restart')} in later phases"] if later else []
     parts += [f"{count_things(pending, 'restart')} pending"] if pending else []
     return parts + ([f"{count_things(starts, 'start')} of stopped nodes"] if starts else [])
 
 
-def _count_restarts(phase: Mapping[str, Any]) -> int:
-    """Return how many nodes would restart in a phase if nothing were refused."""
-    lines = (line for line in phase["differences"] if line["apply"] == RESTART and not line["refused"])
-    return len({host for line in lines for host in line["hosts"]})
+def _count_restarts(differences: list[PlannedDifference]) -> int:
+    """Return how many nodes would restart if nothing were refused."""
+    hosts: set[str] = set()
+    for line in differences:
+        if line["apply"] == RESTART and not line["refused"]:
+            hosts.update(line["hosts"])
+    return len(hosts)
 
 
 def turn_seconds(report: Mapping[str, Any]) -> dict[str, float]:
     """Return the duration of each node's turn in an earlier run, from the report of that run."""
-    found = {}
+    seconds = {}
     for cluster in _dict(report.get("clusters")).values():
         for host, node in _dict(_dict(cluster).get("nodes")).items():
             if node.get("restart_seconds") is not None:
-                found[host] = float(sum(node.get(part) or 0 for part in PARTS))
-    return found
+                seconds[host] = float(sum(node.get(part) or 0 for part in PARTS))
+    return seconds
 
 
 def duration_lines(
     hosts: list[str], measured: Mapping[str, float], start_timeout: int, batches: Sequence[list[str]] = ()
 ) -> list[str]:
     """Estimate the duration of the turns of hosts, and say what the estimate is based on. A batch lasts as long as its slowest broker."""
-    together = {host for batch in batches for host in batch}
+    together: set[str] = set()
+    for batch in batches:
+        together.update(batch)
     turns = [*([host] for host in hosts if host not in together), *batches]
     if not turns:
         return []
@@ -91,7 +97,10 @@ def duration_lines(
             f"{format_duration(start_timeout)} per node (kafka_start_timeout), at most {format_duration(start_timeout * len(turns))} "
             "in total, plus the time to stop and to catch up."
         ]
-    total = sum(max(measured.get(host, mean) for host in turn) for turn in turns)
+    slowest = []
+    for turn in turns:
+        slowest.append(max(measured.get(host, mean) for host in turn))
+    total = sum(slowest)
     return [
         f"Duration of {number}: about {format_duration(round(total))}, based on {count_things(len(measured), 'turn')} in "
         f"kafka_report_file ({format_duration(round(mean, 1))} on average)."

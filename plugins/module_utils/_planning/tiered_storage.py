@@ -11,12 +11,13 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from typing import Optional
 
-from .._admin.tiered import METADATA_TOPIC, REMOTE, TieredUse
+from .._admin.tiered import METADATA_TOPIC, REMOTE
 from .._base.next_step import AGAIN, NextStep
 from .._base.secrets import digest_secret
 from .._base.text import count_things, shorten_names
 from .._config import tiered_storage as tiered
 from .._config.tiered_storage import ENABLED, has_switch
+from .._results.health import TieredUse
 from .data_loss import CONFIRM
 from .difference import ABSENT, DESTROYS_DATA, FORBIDDEN, Difference
 from .node_input import ClusterState, NodeState
@@ -71,10 +72,13 @@ def describe_tiering(state: ClusterState, use: Optional[TieredUse]) -> Iterator[
             f"{state.name}: tiered storage is off on {shorten_names(cut_off)}, so the remote messages of {topics} may be unreadable. "
             "Copy the remote storage before you enable tiered storage there, because Kafka may then delete those messages."
         )
-    if changed := sorted({key for node in brokers for key in _list_storage_changes(node)}):
+    changed: set[str] = set()
+    for node in brokers:
+        changed.update(_list_storage_changes(node))
+    if changed:
         yield (
-            f"{state.name}: settings of the remote storage change: {shorten_names(changed)}. Kafka does not move the remote messages of "
-            f"{topics}, so they stay readable only if the new settings lead to the same objects."
+            f"{state.name}: settings of the remote storage change: {shorten_names(sorted(changed))}. Kafka does not move "
+            f"the remote messages of {topics}, so they stay readable only if the new settings lead to the same objects."
         )
 
 

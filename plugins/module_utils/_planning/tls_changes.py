@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 
 from .._base.next_step import AGAIN, NextStep
 from .._config.handshake import OF_TOOLS, SUITES, VERSIONS, End, is_mismatch, list_ends, list_key_types, select_limits
@@ -41,12 +41,20 @@ def find_unsafe_tls(cluster: Cluster, state: ClusterState) -> Iterator[Differenc
             (tools, "the collection's tools", KEEP_TOOLS),
             (peers, "the nodes that have not restarted yet", ALLOW_BOTH),
         ):
-            cut = sorted({end.listener for end in new for other in others if is_mismatch(end, other, key_types)})
+            cut = _find_cut_listeners(new, others, key_types)
             if cut:
                 reason = f"on {' and '.join(cut)}, it would share no TLS version and cipher suite with {who}"
                 before, after = _describe(node.before), _describe(node.desired)
                 yield Difference(node.host, "TLS", before, after, FORBIDDEN, reason, refused=True, step=step)
                 break
+
+
+def _find_cut_listeners(ends: set[End], others: list[End], key_types: Collection[str]) -> list[str]:
+    listeners = set()
+    for end in ends:
+        if any(is_mismatch(end, other, key_types) for other in others):
+            listeners.add(end.listener)
+    return sorted(listeners)
 
 
 def _read_ends(node: NodeState, properties: Mapping[str, str]) -> set[End]:

@@ -12,7 +12,9 @@ PROGRAMS = "/opt"
 
 def find_installed(components: Mapping[str, Mapping[str, Any]]) -> dict[str, list[str]]:
     """Return the units, files and program folders of components. Packages and accounts stay: others may use them."""
-    steps = [step for component in components.values() for step in component["steps"]]
+    steps = []
+    for component in components.values():
+        steps += component["steps"]
     artifacts = [step["artifact_install"] for step in steps if "artifact_install" in step]
     installed = [f"{artifact.get('root', PROGRAMS)}/{artifact['component']}" for artifact in artifacts]
     folders = _collect(steps, "config_files", "directories", "path")
@@ -25,5 +27,8 @@ def find_installed(components: Mapping[str, Mapping[str, Any]]) -> dict[str, lis
 
 
 def _collect(steps: Iterable[Mapping[str, Any]], module: str, option: str, key: str) -> list[str]:
-    found = [str(item[key]) for step in steps for item in step.get(module, {}).get(option, ())]
-    return list(dict.fromkeys(found))
+    values = []
+    for step in steps:
+        for item in step.get(module, {}).get(option, ()):
+            values.append(str(item[key]))
+    return list(dict.fromkeys(values))

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.next_step import DIAGNOSE, NextStep, Refusal
 from .._base.text import shorten_names
@@ -16,7 +16,10 @@ from .._config.property_check import check_value
 from .._config.property_types import TOPIC, find_definition
 from .._model.model import Model
 from .._model.results import RunResults, find_decision
+from .._results.health import ClientInfoResult, FeatureInfoResult
+from .._results.preflight import PreflightResult
 from .difference import FORBIDDEN, RESTART, Difference
+from .features import find_feature_info
 from .node_input import Cluster, NodeState
 
 KAFKA = "Kafka"
@@ -45,7 +48,8 @@ def _find_other_playbook(node: NodeState, cluster: Cluster) -> Optional[Refusal]
     if not cluster.installs:
         playbook = "site" if newer_patch else "upgrade"
         return Refusal(
-            f"this playbook does not change Kafka's version. Run {playbook}.yml first", NextStep(roll_out, playbook)
+            f"this playbook does not change Kafka's version. Run kraftops.kafka.{playbook} first",
+            NextStep(roll_out, playbook),
         )
     if newer_patch:
         return None
@@ -81,14 +85,19 @@ def plan_upgrade(model: Model, name: str, nodes: Iterable[NodeState], results: R
     before = sorted(version for version in others if not is_newer_patch(version, model.clusters[name].version))
     if not before:
         return Upgrade()
-    found = next((result.features for result in results.values() if "registered" in result.features), {})
-    obstacles = _find_obstacles(model, name, find_decision(results, "preflight"), found)
-    answers = {item["item"]: item for result in results.values() for item in result.clients.get("results", [])}
+    features = find_feature_info(results)
+    obstacles = _find_obstacles(model, name, find_decision(results, "preflight"), features)
+    answers = {}
+    for result in results.values():
+        for answer in result.clients.get("results", []):
+            answers[answer["item"]] = answer
     clients = Upgrade() if confirmed else check_clients(name, before, model.clusters[name].version, answers)
-    return Upgrade((*obstacles, *clients.obstacles), (*_describe_upgrade(model, name, before, found), *clients.lines))
+    return Upgrade(
+        (*obstacles, *clients.obstacles), (*_describe_upgrade(model, name, before, features), *clients.lines)
+    )
 
 
-def check_clients(name: str, before: Iterable[str], version: str, answers: Mapping[str, Mapping[str, Any]]) -> Upgrade:
+def check_clients(name: str, before: Iterable[str], version: str, answers: Mapping[str, ClientInfoResult]) -> Upgrade:
     """Refuse a new major release if it does not serve some clients (KIP-896). `answers` are those of kafka_client_info, by broker."""
     if all(minor_of(old)[0] >= minor_of(version)[0] for old in before):
         return Upgrade()
@@ -99,30 +108,27 @@ def check_clients(name: str, before: Iterable[str], version: str, answers: Mappi
             seen.setdefault(f"{item['request']} version {item['version']}{software}", set()).add(host)
     fix = f"Upgrade these clients, then confirm: -e kafka_confirm_old_clients={name}"
     step = NextStep("When the old clients are upgraded", "upgrade", {"kafka_confirm_old_clients": name}, instead=True)
-    obstacles = [
-        _refuse(
-            name,
-            what,
-            "served",
-            "rejected",
-            f"old clients have sent this request to {shorten_names(sorted(hosts))} since the last restart. {fix}",
-            step,
-        )
-        for what, hosts in sorted(seen.items())
-    ]
+    obstacles = []
+    for request, hosts in sorted(seen.items()):
+        why = f"old clients have sent this request to {shorten_names(sorted(hosts))} since the last restart. {fix}"
+        obstacles.append(_refuse(name, request, "served", "rejected", why, step))
     silent = sorted(host for host, answer in answers.items() if not answer["answered"])
     lines = [f"{host}: not checked for clients older than 2.1: its JMX exporter did not answer." for host in silent]
     return Upgrade(tuple(obstacles), tuple(lines))
 
 
-def _find_obstacles(model: Model, name: str, decision: Mapping[str, Any], found: Mapping[str, Any]) -> list[Difference]:
-    """Return the refusals. `decision` is the preflight's, `found` is what kafka_feature_info returned, empty if it did not run."""
+def _find_obstacles(
+    model: Model, name: str, decision: PreflightResult, features: FeatureInfoResult
+) -> list[Difference]:
+    """Return the refusals. `decision` is the preflight's, `features` is what kafka_feature_info returned, empty if it did not run."""
     version, obstacles = model.clusters[name].version, list(_find_silent(model, name, decision))
-    if not found.get("finalized"):
-        why = f"no broker answered, so nothing is known about the cluster: {found.get('reason') or 'it was not asked'}"
+    if not features.get("finalized"):
+        why = (
+            f"no broker answered, so nothing is known about the cluster: {features.get('reason') or 'it was not asked'}"
+        )
         return [*obstacles, _refuse(name, KAFKA, "unknown", version, why, DIAGNOSE)]
     known = {node.node_id for node in model.nodes_of(name)}
-    for broker in sorted(set(found["registered"]["brokers"]) - known):
+    for broker in sorted(set(features["registered"]["brokers"]) - known):
         why = (
             "not in the inventory, and no new feature could ever be finalized while its old version is registered. "
             f"Add it to the inventory, or run kraftops.kafka.remove with kafka_remove={broker}"
@@ -131,10 +137,10 @@ def _find_obstacles(model: Model, name: str, decision: Mapping[str, Any], found:
             "If the brokers not in the inventory are gone for good", "remove", {"kafka_remove": str(broker)}
         )
         obstacles.append(_refuse(name, f"broker {broker}", "registered", "registered", why, step))
-    return [*obstacles, *_check_topics(name, version, found["topic_configs"])]
+    return [*obstacles, *_check_topics(name, version, features["topic_configs"])]
 
 
-def _find_silent(model: Model, name: str, decision: Mapping[str, Any]) -> Iterator[Difference]:
+def _find_silent(model: Model, name: str, decision: PreflightResult) -> Iterator[Difference]:
     cluster, answered = model.clusters[name], {*decision.get("nodes", {}), *decision.get("left_alone", {})}
     for host in cluster.nodes:
         if host not in answered:
@@ -159,23 +165,25 @@ def _check_topics(name: str, version: str, topics: Mapping[str, Mapping[str, str
         yield _refuse(name, key, value, value, why)
 
 
-def _describe_upgrade(model: Model, name: str, before: list[str], found: Mapping[str, Any]) -> list[str]:
+def _describe_upgrade(model: Model, name: str, before: list[str], features: FeatureInfoResult) -> list[str]:
     """Return how another version is rolled out, what was checked, and how to roll back."""
     version = model.clusters[name].version
-    level = found.get("finalized", {}).get("metadata.version", "unknown")
+    level = features.get("finalized", {}).get("metadata.version", "unknown")
     lines = [
         f"{name}: kraftops.kafka.upgrade changes {' and '.join(before)} to {version} in a rolling restart; kraftops.kafka.site refuses to.",
         f"{name}: checked: Java of each host, properties, topics, registered brokers, and metadata.version {level}.",
-        f"{name}: to roll back, run kraftops.kafka.upgrade with the old kafka_version. That works until kraftops.kafka.finalize has been run.",
+        f"{name}: to roll back, run kraftops.kafka.upgrade with the old kafka_version. "
+        "That works until kraftops.kafka.finalize has been run.",
     ]
     # Old librdkafka sends its nonce twice (its pull request 4895), which Kafka 3.9 accepts and does not count.
     has_scram = model.clusters[name].login_servers or any(node.logins for node in model.nodes_of(name))
     if has_scram and minor_of(before[0])[0] < 4 <= minor_of(version)[0]:
         lines.append(f"{name}: check your clients: librdkafka before 2.6.1 cannot log in to Kafka 4 with a password.")
     known = {node.node_id for node in model.nodes_of(name)}
-    ghosts = sorted(set(found.get("registered", {}).get("controllers", [])) - known)
+    unlisted = sorted(set(features.get("registered", {}).get("controllers", [])) - known)
     lines += [
-        f"{name}: controller {ghost} is registered but not in the inventory; it will block kraftops.kafka.finalize (docs/kafka_upgrade.md)."
-        for ghost in ghosts
+        f"{name}: controller {node_id} is registered but not in the inventory; "
+        "it will block kraftops.kafka.finalize (docs/kafka_upgrade.md)."
+        for node_id in unlisted
     ]
     return lines

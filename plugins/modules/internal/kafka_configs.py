@@ -71,13 +71,13 @@ author: The kraftops.kafka maintainers (@kraftops)
 """
 
 EXAMPLES = r"""
-- name: Change | Keep messages for ten days
+- name: ConfigChange | Keep messages for ten days
   kraftops.kafka.kafka_configs:
     nodes: "{{ kafka_model | kraftops.kafka.cluster_nodes('orders') }}"
     operations:
       - {scope: cluster, key: log.retention.ms, operation: set, value: 864000000}
 
-- name: Change | Give one broker more threads, and let the others use their files again
+- name: ConfigChange | Give one broker more threads, and let the others use their files again
   kraftops.kafka.kafka_configs:
     nodes: "{{ kafka_model | kraftops.kafka.cluster_nodes('orders') }}"
     operations:
@@ -113,7 +113,6 @@ waited_seconds:
 
 import time
 from collections.abc import Iterable, Mapping
-from typing import Any
 
 from ansible.module_utils.basic import _load_params
 
@@ -132,10 +131,11 @@ from ...module_utils._planning.apply_operations import (
     wait_until_live,
 )
 from ...module_utils._planning.operation import CLUSTER, CONTROLLER, DELETE, SCOPES, SET, Operation
-from ...module_utils._planning.operation_effects import Change, ConfigSnapshot, find_changes
+from ...module_utils._planning.operation_effects import ConfigChange, ConfigSnapshot, find_changes
+from ...module_utils._results.plan import ConfigsResult, LiveChange, PlannedOperation
 
 
-def read_operation(number: int, given: Mapping[str, Any]) -> Operation:
+def read_operation(number: int, given: PlannedOperation) -> Operation:
     """Return an operation, with its value in Kafka's canonical spelling."""
     scope, key = given["scope"], given["key"]
     node_id = None if scope == CLUSTER else given["id"]
@@ -156,16 +156,19 @@ def check_controllers(operations: list[Operation], endpoints: ClusterEndpoints) 
             raise InputError(f"nodes has no controller {operation.node_id}; if it is also a broker, use scope broker")
 
 
-def format_diff(changes: list[dict[str, Any]]) -> dict[str, str]:
+def format_diff(changes: list[LiveChange]) -> dict[str, str]:
     """Return the changes for Ansible's `--diff`."""
-    texts = {
-        side: "".join(f"{item['resource']}: {item['key']}={item[side]}\n" for item in changes if item[side] is not None)
-        for side in ("from", "to")
-    }
-    return {"before_header": "dynamic", "after_header": "dynamic", "before": texts["from"], "after": texts["to"]}
+    before = after = ""
+    for change in changes:
+        name = f"{change['resource']}: {change['key']}"
+        if change["from"] is not None:
+            before += f"{name}={change['from']}\n"
+        if change["to"] is not None:
+            after += f"{name}={change['to']}\n"
+    return {"before_header": "dynamic", "after_header": "dynamic", "before": before, "after": after}
 
 
-def describe_silent(endpoints: ClusterEndpoints, silent: Mapping[int, str]) -> dict[str, Any]:
+def describe_silent(endpoints: ClusterEndpoints, silent: Mapping[int, str]) -> ConfigsResult:
     """Return the nodes that did not answer, as data and as text."""
     notes = [
         f"{endpoints.name(node_id)} did not answer: {why}. It applies the stored values once it follows the controllers again"
@@ -174,18 +177,18 @@ def describe_silent(endpoints: ClusterEndpoints, silent: Mapping[int, str]) -> d
     return {"silent": {str(node_id): why for node_id, why in silent.items()}, "notes": notes}
 
 
-def report_changes(endpoints: ClusterEndpoints, changes: list[Change]) -> dict[str, Any]:
+def report_changes(endpoints: ClusterEndpoints, changes: list[ConfigChange]) -> ConfigsResult:
     """Return the module's result for these changes."""
-    found = [change.as_dict(endpoints.name(change.operation.node_id)) for change in changes]
-    return {"changed": bool(found), "changes": found, "diff": format_diff(found)}
+    reported = [change.as_dict(endpoints.name(change.operation.node_id)) for change in changes]
+    return {"changed": bool(reported), "changes": reported, "diff": format_diff(reported)}
 
 
-def store_changes(module: KafkaModule, endpoints: ClusterEndpoints, changes: list[Change]) -> Mapping[int, str]:
+def store_changes(module: KafkaModule, endpoints: ClusterEndpoints, changes: list[ConfigChange]) -> Mapping[int, str]:
     """Store the changes and wait until every node uses them; return the nodes that did not answer in the end.
 
     An error ends the module, and the result has the changes that were stored before it.
     """
-    stored: list[Change] = []
+    stored: list[ConfigChange] = []
     try:
         for group in apply_changes(endpoints, changes):
             stored += group
@@ -203,9 +206,9 @@ def carry_out(
     module: KafkaModule,
     endpoints: ClusterEndpoints,
     snapshot: ConfigSnapshot,
-    changes: list[Change],
+    changes: list[ConfigChange],
     absent: Iterable[int],
-) -> dict[str, Any]:
+) -> ConfigsResult:
     """Validate and store the changes, and return the module's result; `absent` are the nodes in the options that do not serve."""
     answering = endpoints.only(snapshot.nodes)
     refused = find_refusals(answering, snapshot, changes)
@@ -220,7 +223,7 @@ def carry_out(
     return {**result, **describe_silent(endpoints, silent)}
 
 
-def change_configs(module: KafkaModule) -> dict[str, Any]:
+def change_configs(module: KafkaModule) -> ConfigsResult:
     """Apply the operations and return the module's result."""
     params = module.params
     operations = [read_operation(number, given) for number, given in enumerate(params["operations"])]
@@ -237,7 +240,7 @@ def change_configs(module: KafkaModule) -> dict[str, Any]:
     return carry_out(module, endpoints, snapshot, changes, absent)
 
 
-def change_declared(module: KafkaModule) -> dict[str, Any]:
+def change_declared(module: KafkaModule) -> ConfigsResult:
     """Apply the deprecated options and return the module's result."""
     module.deprecate(declared_configs.WARNING, version="2.0.0", collection_name="kraftops.kafka")
     declared = declared_configs.read_declared(module.params)

@@ -36,10 +36,9 @@ def change_plan(
     remove: bool = False,
     everything: bool = False,
 ) -> dict[str, Any]:
-    """Return the plan of a cluster, which has one phase."""
+    """Return the plan of a cluster."""
     state = ClusterState(name, [read_node_state(one) for one in nodes], active=active, elr=elr)
-    desired = {node.host: node.desired for node in state.nodes}
-    return plan_changes(state, [desired], Options(frozenset(confirm.split()), remove, everything)).as_dict()
+    return plan_changes(state, Options(frozenset(confirm.split()), remove, everything)).as_dict()
 
 
 def lines(

@@ -10,7 +10,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._config.synonyms im
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.operation import BROKER, CLUSTER, Operation
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.operation_effects import (
     NOT_SHOWN,
-    Change,
+    ConfigChange,
     ConfigSnapshot,
     find_changes,
     find_objection,
@@ -100,7 +100,7 @@ def test_neighbours_of_one_resource_are_one_request() -> None:
         to_cluster(THREADS, "4"),
         to_broker(THREADS),
     ]
-    groups = group_changes(Change(operation) for operation in operations)
+    groups = group_changes(ConfigChange(operation) for operation in operations)
     assert [len(group) for group in groups] == [2, 1, 2, 1, 1]
     assert [change.operation for group in groups for change in group] == operations
 
@@ -130,7 +130,7 @@ def test_a_secret_is_reported_as_a_digest() -> None:
     ],
 )
 def test_what_a_node_shows(operation: Operation, levels: Levels, expected: bool) -> None:
-    assert is_shown(Change(operation), live(levels)) is expected
+    assert is_shown(ConfigChange(operation), live(levels)) is expected
 
 
 @pytest.mark.parametrize(
