@@ -29,18 +29,28 @@ _value:
   type: dict
 """
 
-from typing import Any
+from typing import Any, TypedDict
 
 from ...module_utils._model.results import read_results
+from ...module_utils._results.logs import LogFetchResult
 
 
-def fetched_logs(hostvars: Any, hosts: Any) -> dict[str, dict[str, Any]]:
+class FetchedLogs(TypedDict):
+    """What each host has sent, or why it has not."""
+
+    fetched: dict[str, LogFetchResult]
+    missing: dict[str, str]
+
+
+def fetched_logs(hostvars: Any, hosts: Any) -> FetchedLogs:
     """Sort the results; see DOCUMENTATION."""
     fetched, missing = {}, {}
     for name, results in read_results(hostvars, hosts).items():
         result = results.logs_fetched
         if "files" in result:
-            fetched[name] = {key: result[key] for key in ("bytes", "files", "cut", "unreadable")}
+            fetched[name] = LogFetchResult(
+                bytes=result["bytes"], files=result["files"], cut=result["cut"], unreadable=result["unreadable"]
+            )
         elif result.get("unreachable"):
             missing[name] = "host unreachable"
         else:

@@ -9,6 +9,7 @@ from typing import Any
 from ...module_utils._logging import config as _log_config
 from ...module_utils._model.find_node import model_and_host
 from ...module_utils._model.results import read_results
+from ...module_utils._results.inventory import PlainFindings, PlainModel
 
 DOCUMENTATION = r"""
 name: _log_config
@@ -51,11 +52,15 @@ _value:
 """
 
 
-def log_config(model: Mapping[str, Any], host: str, hostvars: Mapping[str, Any] | None = None) -> dict[str, Any]:
+class CheckedLogConfig(_log_config.LogConfig, PlainFindings):
+    """The filter's result."""
+
+
+def log_config(model: PlainModel, host: str, hostvars: Mapping[str, Any] | None = None) -> CheckedLogConfig:
     """Return the logging configuration of one node."""
     parsed, node, findings = model_and_host(model, host)
-    running = "".join(found.version for found in read_results(hostvars or {}, [host]).values())
-    config: dict[str, Any] = (
+    running = "".join(results.version for results in read_results(hostvars or {}, [host]).values())
+    config: _log_config.LogConfig = (
         _log_config.build_log_config(parsed, node, running)
         if node
         else {"file": "", "content": "", "declared": {}, "bytes": 0, "host": {}}

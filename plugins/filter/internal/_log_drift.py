@@ -33,12 +33,12 @@ _value:
 from typing import Any
 
 from ...module_utils._logging import report
-from ...module_utils._logging.drift_report import build_drift_report
+from ...module_utils._logging.drift_report import DriftReport, build_drift_report
 from ...module_utils._model.model import from_plain
 from ...module_utils._model.results import read_results
 
 
-def log_drift(model: Any, hostvars: Any, hosts: Any) -> dict[str, Any]:
+def log_drift(model: Any, hostvars: Any, hosts: Any) -> DriftReport:
     """Build the report; see DOCUMENTATION."""
     results = report.find_reads(read_results(hostvars, hosts))
     return build_drift_report(from_plain(model), results)

@@ -38,7 +38,7 @@ _value:
   type: dict
 """
 
-from typing import Any
+from typing import Any, TypedDict
 
 from ...module_utils._base.next_step import list_steps
 from ...module_utils._base.untag import untag_value
@@ -46,10 +46,23 @@ from ...module_utils._logging import report
 from ...module_utils._model.model import from_plain
 from ...module_utils._model.results import read_results
 from ...module_utils._planning.resume import advise_rest, find_stopped
+from ...module_utils._results.next_steps import PlainNextStep
 from ...plugin_utils._deprecated_calls import accept_wish
 
 
-def log_levels_report(model: Any, hostvars: Any, hosts: Any, options: Any, check: bool = False) -> dict[str, Any]:
+class LevelsReport(TypedDict):
+    """The filter's result."""
+
+    objections: list[str]
+    stopped: str
+    skipped: list[str]
+    lines: list[str]
+    notes: list[str]
+    reached: list[str]
+    next_steps: list[PlainNextStep]
+
+
+def log_levels_report(model: Any, hostvars: Any, hosts: Any, options: Any, check: bool = False) -> LevelsReport:
     """Describe the results; see DOCUMENTATION."""
     typed, run = from_plain(model), untag_value(options)
     registered = read_results(hostvars, hosts)

@@ -33,7 +33,7 @@ _value:
   type: dict
 """
 
-from typing import Any, Optional
+from typing import Any, Optional, TypedDict
 
 from ...module_utils._base.problems import Findings, format_finding
 from ...module_utils._base.untag import untag_value
@@ -42,7 +42,16 @@ from ...module_utils._logs.events import format_time, parse_time
 FIX = "Write it like 2026-11-27T17:28:42Z or 2026-11-27T19:28+02:00"
 
 
-def log_window(asked: Any, now: Any) -> dict[str, Any]:
+class LogWindow(TypedDict):
+    """A time range in seconds since 1970; without `until`, it ends now."""
+
+    since: float
+    until: Optional[float]
+    text: str
+    problems: list[str]
+
+
+def log_window(asked: Any, now: Any) -> LogWindow:
     """Return the range; see DOCUMENTATION."""
     given, findings = untag_value(asked), Findings()
     times: dict[str, Optional[float]] = {}

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 from .._admin.configs import RefusedError
 from .._admin.loggers import LoggersNode
-from .levels import Change, Levels, plan_changes
+from .levels import LevelChange, Levels, plan_changes
 
 # A logger with its own incorrect level shows only after its parent is corrected; three rounds have been enough for any tree.
 ROUNDS = 5
@@ -29,7 +29,7 @@ def apply_levels(node: LoggersNode, node_id: int, declared: Levels) -> dict[str,
     return live
 
 
-def send_changes(node: LoggersNode, node_id: int, changes: Sequence[Change]) -> bool:
+def send_changes(node: LoggersNode, node_id: int, changes: Sequence[LevelChange]) -> bool:
     """Make all changes, or none; return False if they must be planned again because a logger has gone.
 
     Kafka 4 can reload its file at any moment. That drops the loggers which only the old file named, and one unknown logger

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from typing import Any
+from typing import Any, TypedDict, Union
 
 from .._base.problems import Findings
 from .._base.units import format_size
@@ -68,7 +68,35 @@ PREDECLARED = (
 )
 
 
-def build_log_config(model: Model, host: str, version: str = "") -> dict[str, Any]:
+class LimitedFiles(TypedDict, total=False):
+    """The files in the log `directory` that log4j does not roll, each with its maximum size."""
+
+    directory: str
+    files: dict[str, int]
+
+
+class LogConfig(TypedDict, total=False):
+    """The log configuration of a node. A process that lists the logger `marker` has loaded it."""
+
+    file: str
+    content: str
+    declared: dict[str, str]
+    marker: str
+    logs: list[str]
+    bytes: int
+    host: LimitedFiles
+
+
+class Log4jLogger(TypedDict, total=False):
+    """A logger in log4j2.yaml."""
+
+    name: str
+    level: str
+    additivity: bool
+    AppenderRef: Union[dict[str, str], list[dict[str, str]]]
+
+
+def build_log_config(model: Model, host: str, version: str = "") -> LogConfig:
     """Return file name, content, declared levels, the maximum size of the logs in bytes, and the data for commands on the host.
 
     `version` is that of a node which does not run the declared one yet.
@@ -174,8 +202,8 @@ def _render_log4j2_yaml(node: Node, levels: dict[str, str], appenders: dict[str,
     return "---\n" + "\n".join(_render_yaml({"Configuration": configuration})) + "\n"
 
 
-def _build_logger(name: str, level: str, appender: str | None, copies: list[dict[str, str]]) -> dict[str, Any]:
-    logger: dict[str, Any] = {"name": name}
+def _build_logger(name: str, level: str, appender: str | None, copies: list[dict[str, str]]) -> Log4jLogger:
+    logger: Log4jLogger = {"name": name}
     if level:
         logger["level"] = level
     if appender:

@@ -3,25 +3,54 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Optional, TypedDict
 
 from .._model.model import Model
+from .._results.log_levels import LevelDifference, LogLevelsResult, TemporaryLevel
 from . import report
 from .levels import VERBOSE
 
 
-def build_drift_report(model: Model, results: report.Results) -> dict[str, Any]:
+class CheckedLevel(TemporaryLevel):
+    """A temporary level, and whether the process still has it."""
+
+    in_force: bool
+
+
+class NodeDrift(TypedDict):
+    """How the levels of one node differ from the declared ones."""
+
+    answered: bool
+    reason: str
+    drift: list[LevelDifference]
+    left_on: list[str]
+    temporary: list[CheckedLevel]
+    missing_loggers: list[str]
+    file_differs: bool
+    loaded: Optional[bool]
+
+
+class DriftReport(TypedDict):
+    """The result of the filter log_drift."""
+
+    nodes: dict[str, NodeDrift]
+    lines: list[str]
+
+
+def build_drift_report(model: Model, results: report.Results) -> DriftReport:
     """Return the whole report: `nodes` as data, and `lines`."""
     nodes = {name: compare_node(result) for name, result in results.items()}
     return {"nodes": nodes, "lines": format_drift(model, results, nodes)}
 
 
-def compare_node(result: report.Result) -> dict[str, Any]:
+def compare_node(result: LogLevelsResult) -> NodeDrift:
     """Return the state of one node; `left_on` are the loggers of `drift` at a verbose level."""
     unanswered, refusals = report.find_unanswered({"": result}), report.find_refusals({"": result})
     changes = result.get("changes", [])
     drift = [
-        {key: change[key] for key in ("logger", "live", "declared")} for change in changes if not change["temporary"]
+        LevelDifference(logger=change["logger"], live=change["live"], declared=change["declared"])
+        for change in changes
+        if not change["temporary"]
     ]
     lost = [change["logger"] for change in changes if change["temporary"]]
     return {
@@ -36,7 +65,7 @@ def compare_node(result: report.Result) -> dict[str, Any]:
     }
 
 
-def format_drift(model: Model, results: report.Results, nodes: dict[str, dict[str, Any]]) -> list[str]:
+def format_drift(model: Model, results: report.Results, nodes: dict[str, NodeDrift]) -> list[str]:
     """Return the report as text: the count, then each difference once with the nodes that have it."""
     good = [name for name, node in nodes.items() if node["answered"] and not node["drift"]]
     where: dict[str, list[str]] = {}
@@ -50,7 +79,7 @@ def format_drift(model: Model, results: report.Results, nodes: dict[str, dict[st
     ]
 
 
-def _format_node(node: dict[str, Any]) -> list[str]:
+def _format_node(node: NodeDrift) -> list[str]:
     if not node["answered"]:
         return [f"levels unknown, {node['reason']}"]
     lines = []

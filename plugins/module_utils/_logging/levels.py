@@ -27,7 +27,7 @@ LOADED_PREFIX = "kraftops.loaded."
 
 
 @dataclass(frozen=True)
-class Change:
+class LevelChange:
     """One logger whose live level differs from the declared one; `value` is the level to set, None to inherit again."""
 
     logger: str
@@ -60,7 +60,7 @@ def find_drift(live: Levels, declared: Levels) -> dict[str, str]:
     }
 
 
-def plan_changes(live: Levels, declared: Levels) -> list[Change]:
+def plan_changes(live: Levels, declared: Levels) -> list[LevelChange]:
     """Return the levels to set and to remove, parents first, so that every logger of the node gets its declared level.
 
     A logger with the same incorrect level as its parent is expected to follow the parent. If it does not, because the level is
@@ -68,7 +68,7 @@ def plan_changes(live: Levels, declared: Levels) -> list[Change]:
     """
     drift = find_drift(live, declared)
     causes = [name for name in drift if name in declared or not _may_inherit(name, live, drift)]
-    return [Change(name, live[name], drift[name], declared.get(name)) for name in sorted(causes, key=_sort_key)]
+    return [LevelChange(name, live[name], drift[name], declared.get(name)) for name in sorted(causes, key=_sort_key)]
 
 
 def find_missing_loggers(live: Levels, declared: Levels) -> list[str]:

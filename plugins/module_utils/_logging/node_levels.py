@@ -7,8 +7,8 @@ from __future__ import annotations
 import os
 import time
 from collections.abc import Callable, Mapping
-from dataclasses import asdict, dataclass, field
-from typing import Any, Optional
+from dataclasses import dataclass, field
+from typing import Optional
 
 from .._admin.loggers import LoggersNode
 from .._base.endpoint import Endpoint
@@ -16,6 +16,7 @@ from .._base.waiting import Wait
 from .._host.info import read_text
 from .._host.node_file import read_invocation
 from .._host.process_state import FOLDER, STATE, parse_state
+from .._results.log_levels import ChangedLevel, LogLevelsResult, TemporaryLevel
 from . import temporary as temporary_levels
 from .apply import apply_levels
 from .levels import Levels, find_missing_loggers, find_similar_loggers, is_marker, plan_changes
@@ -51,17 +52,24 @@ class Outcome:
     answered: bool = False
     version: str = ""
     loaded: Optional[bool] = None
-    changes: list[dict[str, Any]] = field(default_factory=list)
+    changes: list[ChangedLevel] = field(default_factory=list)
     missing_loggers: dict[str, list[str]] = field(default_factory=dict)
-    temporary: list[dict[str, Any]] = field(default_factory=list)
+    temporary: list[TemporaryLevel] = field(default_factory=list)
     refused: list[str] = field(default_factory=list)
     temporary_changed: bool = False
 
-    def as_result(self) -> dict[str, Any]:
+    def as_result(self) -> LogLevelsResult:
         """Return what the module returns."""
-        result = asdict(self)
-        del result["temporary_changed"], result["refused"]
-        return {**result, "reason": self.reason or "; ".join(self.refused)}
+        return {
+            "reason": self.reason or "; ".join(self.refused),
+            "set_up": self.set_up,
+            "answered": self.answered,
+            "version": self.version,
+            "loaded": self.loaded,
+            "changes": self.changes,
+            "missing_loggers": self.missing_loggers,
+            "temporary": self.temporary,
+        }
 
 
 class NodeLevels:
@@ -137,7 +145,7 @@ class NodeLevels:
 
 def _list_changes(
     first: Levels, live: Levels, declared: Levels, temporary: Mapping[str, Temporary]
-) -> list[dict[str, Any]]:
+) -> list[ChangedLevel]:
     """Return the initial differences, and the loggers that a reload of the file has created since."""
     changes = [(change.logger, change.live, change.declared) for change in plan_changes(first, declared)]
     new = [name for name in sorted(declared) if name in live and name not in first and not is_marker(name)]
@@ -147,7 +155,7 @@ def _list_changes(
     ]
 
 
-def _list_temporary(entries: Mapping[str, Temporary], now: float) -> list[dict[str, Any]]:
+def _list_temporary(entries: Mapping[str, Temporary], now: float) -> list[TemporaryLevel]:
     return [
         {"logger": name, "level": entry.level, "remaining_seconds": max(round(entry.until - now), 0)}
         for name, entry in sorted(entries.items())

@@ -1,21 +1,21 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Describe the changes of log levels in a run; a `Result` is what the module kafka_log_levels returned on one node."""
+"""Describe the changes of log levels in a run, from what the module kafka_log_levels returned on each node."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict
-from typing import Any
 
 from .._base.problems import format_finding, list_hosts, merge_findings
 from .._base.units import format_duration
 from .._model.model import Model
 from .._model.results import RunResults
+from .._results.inventory import LogLevelOptions
+from .._results.log_levels import LogLevelsResult, TemporaryLevel
 from .preflight import check_logs
 
-Result = dict[str, Any]
-Results = dict[str, Result]
+Results = dict[str, LogLevelsResult]
 MOST_SIMILAR = 3
 # Below this, remaining times are shown with seconds.
 COUNTED_SECONDS = 600
@@ -32,8 +32,8 @@ def find_changes(results: RunResults) -> Results:
     return {name: _first_done(host.levels_verified, host.levels) for name, host in results.items()}
 
 
-def _first_done(*results: Result) -> Result:
-    return next((result for result in results if result and not result.get("skipped")), {})
+def _first_done(*results: LogLevelsResult) -> LogLevelsResult:
+    return next((result for result in results if result and not result.get("skipped")), LogLevelsResult())
 
 
 def find_unanswered(results: Results) -> dict[str, str]:
@@ -65,13 +65,13 @@ def find_refusals(results: Results) -> dict[str, str]:
     return {**find_failed_tasks(results), **refused}
 
 
-def _get_error(result: Result) -> str:
+def _get_error(result: LogLevelsResult) -> str:
     """Return Ansible's message for a failed task, and the last line of a traceback."""
     trace = str(result.get("module_stderr") or "").strip().splitlines()
     return ": ".join([str(result.get("msg") or "its task failed"), *trace[-1:]])
 
 
-def list_objections(model: Model, results: Results, options: Mapping[str, Any]) -> list[str]:
+def list_objections(model: Model, results: Results, options: LogLevelOptions) -> list[str]:
     """Return the problems that prevent a run: nodes that refuse to be read, loggers that no node has.
 
     `options` are those of the run. Declared levels come with the whole file, so its size limits are checked as in the preflight.
@@ -94,7 +94,9 @@ def _list_unknown_loggers(results: Results, override: Mapping[str, str]) -> list
     lines = []
     for logger, level in override.items():
         if answered and all(logger in result["missing_loggers"] for result in answered):
-            votes = Counter(name for result in answered for name in result["missing_loggers"][logger])
+            votes: Counter[str] = Counter()
+            for result in answered:
+                votes.update(result["missing_loggers"][logger])
             similar = [name for name, _count in votes.most_common(MOST_SIMILAR)]
             fix = f"Similar loggers: {', '.join(similar)}" if similar else "Declare it in kafka_log_levels to create it"
             reason = "no node of this run has this logger, and a temporary level cannot create it"
@@ -115,7 +117,7 @@ def explain_stop(results: Results) -> str:
     return f"{reasons}. {where}. Stopped before changing any other node."
 
 
-def list_skipped(results: Results, options: Mapping[str, Any]) -> list[str]:
+def list_skipped(results: Results, options: LogLevelOptions) -> list[str]:
     """Return a line for each node that could not be asked, and what it still gets of the change.
 
     A host on which nothing can run (full disk) does not count as a refusal, so the run continues with the others.
@@ -128,9 +130,7 @@ def list_skipped(results: Results, options: Mapping[str, Any]) -> list[str]:
     return lines
 
 
-def summarize_run(
-    model: Model, results: Results, options: Mapping[str, Any], before: Results, check: bool
-) -> list[str]:
+def summarize_run(model: Model, results: Results, options: LogLevelOptions, before: Results, check: bool) -> list[str]:
     """Return the lines at the end of a run; `before` is what differed on each node when it began.
 
     A node may have loaded its new file before its own step sees it, so what that step changed is not all.
@@ -148,11 +148,11 @@ def summarize_run(
 
 def describe_changes(before: Results) -> list[str]:
     """Return each change of a logger from its live to its declared level once, with its nodes."""
-    return _group_by_text(
-        (f"{change['logger']} {change['live'] or '(new)'} -> {change['declared']}", name)
-        for name, result in before.items()
-        for change in result.get("changes", [])
-    )
+    texts = []
+    for name, result in before.items():
+        for change in result.get("changes", []):
+            texts.append((f"{change['logger']} {change['live'] or '(new)'} -> {change['declared']}", name))
+    return _group_by_text(texts)
 
 
 def list_notes(model: Model, results: Results) -> list[str]:
@@ -163,11 +163,10 @@ def list_notes(model: Model, results: Results) -> list[str]:
         # If the file is not written yet, it is unknown whether the process will load it.
         if result.get("answered") and result.get("loaded") is False and not result.get("file_changed")
     ]
-    temporary = [
-        (describe_temporary_level(entry), name)
-        for name, result in results.items()
-        for entry in result.get("temporary", [])
-    ]
+    temporary = []
+    for name, result in results.items():
+        for entry in result.get("temporary", []):
+            temporary.append((describe_temporary_level(entry), name))
     end = ["Temporary levels end automatically, or when Kafka restarts"] if temporary else []
     return [
         *describe_missing_loggers(model, results),
@@ -185,13 +184,13 @@ def _group_by_text(texts: Iterable[tuple[str, str]]) -> list[str]:
     return [f"{list_hosts(hosts)}: {text}" for text, hosts in where.items()]
 
 
-def _describe_not_loaded(model: Model, name: str, result: Result) -> str:
+def _describe_not_loaded(model: Model, name: str, result: LogLevelsResult) -> str:
     if _is_old(model, name, result):
         return "levels are set live; changed log files need a restart"
     return "levels are set live; the process does not watch its log configuration, so other changes need a restart"
 
 
-def _is_old(model: Model, name: str, result: Result) -> bool:
+def _is_old(model: Model, name: str, result: LogLevelsResult) -> bool:
     """Return whether a node runs 3.9, which reads its log configuration only at start."""
     version: str = result.get("version") or model.clusters[model.nodes[name].cluster].version
     return version.startswith("3.")
@@ -200,8 +199,10 @@ def _is_old(model: Model, name: str, result: Result) -> bool:
 def describe_missing_loggers(model: Model, results: Results) -> list[str]:
     """Return for each missing logger whether that role never has it, or when it will exist."""
     lines = []
-    missing = sorted({logger for result in results.values() for logger in result.get("missing_loggers", {})})
-    for logger in missing:
+    missing: set[str] = set()
+    for result in results.values():
+        missing.update(result.get("missing_loggers", {}))
+    for logger in sorted(missing):
         without = [name for name, result in results.items() if logger in result.get("missing_loggers", {})]
         having = [name for name, result in results.items() if result.get("answered") and name not in without]
         roles = {model.nodes[name].role for name in having}
@@ -216,14 +217,14 @@ def describe_missing_loggers(model: Model, results: Results) -> list[str]:
     return lines
 
 
-def _describe_creation(model: Model, name: str, result: Result) -> str:
+def _describe_creation(model: Model, name: str, result: LogLevelsResult) -> str:
     """Return when a node gets a logger that does not exist yet; a file that is not written yet may still be loaded live."""
     if result.get("file_changed") and not _is_old(model, name, result):
         return "does not exist yet; the new log configuration creates it"
     return "does not exist in the running process; the next restart creates it"
 
 
-def describe_temporary_level(entry: Mapping[str, Any]) -> str:
+def describe_temporary_level(entry: TemporaryLevel) -> str:
     """Return a temporary level with its remaining time."""
     return f"{entry['logger']} is temporarily {entry['level']}, {format_remaining(entry['remaining_seconds'])} left"
 

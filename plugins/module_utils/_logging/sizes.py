@@ -6,28 +6,27 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import Any
 
 from .._model.model import Model, Node
+from .._results.host_report import HostReport, LogFilesystem
 from .config import compute_log_limits
 
-Filesystem = Mapping[str, Any]
 MIB = 1 << 20
 # There are few steps, and free space plays no part, because Kafka 3.9 needs a restart for each new size.
 SIZES = tuple(number * MIB for number in (500, 200, 100, 50, 20, 10, 5, 2, 1))
 
 
-def compute_total(node: Node, disk: Filesystem) -> int:
+def compute_total(node: Node, disk: LogFilesystem) -> int:
     """Return the maximum size of a node's logs, heap dump and journal in bytes."""
     return sum(compute_log_limits(node).values()) + int(disk["journal_bytes"])
 
 
-def has_room(node: Node, disk: Filesystem) -> bool:
+def has_room(node: Node, disk: LogFilesystem) -> bool:
     """Return whether a node's logs stay within their share of the file system."""
     return bool(compute_total(node, disk) <= node.log_filesystem_share * disk["size_bytes"])
 
 
-def shrink_files(node: Node, disk: Filesystem) -> Node:
+def shrink_files(node: Node, disk: LogFilesystem) -> Node:
     """Return the node with the largest file size that fits, up to its own; with the smallest size if none fits."""
     for size in SIZES:
         if has_room(node, disk):
@@ -36,11 +35,11 @@ def shrink_files(node: Node, disk: Filesystem) -> Node:
     return node
 
 
-def fit_log_sizes(model: Model, reports: Mapping[str, Any]) -> Model:
+def fit_log_sizes(model: Model, reports: Mapping[str, HostReport]) -> Model:
     """Return the model with smaller log files on the hosts where the default does not fit. Declared sizes never change."""
     nodes = dict(model.nodes)
     for name, node in model.nodes.items():
-        disk = reports.get(name, {}).get("log_filesystem")
+        disk = reports[name].get("log_filesystem") if name in reports else None
         if disk and not node.log_sizes_declared:
             nodes[name] = shrink_files(node, disk)
     return replace(model, nodes=nodes)

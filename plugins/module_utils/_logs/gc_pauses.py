@@ -9,8 +9,8 @@ from __future__ import annotations
 
 import os
 import re
-from typing import Any
 
+from .._results.logs import GcPauses
 from .events import parse_time
 
 SECONDS, MOST_BYTES = 60, 8 << 20
@@ -23,18 +23,20 @@ PAUSE = re.compile(
 HEAP = re.compile(r"->(\d+)M")
 
 
-def read_pauses(directory: str, now: float, uptime: float) -> dict[str, Any]:
+def read_pauses(directory: str, now: float, uptime: float) -> GcPauses:
     """Return the pauses of the last minute of a process that has run for `uptime` seconds; raise OSError without a log."""
     since = now - min(SECONDS, uptime)
     rolled = [os.path.join(directory, name) for name in os.listdir(directory) if FILE.fullmatch(name)]
     paths = {os.path.join(directory, "gc.log"), *(path for path in rolled if os.lstat(path).st_mtime >= since)}
-    pauses = sorted(
-        # A pause that began earlier counts with its part in this minute.
-        (end, min(float(found.group(3).replace(",", ".")) / 1000, end - since), found.group(2))
-        for path in paths
-        for found in PAUSE.finditer(_read_end(path))
-        if (end := parse_time(found.group(1)) or 0) > since
-    )
+    pauses = []
+    for path in paths:
+        for stamp, description, milliseconds in PAUSE.findall(_read_end(path)):
+            end = parse_time(stamp) or 0
+            if end > since:
+                seconds = float(milliseconds.replace(",", ".")) / 1000
+                # A pause that began earlier counts with its part in this minute.
+                pauses.append((end, min(seconds, end - since), description))
+    pauses.sort()
     heap = HEAP.search(pauses[-1][2]) if pauses else None
     return {
         "seconds": SECONDS,

@@ -10,10 +10,10 @@ import os
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Any
 from urllib.parse import unquote
 
 from .._files.atomic import open_replacement
+from .._results.logs import LogFetchResult
 from .events import Event, format_time, group_events, sort_events
 from .groups import ErrorGroups, describe_group
 
@@ -69,14 +69,15 @@ def _read_lines(paths: list[str]) -> Iterator[str]:
 
 
 def summarize_logs(
-    merged: MergedLogs, fetched: Mapping[str, Mapping[str, Any]], missing: Mapping[str, str], dest: str
+    merged: MergedLogs, fetched: Mapping[str, LogFetchResult], missing: Mapping[str, str], dest: str
 ) -> list[str]:
     """Summarize the merged logs: counts by host, incomplete data, errors, and the path of the file."""
     lines = [_describe_host(host, merged.levels.get(host, Counter())) for host in fetched]
     for host, result in fetched.items():
-        if result.get("cut") is not None:
+        cut = result.get("cut")
+        if cut is not None:
             lines.append(
-                f"{host}: truncated to kafka_logs_max_bytes; only events since {format_time(result['cut'])} are included. "
+                f"{host}: truncated to kafka_logs_max_bytes; only events since {format_time(cut)} are included. "
                 "Choose a shorter range (kafka_logs_since, kafka_logs_until), or raise the limit."
             )
         if result.get("unreadable"):

@@ -7,8 +7,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from typing import Any
 
+from .._results.logs import Rebalances
 from .events import Event
 
 MOST_GROUPS, LONGEST_LINE, LONGEST_REASON = 100, 2000, 160
@@ -60,18 +60,18 @@ class History:
     poll_timeouts: int = 0
     reason: str = ""
 
-    def add(self, kind: str, moment: float, found: dict[str, Any]) -> None:
+    def add(self, kind: str, moment: float, captured: dict[str, str]) -> None:
         """Take note of one message."""
         if kind == "rebalance":
             self.moments.append(moment)
-            self.epochs.append(int(found["epoch"]))
+            self.epochs.append(int(captured["epoch"]))
         elif kind == "join":
             self.changes += 1
-            self.joined[found["member"]] = moment
+            self.joined[captured["member"]] = moment
         else:
-            for member in found["members"].split(", ") if "members" in found else [found["member"]]:
+            for member in captured["members"].split(", ") if "members" in captured else [captured["member"]]:
                 self._remove(member, moment)
-            self.reason = _name_reason(found)
+            self.reason = _name_reason(captured)
             self.poll_timeouts += POLL_TIMEOUT in self.reason
 
     def _remove(self, member: str, moment: float) -> None:
@@ -79,9 +79,10 @@ class History:
         if self.joined.pop(member, -1) >= self.round_end:
             self.rounds, self.round_end = self.rounds + 1, moment
 
-    def summarize(self) -> dict[str, Any]:
+    def summarize(self, group: str) -> Rebalances:
         """Return the figures of a group that has rebalanced."""
         return {
+            "group": group,
             # The newer protocols do not log every new epoch.
             "count": max(len(self.moments), self.epochs[-1] - self.epochs[0] + 1),
             "first": self.moments[0],
@@ -93,16 +94,16 @@ class History:
         }
 
 
-def _name_reason(found: dict[str, Any]) -> str:
-    if "members" in found:
+def _name_reason(captured: dict[str, str]) -> str:
+    if "members" in captured:
         return "it did not rejoin in time"
-    if "silent" in found:
+    if "silent" in captured:
         return "its heartbeats stopped"
-    reason = found.get("reason", "").rstrip(".")
-    return "" if reason in ("not provided", "null") else str(reason)
+    reason = captured.get("reason", "").rstrip(".")
+    return "" if reason in ("not provided", "null") else reason
 
 
-def count_rebalances(events: Iterable[Event]) -> list[dict[str, Any]]:
+def count_rebalances(events: Iterable[Event]) -> list[Rebalances]:
     """Return the figures of the groups that have rebalanced most often.
 
     `changes` counts joins and departures. `rounds` counts how often in a row a member came and went, each after the one before had gone.
@@ -111,8 +112,8 @@ def count_rebalances(events: Iterable[Event]) -> list[dict[str, Any]]:
     for event in sorted((event for event in events if "[GroupCoordinator " in event.text), key=lambda item: item.time):
         message = MESSAGE.fullmatch(event.text.partition("\n")[0])
         for kind, pattern in KINDS:
-            if found := message and pattern.match(message.group(1)[:LONGEST_LINE]):
-                histories.setdefault(found["group"], History()).add(kind, event.time, found.groupdict())
+            if match := message and pattern.match(message.group(1)[:LONGEST_LINE]):
+                histories.setdefault(match["group"], History()).add(kind, event.time, match.groupdict())
                 break
-    figures = [{"group": name, **history.summarize()} for name, history in histories.items() if history.moments]
+    figures = [history.summarize(name) for name, history in histories.items() if history.moments]
     return sorted(figures, key=lambda item: -item["count"])[:MOST_GROUPS]

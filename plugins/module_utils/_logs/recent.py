@@ -7,8 +7,8 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable
-from typing import Any
 
+from .._results.logs import Denial, LoggedError
 from .events import Event, group_events
 from .groups import ErrorGroups
 from .range import Range, read_range
@@ -26,11 +26,13 @@ FAILED_LOGIN = re.compile(r"Failed (?:re-)?authentication with \S*/(\S+?) (?:\(c
 def read_events(directory: str, span: Range) -> tuple[list[Event], bool]:
     """Return the events of a time range, and whether older ones were left out; raise OSError if the directory is missing."""
     excerpt = read_range(directory, LOGS, span, MOST_BYTES)
-    events = [event for _name, text in excerpt.texts for event in group_events(text.split("\n"), span.since)]
+    events: list[Event] = []
+    for _name, text in excerpt.texts:
+        events.extend(group_events(text.split("\n"), span.since))
     return events, excerpt.cut is not None
 
 
-def count_errors(events: Iterable[Event]) -> list[dict[str, Any]]:
+def count_errors(events: Iterable[Event]) -> list[LoggedError]:
     """Return the most important kinds of errors, each with an example."""
     groups = ErrorGroups()
     for event in events:
@@ -52,7 +54,7 @@ def find_last_words(events: Iterable[Event]) -> str:
     return " / ".join(text.removeprefix("Caused by: ")[:LONGEST] for text in texts)
 
 
-def count_denials(events: Iterable[Event]) -> list[dict[str, Any]]:
+def count_denials(events: Iterable[Event]) -> list[Denial]:
     """Return who was denied what, how often, and when last; the most frequent first.
 
     Each kind of request has its own share of the list, so that a flood of one does not hide the others.
@@ -61,23 +63,32 @@ def count_denials(events: Iterable[Event]) -> list[dict[str, Any]]:
     for event in (event for event in events if "Denied" in event.text):
         if match := DENIAL.search(event.text):
             moments.setdefault(tuple(part[:LONGEST] for part in match.groups()), []).append(event.time)
-    denials: list[dict[str, Any]] = []
+    denials: list[Denial] = []
     kinds: Counter[tuple[str, str]] = Counter()
     for (user, operation, address, kind, name), times in sorted(moments.items(), key=lambda item: -len(item[1])):
         kinds[operation, kind] += 1
         if kinds[operation, kind] <= DENIALS_OF_A_KIND:
-            request = {"user": user, "address": address, "operation": operation, "kind": kind, "name": name}
-            denials.append({**request, "count": len(times), "last": max(times)})
+            denials.append(
+                {
+                    "user": user,
+                    "address": address,
+                    "operation": operation,
+                    "kind": kind,
+                    "name": name,
+                    "count": len(times),
+                    "last": max(times),
+                }
+            )
     return denials
 
 
 def list_uncleanable(events: Iterable[Event]) -> list[str]:
     """Return the partitions that the log cleaner has given up on."""
-    found = (UNCLEANABLE.search(event.text) for event in events if "uncleanable" in event.text)
-    return sorted({match.group(1) for match in found if match})
+    matches = (UNCLEANABLE.search(event.text) for event in events if "uncleanable" in event.text)
+    return sorted({match.group(1) for match in matches if match})
 
 
 def count_failed_logins(events: Iterable[Event]) -> list[tuple[str, int]]:
     """Return from where logins failed most often, and why."""
-    found = (FAILED_LOGIN.search(event.text) for event in events if "authentication with" in event.text)
-    return Counter("from {}: {}".format(*match.groups())[:LONGEST] for match in found if match).most_common(SHOWN)
+    matches = (FAILED_LOGIN.search(event.text) for event in events if "authentication with" in event.text)
+    return Counter("from {}: {}".format(*match.groups())[:LONGEST] for match in matches if match).most_common(SHOWN)

@@ -61,6 +61,7 @@ import zlib
 from ansible.module_utils.basic import AnsibleModule
 
 from ...module_utils._logs.range import Range, read_range
+from ...module_utils._results.logs import LogFetchResult
 
 
 def main() -> None:
@@ -83,7 +84,7 @@ def main() -> None:
     except OSError as problem:
         module.fail_json(msg=f"Cannot read Kafka's logs: {problem}")
     packed = zlib.compress(json.dumps(excerpt.texts).encode(), 6)
-    module.exit_json(
+    result = LogFetchResult(
         changed=False,
         data=base64.b64encode(packed).decode(),
         bytes=sum(len(text.encode()) for _name, text in excerpt.texts),
@@ -91,6 +92,7 @@ def main() -> None:
         cut=excerpt.cut,
         unreadable=excerpt.unreadable,
     )
+    module.exit_json(**result)
 
 
 if __name__ == "__main__":

@@ -113,7 +113,7 @@ import functools
 import json
 import os
 import time
-from typing import Any, Optional
+from typing import Optional, TypedDict
 
 from ...module_utils._admin.configs import RefusedError
 from ...module_utils._admin.module import ADDRESS, KafkaModule
@@ -128,7 +128,19 @@ from ...module_utils._logging import temporary as temporary_levels
 from ...module_utils._logging.levels import find_marker
 from ...module_utils._logging.node_levels import NodeLevels, Outcome, Request
 from ...module_utils._logging.temporary_end import UNIT, build_timer_command
+from ...module_utils._results.log_levels import ChangedLevel, LogLevelsResult
 from ...module_utils._steps.step import report_errors
+
+
+class LevelsOptions(TypedDict):
+    """The options that say which files to write and which levels to set."""
+
+    path: str
+    content: Optional[str]
+    declared: Optional[dict[str, str]]
+    temporary: Optional[dict[str, str]]
+    ttl: Optional[int]
+    await_reload: bool
 
 
 def start_timer(module: KafkaModule, until: float) -> None:
@@ -144,7 +156,7 @@ def start_timer(module: KafkaModule, until: float) -> None:
         module.fail_json(msg=f"Cannot start the timer that ends temporary levels; no level was set: {done.reason}")
 
 
-def diff_levels(changes: list[dict[str, Any]]) -> dict[str, str]:
+def diff_levels(changes: list[ChangedLevel]) -> dict[str, str]:
     """Return the levels for Ansible's `--diff`, one line per logger."""
     return {
         "before_header": "live levels",
@@ -157,7 +169,7 @@ def diff_levels(changes: list[dict[str, Any]]) -> dict[str, str]:
     }
 
 
-def compare_files(params: dict[str, Any]) -> tuple[Difference, Difference]:
+def compare_files(params: LevelsOptions) -> tuple[Difference, Difference]:
     """Compare the log configuration, and the declared levels beside it, with the desired content."""
     path, declared = params["path"], params["declared"]
     levels_path = os.path.join(os.path.dirname(path), declared_file.NAME)
@@ -195,7 +207,7 @@ def restore_files(*files: Difference) -> None:
     write_files(*(Difference(file.path, file.after, file.before) for file in files if file.before))
 
 
-def build_result(config: Difference, outcome: Outcome, levels_changed: bool = False) -> dict[str, Any]:
+def build_result(config: Difference, outcome: Outcome, levels_changed: bool = False) -> LogLevelsResult:
     """Return the module's result; `levels_changed` is for the file of declared levels, whose diff would be redundant."""
     changes = outcome.changes
     diffs = [config.as_diff()] if config.changed else []
@@ -203,13 +215,13 @@ def build_result(config: Difference, outcome: Outcome, levels_changed: bool = Fa
         "changed": bool(config.changed or levels_changed or changes or outcome.temporary_changed),
         "file_changed": config.changed,
         "diff": [*diffs, diff_levels(changes)] if changes else diffs,
-        **with_old_names(outcome.as_result()),
+        **outcome.as_result(),
     }
 
 
-def run(module: KafkaModule) -> dict[str, Any]:
+def run(module: KafkaModule) -> LogLevelsResult:
     """Write the files, set the levels, and return the module's result."""
-    params = module.params
+    params: LevelsOptions = module.params
     config, levels_file = compare_files(params)
     obstacle = find_obstacle(config, levels_file) or ("" if module.check_mode else write_files(config, levels_file))
     if obstacle:
@@ -229,7 +241,7 @@ def run(module: KafkaModule) -> dict[str, Any]:
     if outcome.refused:
         if not module.check_mode:
             restore_files(config, levels_file)
-        module.fail_json(msg=f"refused: {result['reason']}", **result)
+        module.fail_json(msg=f"refused: {result['reason']}", **with_old_names(result))
     return result
 
 
@@ -246,11 +258,14 @@ def ask_node(module: KafkaModule, request: Request) -> Outcome:
         return Outcome(reason=str(problem))
 
 
-def set_levels(module: KafkaModule) -> dict[str, Any]:
+def set_levels(module: KafkaModule) -> LogLevelsResult:
     """Set the levels, and describe the file system of the node's own logs if requested."""
     log_dir = module.params["log_dir"]
-    room = {"log_filesystem": _log_filesystem.log_filesystem(log_dir)} if log_dir else {}
-    return {**run(module), **room}
+    filesystem = _log_filesystem.log_filesystem(log_dir) if log_dir else None
+    result = run(module)
+    if filesystem:
+        result["log_filesystem"] = filesystem
+    return result
 
 
 def main() -> None:
@@ -266,7 +281,9 @@ def main() -> None:
         "log_dir": {"type": "path"},
         "await_reload": {"type": "bool", "default": False},
     }
-    KafkaModule(options, required_together=[("content", "declared")]).run_action(set_levels)
+    KafkaModule(options, required_together=[("content", "declared")]).run_action(
+        lambda module: with_old_names(set_levels(module))
+    )
 
 
 if __name__ == "__main__":

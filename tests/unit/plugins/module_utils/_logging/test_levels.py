@@ -6,7 +6,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._logging.levels import (
     LOADED_PREFIX,
-    Change,
+    LevelChange,
     find_drift,
     find_marker,
     find_missing_loggers,
@@ -87,7 +87,7 @@ CHANGES = [
 def test_changes(
     declared: dict[str, str], live: dict[str, str], expected: list[tuple[str, str, str, str | None]]
 ) -> None:
-    assert plan_changes({**LIVE, **live}, {**DECLARED, **declared}) == [Change(*one) for one in expected]
+    assert plan_changes({**LIVE, **live}, {**DECLARED, **declared}) == [LevelChange(*one) for one in expected]
 
 
 def test_wrong_names_those_that_follow_too() -> None:
