@@ -15,7 +15,7 @@ from ansible.plugins.action import ActionBase
 from ...module_utils._base.text import count_things
 from ...module_utils._base.units import format_size
 from ...module_utils._doctor.bundle_archive import write_bundle
-from ...module_utils._doctor.report import render_report, wrap_line
+from ...module_utils._doctor.report import DoctorReport, render_report, wrap_line
 from ...module_utils._inventory.secret_texts import list_secret_texts
 from ...module_utils._model.results import RunResults, read_results
 from ...module_utils._preflight.access import cause_of
@@ -53,12 +53,12 @@ class ActionModule(ActionBase):
 
 def list_gaps(results: RunResults) -> Iterator[str]:
     """Yield what each host has not sent."""
-    for host, found in results.items():
-        why = "it was not read" if found.bundle.get("skipped") else cause_of(found.bundle).why
-        yield from (f"{host}: {gap}" for gap in found.bundle.get("gaps", [why]))
+    for host, registered in results.items():
+        why = "it was not read" if registered.bundle.get("skipped") else cause_of(registered.bundle).why
+        yield from (f"{host}: {gap}" for gap in registered.bundle.get("gaps", [why]))
 
 
-def list_files(report: dict[str, Any], hosts: list[str], gaps: list[str]) -> Iterator[tuple[str, str]]:
+def list_files(report: DoctorReport, hosts: list[str], gaps: list[str]) -> Iterator[tuple[str, str]]:
     """Yield names and texts, one host at a time."""
     yield "findings.txt", "".join(f"{line}\n" for line in render_report(report))
     yield "findings.json", json.dumps(report, indent=2) + "\n"

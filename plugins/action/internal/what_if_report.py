@@ -14,7 +14,7 @@ from ...module_utils._base.confirmations import split_items
 from ...module_utils._base.untag import untag_value
 from ...module_utils._doctor.case import find_state
 from ...module_utils._doctor.report import FORMAT, wrap_line
-from ...module_utils._doctor.what_if import answer_cluster
+from ...module_utils._doctor.what_if import LossForecast, answer_cluster
 from ...module_utils._doctor.what_if_text import render_answer, render_present, render_survey
 from ...module_utils._files.atomic import replace_file
 from ...module_utils._model.model import from_plain
@@ -59,7 +59,7 @@ class ActionModule(ActionBase):
         return {**result, "failed": True, "msg": "\n".join(failures)} if failures else {**result, "changed": False}
 
 
-def store_answers(path: str, answers: dict[str, Any]) -> list[str]:
+def store_answers(path: str, answers: dict[str, list[LossForecast]]) -> list[str]:
     """Write the JSON file, if there is one; return why that failed."""
     try:
         if path:

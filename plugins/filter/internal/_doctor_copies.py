@@ -32,21 +32,29 @@ _value:
   type: dict
 """
 
-from typing import Any
+from typing import Any, TypedDict
 
 from ...module_utils._doctor.case import Limits, open_cases
-from ...module_utils._doctor.copies import Questions, ask_copies, ask_partitions
+from ...module_utils._doctor.copies import CopiesQuestion, PartitionsQuestion, ask_copies, ask_partitions
 from ...module_utils._model.model import from_plain
 from ...module_utils._model.results import read_results
 
 
-def doctor_copies(model: Any, hostvars: Any, hosts: Any) -> dict[str, Questions]:
+class QuestionsByHost(TypedDict):
+    """The filter's result."""
+
+    partitions: dict[str, PartitionsQuestion]
+    copies: dict[str, CopiesQuestion]
+
+
+def doctor_copies(model: Any, hostvars: Any, hosts: Any) -> QuestionsByHost:
     """Return the questions; see DOCUMENTATION."""
     cases = open_cases(from_plain(model), read_results(hostvars, hosts), Limits(), 0)
-    return {
-        name: {host: options for case in cases for host, options in ask(case).items()}
-        for name, ask in (("partitions", ask_partitions), ("copies", ask_copies))
-    }
+    questions: QuestionsByHost = {"partitions": {}, "copies": {}}
+    for case in cases:
+        questions["partitions"].update(ask_partitions(case))
+        questions["copies"].update(ask_copies(case))
+    return questions
 
 
 class FilterModule:

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: _doctor_questions
 short_description: Compute what the doctor reads on a host
-version_added: 0.1.0
+version_added: 0.2.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description: Derives units, directories, certificates and the ports of other hosts from the cluster model.
@@ -33,9 +33,10 @@ from typing import Any
 
 from ...module_utils._doctor.questions import list_questions
 from ...module_utils._model.model import from_plain
+from ...module_utils._results.doctor import HostQuestions
 
 
-def doctor_questions(model: Any, host: str) -> dict[str, Any]:
+def doctor_questions(model: Any, host: str) -> HostQuestions:
     """Return the questions; see DOCUMENTATION."""
     return list_questions(from_plain(model), str(host))
 

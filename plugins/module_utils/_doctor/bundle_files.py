@@ -8,9 +8,8 @@ import json
 import os
 import re
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from functools import partial
-from typing import Any
 
 from .._base.local_http import get_slow_answer
 from .._base.problems import HIDDEN
@@ -21,6 +20,9 @@ from .._host.journal import read_journal
 from .._host.systemd import DOCTOR_TIMEOUT
 from .._logs import recent
 from .._logs.range import Range, read_range
+from .._results.doctor import (
+    ReadOptions,
+)
 from .broker import LONGEST_SECONDS, SILENT_SECONDS
 from .read_host import read_secrets
 from .redaction import redact_text
@@ -43,11 +45,11 @@ ENVIRONMENT = re.compile(r"(?m)^([ \t]*#?[ \t]*(?:Environment|SetCredential\w*)[
 Source = tuple[str, Callable[[], str]]
 
 
-def collect_files(asked: Mapping[str, Any], most_bytes: int) -> tuple[dict[str, str], list[str]]:
+def collect_files(options: ReadOptions, most_bytes: int) -> tuple[dict[str, str], list[str]]:
     """Return texts by their name in the archive, and what is missing or cut. The logs get the remaining space, at least half."""
-    since, secrets = time.time() - asked["seconds"], read_secrets(asked["secrets"])
-    files, gaps, left = {}, [], most_bytes // 2 if asked["node"] else most_bytes
-    for name, read in list_sources(asked, since):
+    since, secrets = time.time() - options["seconds"], read_secrets(options["secrets"])
+    files, gaps, left = {}, [], most_bytes // 2 if options["node"] else most_bytes
+    for name, read in list_sources(options, since):
         try:
             text = redact_text(read(), secrets)
         except FileNotFoundError:
@@ -58,9 +60,9 @@ def collect_files(asked: Mapping[str, Any], most_bytes: int) -> tuple[dict[str, 
         files[name] = keep_end(text, left // 2)
         left -= len(files[name].encode())
         gaps += [f"{name}: too large, so only its end is included"] if files[name] != text else []
-    if asked["node"]:
+    if options["node"]:
         left = most_bytes - sum(len(text.encode()) for text in files.values())
-        logs, cut = _read_logs(asked["node"]["log_dir"], since, left)
+        logs, cut = _read_logs(options["node"]["log_dir"], since, left)
         for name, text in logs:
             files[f"logs/{name}"] = keep_end(redact_text(text, secrets), left)
             left -= len(files[f"logs/{name}"].encode())
@@ -84,37 +86,37 @@ def keep_end(text: str, most_bytes: int) -> str:
     return text if len(data) <= most_bytes else data[len(data) - most_bytes :].partition(b"\n")[2].decode()
 
 
-def list_sources(asked: Mapping[str, Any], since: float) -> Iterator[Source]:
+def list_sources(options: ReadOptions, since: float) -> Iterator[Source]:
     """Yield every source except Kafka's logs, starting with the small and important ones."""
-    if asked["node"]:
-        yield "config/server.properties", partial(_describe_config, process_state.CONFIG_FOLDER, asked["secrets"])
-        yield "config/server_as_started.properties", partial(_describe_config, process_state.FOLDER, asked["secrets"])
+    if options["node"]:
+        yield "config/server.properties", partial(_describe_config, process_state.CONFIG_FOLDER, options["secrets"])
+        yield "config/server_as_started.properties", partial(_describe_config, process_state.FOLDER, options["secrets"])
         yield from (
             (f"config/{name}", partial(_read_end, f"{process_state.CONFIG_FOLDER}/{name}")) for name in KAFKA_FILES
         )
     yield from ((f"system/{name}", partial(_read_end, f"/etc/{name}")) for name in ("hosts", "os-release"))
     yield from ((f"system/{name}.txt", partial(_read_output, *words)) for name, words in COMMANDS.items())
-    yield from ((f"units/{unit}.service", partial(_show_unit, unit)) for unit in asked["units"])
+    yield from ((f"units/{unit}.service", partial(_show_unit, unit)) for unit in options["units"])
     journal = partial(
         read_journal, "--output=short-iso", "--lines=2000", f"--since=@{since:.0f}", timeout=DOCTOR_TIMEOUT
     )
-    for unit in (unit for unit in asked["units"] if unit not in PRIVATE_UNITS):
+    for unit in (unit for unit in options["units"] if unit not in PRIVATE_UNITS):
         yield f"journal/{unit}.log", partial(journal, f"--unit={unit}.service")
     yield "journal/kernel.log", partial(journal, "--dmesg", "--priority=warning")
-    if asked["node"]:
-        yield "logs/gc.log", partial(_read_end, os.path.join(asked["node"]["log_dir"], "gc.log"))
-    yield from ((f"metrics/{name}.txt", partial(_scrape, port)) for name, port in asked["metrics"].items())
+    if options["node"]:
+        yield "logs/gc.log", partial(_read_end, os.path.join(options["node"]["log_dir"], "gc.log"))
+    yield from ((f"metrics/{name}.txt", partial(_scrape, port)) for name, port in options["metrics"].items())
 
 
 def _describe_config(folder: str, secrets: list[str]) -> str:
     """Return the properties and JVM options as parsed, because a secret may span lines of the files, or appear in a comment."""
-    found = process_state.read_files(folder, reveal=True)
+    config = process_state.read_files(folder, reveal=True)
     properties = {
         key: HIDDEN if key in secrets or is_secret(key, (value,), None) else value
-        for key, value in found["properties"].items()
+        for key, value in config["properties"].items()
     }
     lines = [f"{key}={json.dumps(value)[1:-1]}" for key, value in sorted(properties.items())]
-    return "\n".join([*lines, "", "# jvm.options", *found["jvm_options"], ""]) if properties else ""
+    return "\n".join([*lines, "", "# jvm.options", *config["jvm_options"], ""]) if properties else ""
 
 
 def _read_end(path: str, most_bytes: int = 256 << 10) -> str:

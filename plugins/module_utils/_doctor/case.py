@@ -18,6 +18,22 @@ from .._monitoring.consumer_policies import Policy, find_policy, list_policies
 from .._monitoring.lag_filters import Filters
 from .._preflight.access import cause_of, join_answers
 from .._preflight.services import MONITORING
+from .._results.directories import Manifest
+from .._results.doctor import (
+    NodeAnswer,
+    NodeMetrics,
+    ProcessSymptoms,
+    Scrapes,
+    Symptoms,
+    Unit,
+)
+from .._results.health import QuorumSummary
+from .._results.host_report import HostReport
+from .._results.logs import RecentLogs
+from .._results.services import ProcessEnd
+from .._results.starts import OfflineInfoResult
+from .._results.stored_logs import ReplicaInfoResult
+from .._results.task import TaskResult
 from .positions import Pace
 from .questions import KAFKA, Route, list_routes
 from .state import State, read_state
@@ -61,15 +77,15 @@ class Host:
     services: list[Service]
     routes: list[Route]
     asked: bool = True
-    report: Mapping[str, Any] = field(default_factory=dict)
+    report: Optional[HostReport] = None
     """The result of host_info."""
-    symptoms: Mapping[str, Any] = field(default_factory=dict)
+    symptoms: Symptoms = field(default_factory=Symptoms)
     """The result of kafka_symptom_info."""
     failed: Mapping[str, Any] = field(default_factory=dict)
     """Ansible's result for the first of those two modules that did not run."""
-    waiting: Mapping[str, Any] = field(default_factory=dict)
+    waiting: OfflineInfoResult = field(default_factory=OfflineInfoResult)
     """The result of kafka_offline_info."""
-    copies: Mapping[str, Any] = field(default_factory=dict)
+    copies: ReplicaInfoResult = field(default_factory=ReplicaInfoResult)
     """The result of kafka_replica_info."""
 
     @property
@@ -90,19 +106,31 @@ class Host:
         return join_answers(self.failed.get("unread") or self.failed)
 
     @property
-    def unit(self) -> Mapping[str, Any]:
-        """Kafka's unit; empty also while another installation runs the node."""
-        return {} if self.report.get("others") else dict(self.symptoms.get("units", {}).get(KAFKA, {}))
+    def unit(self) -> Optional[Unit]:
+        """Kafka's unit; None also while another installation runs the node."""
+        if self.report and self.report.get("others"):
+            return None
+        return self.symptoms.get("units", {}).get(KAFKA)
+
+    @property
+    def last_end(self) -> Optional[ProcessEnd]:
+        """How Kafka last failed; None if it has not since a person started or stopped it."""
+        return self.unit.get("end") if self.unit else None
+
+    @property
+    def manifest(self) -> Optional[Manifest]:
+        """The manifest of its node."""
+        return self.report.get("manifest") if self.report else None
 
     @property
     def runs(self) -> bool:
         """Whether Kafka has a process."""
-        return bool(self.unit.get("pid"))
+        return bool(self.unit and self.unit.get("pid"))
 
     @property
     def held(self) -> str:
         """How its broker is held back, if it is. A node that runs nevertheless is only a controller."""
-        return str(self.report.get("kafka_held", ""))
+        return self.report.get("kafka_held", "") if self.report else ""
 
     @property
     def answers(self) -> bool:
@@ -121,13 +149,35 @@ class Host:
             item["flaw"] or item["ends"] < self.symptoms["time"] for item in self.symptoms.get("certificates", [])
         )
 
-    def read_part(self, name: str, key: str) -> Any:
-        """Return one value of a part of the symptoms; None if that was not read."""
-        return self.symptoms.get(name, {}).get(key)
+    @property
+    def answer(self) -> NodeAnswer:
+        """What its node has answered."""
+        return self.symptoms.get("answer", {})
+
+    @property
+    def process(self) -> ProcessSymptoms:
+        """The state of Kafka's process."""
+        return self.symptoms.get("process", {})
+
+    @property
+    def logs(self) -> RecentLogs:
+        """The recent events in Kafka's logs."""
+        return self.symptoms.get("logs", {})
+
+    @property
+    def metrics(self) -> NodeMetrics:
+        """The figures of its JMX exporter."""
+        return self.symptoms.get("metrics", {})
+
+    @property
+    def scrapes(self) -> Scrapes:
+        """How the scrapes of its Prometheus go."""
+        return self.symptoms.get("scrapes", {})
 
     def is_listening(self, port: int) -> bool:
         """Return whether a process is known to listen on a port."""
-        return any(listener["port"] == port for listener in self.report.get("listeners", []))
+        listeners = self.report.get("listeners", []) if self.report else []
+        return any(listener["port"] == port for listener in listeners)
 
 
 @dataclass(frozen=True)
@@ -161,9 +211,9 @@ class Case:
     def canary(self) -> list[Probe]:
         """The probes of the canary's latest round, if that is recent."""
         for host in self.others.values():
-            found = host.read_part("canaries", self.name)
-            if found and host.symptoms["time"] - found["time"] < CANARY_SECONDS:
-                return [Probe(**probe) for probe in found["probes"]]
+            latest = host.symptoms.get("canaries", {}).get(self.name)
+            if latest and host.symptoms["time"] - latest["time"] < CANARY_SECONDS:
+                return [Probe(**probe) for probe in latest["probes"]]
         return []
 
     @cached_property
@@ -172,15 +222,15 @@ class Case:
         return [(host, host.node) for host in self.hosts.values() if host.node]
 
     @cached_property
-    def quorums(self) -> list[Mapping[str, Any]]:
+    def quorums(self) -> list[QuorumSummary]:
         """Each view of a quorum whose leader has a majority."""
-        views = [host.read_part("answer", "quorum") for host in self.hosts.values()]
+        views = [host.answer.get("quorum") for host in self.hosts.values()]
         return [view for view in [*views, self.state.quorum if self.state else None] if view]
 
     @cached_property
     def moves(self) -> list[Move]:
         """The controllers that the metadata log has at other addresses, if that explains why there is no quorum."""
-        logs = [host.symptoms.get("metadata_log", {}) for host in self.hosts.values()]
+        logs = [log for host in self.hosts.values() if (log := host.symptoms.get("metadata_log"))]
         return [] if self.quorums else find_moves((node for _host, node in self.nodes), logs)
 
     @cached_property
@@ -220,9 +270,8 @@ def open_cases(
 
 def find_state(results: RunResults, hosts: Iterable[str]) -> tuple[Optional[State], str]:
     """Return the cluster as one of some hosts has read it, or why none has."""
-    answers = [
-        found for host in hosts if host in results and (found := results[host].state) and not found.get("skipped")
-    ]
+    registered = [results[host].state for host in hosts if host in results]
+    answers = [result for result in registered if result and not result.get("skipped")]
     if answers and answers[0].get("state"):
         return read_state(answers[0]["state"]), ""
     return None, (answers[0].get("reason") or cause_of(answers[0]).why) if answers else "no broker answers"
@@ -233,10 +282,12 @@ def _describe_host(model: Model, name: str, results: Optional[HostResults]) -> H
     known = (name, model.nodes.get(name), services, list_routes(model, name))
     if results is None:
         return Host(*known, asked=False)
-    reads = {"report": results.report} if name in model.nodes else {}
-    reads["symptoms"] = results.symptoms
-    failed = next((answer for key, answer in reads.items() if key not in answer), {})
-    report, symptoms = results.report.get("report", {}), results.symptoms.get("symptoms", {})
+    failed: TaskResult = {}
+    if name in model.nodes and "report" not in results.report:
+        failed = results.report
+    elif "symptoms" not in results.symptoms:
+        failed = results.symptoms
+    report, symptoms = results.report.get("report"), results.symptoms.get("symptoms", {})
     return Host(*known, True, report, symptoms, failed, results.waiting, results.waiting_copies)
 
 
@@ -247,7 +298,9 @@ def choose_readers(cases: Iterable[Case]) -> dict[str, list[str]]:
         brokers = [host for host, node in case.nodes if node.is_broker]
         answering = [host for host in brokers if host.answers and not host.held]
         good = [host for host in answering if host.follows] or answering
-        good = good or [host for host in brokers if host.report.get("kafka_active") and not host.symptoms]
+        good = good or [
+            host for host in brokers if host.report and host.report.get("kafka_active") and not host.symptoms
+        ]
         # A broker that Ansible has not read may still answer another node.
         able = good or [
             host for host, _node in case.nodes if "answer" in host.symptoms and not host.has_bad_certificate

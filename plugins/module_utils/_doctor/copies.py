@@ -4,15 +4,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
+from typing import TypedDict
 
 from .._base.problems import list_hosts
 from .._guard.actions import Disks
 from .._host.replicas import parse_disks
+from .._results.starts import OfflineInfoResult
 from .case import Case
 
-Questions = dict[str, dict[str, Any]]
+
+class PartitionsQuestion(TypedDict, total=False):
+    """The options of kafka_offline_info."""
+
+    starting: list[int]
+    bootstrap: list[str]
+    metadata_log_dir: str
+
+
+class CopiesQuestion(TypedDict):
+    """The options of kafka_replica_info."""
+
+    directories: list[str]
+    partitions: list[str]
+    cluster_id: str
 
 
 def list_stopped(case: Case) -> list[int]:
@@ -20,7 +35,7 @@ def list_stopped(case: Case) -> list[int]:
     return [node.node_id for host, node in case.nodes if node.is_broker and host.unit and (host.held or not host.runs)]
 
 
-def ask_partitions(case: Case) -> Questions:
+def ask_partitions(case: Case) -> dict[str, PartitionsQuestion]:
     """Return the options of kafka_offline_info by host: for one current broker, or else for each controller's metadata log."""
     state, stopped = None if case.state is None or case.state.stale else case.state, list_stopped(case)
     if not stopped or (state and all(partition.leader >= 0 for partition in state.partitions)):
@@ -35,20 +50,22 @@ def ask_partitions(case: Case) -> Questions:
     }
 
 
-def find_view(case: Case) -> Mapping[str, Any]:
+def find_view(case: Case) -> OfflineInfoResult:
     """Return the newest answer to that question; empty if there is none."""
     answers = (case.hosts[name].waiting for name in ask_partitions(case))
     return max(
-        (found for found in answers if found.get("reason") == ""), key=lambda found: found.get("end", []), default={}
+        (answer for answer in answers if answer.get("reason") == ""),
+        key=lambda answer: answer.get("end", []),
+        default=OfflineInfoResult(),
     )
 
 
-def ask_copies(case: Case) -> Questions:
+def ask_copies(case: Case) -> dict[str, CopiesQuestion]:
     """Return the options of kafka_replica_info by host."""
     view = find_view(case)
     if not view.get("names"):
         return {}
-    manifests = (host.report.get("manifest") for host, _node in case.nodes)
+    manifests = (host.manifest for host, _node in case.nodes)
     cluster_id = view["cluster_id"] or next((manifest["cluster_id"] for manifest in manifests if manifest), "")
     return {
         node.name: {"directories": list(node.log_dirs), "partitions": view["names"], "cluster_id": cluster_id}
@@ -59,18 +76,18 @@ def ask_copies(case: Case) -> Questions:
 
 def find_disks(case: Case) -> dict[int, Disks]:
     """Return the copies on each broker that was read."""
-    asked = ask_copies(case)
+    questions = ask_copies(case)
     return {
         node.node_id: parse_disks(host.copies)
         for host, node in case.nodes
-        if node.name in asked and "ends" in host.copies
+        if node.name in questions and "ends" in host.copies
     }
 
 
 def list_unread(case: Case) -> Iterator[str]:
     """Yield what is missing for the comparison."""
-    if (asked := ask_partitions(case)) and not find_view(case):
-        first, *_others = asked
+    if (questions := ask_partitions(case)) and not find_view(case):
+        first, *_others = questions
         why = case.hosts[first].waiting.get("reason") or "no answer"
         yield f"whether the stopped brokers of {case.name} have complete copies: {why}"
     if unread := [name for name in ask_copies(case) if "ends" not in case.hosts[name].copies]:

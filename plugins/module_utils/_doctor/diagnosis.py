@@ -199,7 +199,7 @@ def list_unchecked(case: Case) -> list[str]:
                 )
             )
         gaps += _list_missing_series(host)
-        if host.read_part("logs", "cut"):
+        if host.logs.get("cut"):
             gaps.append(("older events in Kafka's logs", "there are too many"))
         for gap in gaps:
             hosts.setdefault(gap, []).append(host.name)

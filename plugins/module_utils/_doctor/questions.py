@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from .._base.endpoint import Endpoint
 from .._base.identity import NODE_FILE, TRUST_FILE
@@ -12,6 +12,10 @@ from .._base.secrets import reference_of
 from .._config.listeners import CLIENT_TLS, PLAINTEXT
 from .._model.model import Model, Node
 from .._monitoring.consumer_policies import list_policies
+from .._results.doctor import (
+    CertificateToCheck,
+    HostQuestions,
+)
 
 KAFKA = "kafka"
 CONTROLLER, BROKER, CLIENTS, METRICS = "controller", "broker", "client", "metrics"
@@ -38,12 +42,10 @@ def list_routes(model: Model, host: str) -> list[Route]:
         for other in model.nodes_of(node.cluster):
             routes += _list_ports(other, to_brokers=node.is_broker) if other.name != host else []
     if host in model.monitoring_nodes and model.monitoring_nodes[host].prometheus_install:
-        routes += [
-            Route(name, service.address, next(iter(service.ports.values())), METRICS)
-            for name in model.nodes
-            for service in model.services[name]
-            if service.scraped and name != host
-        ]
+        for name in model.nodes:
+            for service in model.services[name]:
+                if service.scraped and name != host:
+                    routes.append(Route(name, service.address, next(iter(service.ports.values())), METRICS))
     return routes
 
 
@@ -56,12 +58,13 @@ def _list_ports(node: Node, to_brokers: bool) -> list[Route]:
     return [Route(node.name, host, port, kind) for (host, port), kind in places.items()]
 
 
-def list_questions(model: Model, host: str) -> dict[str, Any]:
+def list_questions(model: Model, host: str) -> HostQuestions:
     """Return the option `questions` of kafka_symptom_info."""
     node, services = model.nodes.get(host), [service for service in model.services[host] if service.installed]
     directories = [node.metadata_log_dir, *node.log_dirs, node.app_log_dir] if node else []
-    directories += [path for service in services for path in service.directories.values()]
-    certificates = []
+    for service in services:
+        directories += service.directories.values()
+    certificates: list[CertificateToCheck] = []
     if node and node.step != PLAINTEXT:
         certificates.append({"path": NODE_FILE, "trust": TRUST_FILE, "host": node.address})
     if (tls := model.monitoring_tls) and any(service.tls for service in services):
@@ -76,8 +79,7 @@ def list_questions(model: Model, host: str) -> dict[str, Any]:
         "certificates": certificates,
         "secrets": [key for key, value in node.properties.items() if reference_of(value)] if node else [],
         "metrics": {service.component: next(iter(service.ports.values())) for service in services if service.exporter},
-        "node": node
-        and {
+        "node": {
             "node_id": node.node_id,
             "role": node.role,
             "broker": node.broker,
@@ -86,5 +88,7 @@ def list_questions(model: Model, host: str) -> dict[str, Any]:
             "jmx_port": node.jmx_exporter_port,
             "log_dir": node.app_log_dir,
             "metadata_log_dir": node.metadata_log_dir,
-        },
+        }
+        if node
+        else None,
     }

@@ -13,7 +13,7 @@ from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import asdict
 from threading import Thread
-from typing import Any, Optional
+from typing import Any, Literal, Optional
 
 from .._admin.node import AT_ONCE, LIBRARY, AdminError, AdminNode, LibraryError
 from .._base.endpoint import Endpoint
@@ -41,6 +41,23 @@ from .._logs import recent
 from .._logs.gc_pauses import read_pauses
 from .._logs.range import Range
 from .._logs.rebalances import count_rebalances
+from .._results.doctor import (
+    CanaryRound,
+    CertificateExpiry,
+    DiskSpace,
+    KernelTrouble,
+    NodeAnswer,
+    NodeMetrics,
+    NodeQuestions,
+    ProcessSymptoms,
+    ReadOptions,
+    Scrapes,
+    Symptoms,
+    Unit,
+)
+from .._results.health import QuorumSummary
+from .._results.logs import GcPauses, RecentLogs
+from .._results.stored_logs import MetadataLog
 from .._rolling.collect import NoViewError, Peers, check_fresh, read_quorum
 from .._rolling.summary import summarize_quorum
 from .._run.lock import read_lock
@@ -50,56 +67,80 @@ from .read_scrapes import read_scrapes
 from .redaction import list_secret_values, redact_data
 
 CONNECT_SECONDS, TRIES, TIMEOUT_MS = 2.0, 2, 1000 * SILENT_SECONDS
-Questions = Mapping[str, Any]
+# The keys of Symptoms that have a reader.
+Part = Literal[
+    "units",
+    "disks",
+    "kernel",
+    "connections",
+    "certificates",
+    "canaries",
+    "scrapes",
+    "process",
+    "answer",
+    "logs",
+    "last_words",
+    "metrics",
+    "pauses",
+    "metadata_log",
+]
 # Parts with text that another program has written.
-QUOTING = ("units", "kernel", "logs", "last_words", "metrics", "scrapes")
+QUOTING: tuple[Part, ...] = ("units", "kernel", "logs", "last_words", "metrics", "scrapes")
 
 
-def read_host(asked: Questions) -> dict[str, Any]:
+def read_host(options: ReadOptions) -> Symptoms:
     """Return all parts by name, and in `unread` why some are missing. They are read at the same time, since several may wait."""
-    parts: dict[str, Callable[[Questions], Any]] = {
+    parts: dict[Part, Callable[[ReadOptions], Any]] = {
         "units": read_units,
         "disks": read_disks,
         "kernel": read_kernel,
         "connections": try_connections,
         "certificates": read_certificates,
     }
-    if asked["canaries"]:
+    if options["canaries"]:
         parts["canaries"] = read_canaries
-    if asked.get("prometheus_url") and "prometheus" in asked["units"]:
+    if options.get("prometheus_url") and "prometheus" in options["units"]:
         parts["scrapes"] = ask_prometheus
-    if asked["node"]:
-        parts.update(process=read_process, answer=ask_node, logs=read_logs, last_words=read_last_words)
-        parts.update(metrics=ask_exporter, pauses=read_gc_log)
-    found = {"time": time.time(), **read_parts(parts, asked)}
+    if node := options["node"]:
+        parts["process"] = read_process
+        parts["answer"] = ask_node
+        parts["logs"] = read_logs
+        parts["last_words"] = read_last_words
+        if node.get("jmx_port") is not None:
+            parts["metrics"] = ask_exporter
+        parts["pauses"] = read_gc_log
+    symptoms: Symptoms = {"time": time.time(), **read_parts(parts, options)}
     # The metadata log is read last, because it may be long and matters only when there is no quorum.
-    if asked["node"] and asked["node"]["controller"] and not found.get("answer", {}).get("quorum"):
-        left = max(asked["timeout"] - int(time.time() - found["time"]), 1)
-        more = read_parts({"metadata_log": read_voters}, {**asked, "timeout": left})
-        found = {**found, **more, "unread": {**found["unread"], **more["unread"]}}
-    secrets = read_secrets(asked["secrets"])
-    return {name: redact_data(part, secrets) if name in QUOTING else part for name, part in found.items()}
+    if node and node["controller"] and node.get("metadata_log_dir") and not symptoms.get("answer", {}).get("quorum"):
+        left = max(options["timeout"] - int(time.time() - symptoms["time"]), 1)
+        more = read_parts({"metadata_log": read_voters}, {**options, "timeout": left})
+        symptoms = {**symptoms, **more, "unread": {**symptoms["unread"], **more["unread"]}}
+    secrets = read_secrets(options["secrets"])
+    for name in QUOTING:
+        if name in symptoms:
+            symptoms[name] = redact_data(symptoms[name], secrets)
+    return symptoms
 
 
-def read_parts(parts: Mapping[str, Callable[[Questions], Any]], asked: Questions) -> dict[str, Any]:
+def read_parts(parts: Mapping[Part, Callable[[ReadOptions], Any]], options: ReadOptions) -> Symptoms:
     """Return the parts that are read within the time limit. A thread that hangs on a dead disk must not keep the process alive."""
-    found: dict[str, Any] = {}
+    symptoms: Symptoms = {}
     errors: dict[str, str] = {}
 
-    def read(name: str) -> None:
+    def read(name: Part) -> None:
         try:
-            found[name] = parts[name](asked)
+            symptoms[name] = parts[name](options)
         except (OSError, ValueError, LibraryError) as problem:
             errors[name] = str(problem)
 
     threads = {name: Thread(target=read, args=(name,), daemon=True) for name in parts}
-    deadline = time.monotonic() + asked["timeout"]
+    deadline = time.monotonic() + options["timeout"]
     for thread in threads.values():
         thread.start()
     for thread in threads.values():
         thread.join(max(deadline - time.monotonic(), 0))
-    done = dict(found)
-    late = f"no answer within {asked['timeout']} s"
+    done = symptoms.copy()
+    late = f"no answer within {options['timeout']} s"
     why = {
         name: late if thread.is_alive() else errors.get(name, "the check failed because of a bug in the doctor")
         for name, thread in threads.items()
@@ -113,46 +154,49 @@ def read_secrets(names: list[str]) -> set[str]:
         process_state.read_files(folder, reveal=True) for folder in (process_state.CONFIG_FOLDER, process_state.FOLDER)
     ]
     kept = {**parse_properties(read_text(SECRETS_FILE)), "sasl.jaas.config": read_text(JAAS_FILE)}
-    files.append({"properties": {key: value for key, value in kept.items() if value}, "jvm_options": []})
-    return {value for found in files for value in list_secret_values(found["properties"], found["jvm_options"], names)}
+    secrets = set(list_secret_values({key: value for key, value in kept.items() if value}, [], names))
+    for config in files:
+        secrets.update(list_secret_values(config["properties"], config["jvm_options"], names))
+    return secrets
 
 
-def read_units(asked: Questions) -> dict[str, dict[str, Any]]:
+def read_units(options: ReadOptions) -> dict[str, Unit]:
     """Return the units, each with its last failure if no person has started or stopped it since."""
-    units = systemd.read_units(asked["units"])
+    units = systemd.read_units(options["units"])
     failed = {name for name, unit in units.items() if unit["restarts"] or unit["result"] not in ("success", "")}
     return {
         name: {**unit, "end": journal.read_last_end(name) if name in failed else None} for name, unit in units.items()
     }
 
 
-def read_disks(asked: Questions) -> dict[str, dict[str, Any]]:
+def read_disks(options: ReadOptions) -> dict[str, DiskSpace]:
     """Return the file system of each directory."""
-    table, found = read_mounts(), {}
-    for path in asked["directories"]:
+    table = read_mounts()
+    disks: dict[str, DiskSpace] = {}
+    for path in options["directories"]:
         space = os.statvfs(existing_parent(path))
-        found[path] = {
+        disks[path] = {
             "mountpoint": mountpoint_of(path, table),
             "size": space.f_frsize * space.f_blocks,
             "free": space.f_frsize * space.f_bavail,
             "inodes": space.f_files,
             "free_inodes": space.f_favail,
         }
-    return found
+    return disks
 
 
-def read_kernel(asked: Questions) -> dict[str, Any]:
+def read_kernel(options: ReadOptions) -> KernelTrouble:
     """Return the kernel's complaints, and how many processes its OOM killer has killed since boot."""
     kills = re.search(r"^oom_kill (\d+)", read_text("/proc/vmstat"), re.MULTILINE)
     # A container's kernel also serves others.
-    messages = [] if find_container() else journal.read_kernel_trouble(time.time() - asked["seconds"])
+    messages = [] if find_container() else journal.read_kernel_trouble(time.time() - options["seconds"])
     return {"messages": messages, "kills": int(kills.group(1)) if kills else 0}
 
 
-def try_connections(asked: Questions) -> dict[str, str]:
+def try_connections(options: ReadOptions) -> dict[str, str]:
     """Return for each host:port why no connection is possible; empty if it is."""
     with ThreadPoolExecutor(AT_ONCE) as pool:
-        return dict(zip(asked["targets"], pool.map(_connect, asked["targets"])))
+        return dict(zip(options["targets"], pool.map(_connect, options["targets"])))
 
 
 def _connect(target: str) -> str:
@@ -166,35 +210,40 @@ def _connect(target: str) -> str:
     return reason
 
 
-def read_certificates(asked: Questions) -> list[dict[str, Any]]:
+def read_certificates(options: ReadOptions) -> list[CertificateExpiry]:
     """Return when each certificate and its authority expire, or why peers reject it."""
-    found = []
-    for item in asked["certificates"]:
+    certificates: list[CertificateExpiry] = []
+    for item in options["certificates"]:
         path, trust = item["path"], item["trust"]
         try:
             read_certificate(path, trust, item["host"])
         except OSError as problem:
             reason = problem.verify_message if isinstance(problem, ssl.SSLCertVerificationError) else str(problem)
-            found.append({"path": path, "flaw": reason, "ends": 0, "loaded": False})
+            certificates.append({"path": path, "flaw": reason, "ends": 0, "loaded": False})
         else:
             expiry = find_expiry(path, trust, item["host"])
-            found += [{"path": name, "flaw": "", "ends": ends, "loaded": False} for name, ends in expiry.items()]
+            certificates += [{"path": name, "flaw": "", "ends": ends, "loaded": False} for name, ends in expiry.items()]
         if path == NODE_FILE and (loaded := read_loaded_expiry(path)):
-            found.append({"path": path, "flaw": "", "ends": loaded, "loaded": True})
-    for path, ends in read_other_expiry().items() if asked["node"] else ():
+            certificates.append({"path": path, "flaw": "", "ends": loaded, "loaded": True})
+    for path, ends in read_other_expiry().items() if options["node"] else ():
         flaw = "certificate has expired" if ends < time.time() else ""
-        found.append({"path": path, "flaw": flaw, "ends": ends, "loaded": False})
-    return found
+        certificates.append({"path": path, "flaw": flaw, "ends": ends, "loaded": False})
+    return certificates
 
 
-def read_canaries(asked: Questions) -> dict[str, Any]:
+def read_canaries(options: ReadOptions) -> dict[str, CanaryRound]:
     """Return the latest round of each cluster's canary, where there is one."""
-    return {name: asdict(found) for name in asked["canaries"] if (found := read_round(name))}
+    rounds: dict[str, CanaryRound] = {}
+    for name in options["canaries"]:
+        if latest := read_round(name):
+            probes = [asdict(probe) for probe in latest.probes]
+            rounds[name] = {"cluster": latest.cluster, "time": latest.time, "probes": probes}
+    return rounds
 
 
-def read_process(asked: Questions) -> dict[str, Any]:
+def read_process(options: ReadOptions) -> ProcessSymptoms:
     """Return the state of Kafka's process, the cluster's lock, and the changes that are pending a restart."""
-    node, pid = asked["node"], _find_pid()
+    node, pid = _get_node(options), _find_pid()
     limit = re.search(r"^Max open files +(\d+)", read_text(f"/proc/{pid}/limits"), re.MULTILINE)
     has_copies = bool(pid) and process_state.read_loaded(process_state.FOLDER, False)["invocation"] == read_invocation()
     return {
@@ -215,21 +264,21 @@ def _count_files(pid: int) -> int:
         return 0
 
 
-def ask_node(asked: Questions) -> dict[str, Any]:
+def ask_node(options: ReadOptions) -> NodeAnswer:
     """Return whether this host's node answers, its undeclared verbose loggers, and its view of the quorum."""
-    node = asked["node"]
+    node = _get_node(options)
     is_controller_only = node["controller"] and read_hold() == CONTROLLER
     own = Endpoint.parse(node["controller"] if is_controller_only else node["broker"] or node["controller"])
-    found: dict[str, Any] = {"error": "", "verbose": {}, "quorum": None, "astray": ""}
+    answer: NodeAnswer = {"error": "", "verbose": {}, "quorum": None, "astray": ""}
     try:
         # Half of the time is left for the quorum.
-        with AdminNode(own, LIBRARY, TIMEOUT_MS, 1000 * asked["timeout"] // 2) as wire:
-            found["verbose"] = _find_verbose(wire.log_levels(node["node_id"]))
+        with AdminNode(own, LIBRARY, TIMEOUT_MS, 1000 * options["timeout"] // 2) as wire:
+            answer["verbose"] = _find_verbose(wire.log_levels(node["node_id"]))
     except AdminError as problem:
-        found["error"] = str(problem)
-    if node["controller"] or not found["error"]:
-        found["quorum"], found["astray"] = _ask_quorum(node)
-    return found
+        answer["error"] = str(problem)
+    if node["controller"] or not answer["error"]:
+        answer["quorum"], answer["astray"] = _ask_quorum(node)
+    return answer
 
 
 def _find_verbose(live: dict[str, str]) -> dict[str, str]:
@@ -238,7 +287,7 @@ def _find_verbose(live: dict[str, str]) -> dict[str, str]:
     return {change.logger: change.live for change in changes if change.live in VERBOSE}
 
 
-def _ask_quorum(node: Questions) -> tuple[Optional[dict[str, Any]], str]:
+def _ask_quorum(node: NodeQuestions) -> tuple[Optional[QuorumSummary], str]:
     """Return the quorum if a majority follows its leader, and why this node does not."""
     try:
         if node["controller"]:
@@ -257,14 +306,16 @@ def _ask_quorum(node: Questions) -> tuple[Optional[dict[str, Any]], str]:
     return summarize_quorum(view), ""
 
 
-def read_voters(asked: Questions) -> dict[str, Any]:
+def read_voters(options: ReadOptions) -> MetadataLog:
     """Return how far this node's copy of the metadata log reaches, and its voters; empty if it has none."""
-    return read_metadata_log(asked["node"]["metadata_log_dir"]) or {}
+    return read_metadata_log(_get_node(options)["metadata_log_dir"]) or {}
 
 
-def read_logs(asked: Questions) -> dict[str, Any]:
+def read_logs(options: ReadOptions) -> RecentLogs:
     """Return the errors, denials, failed logins, rebalances and failed compactions of the last minutes."""
-    events, cut = recent.read_events(asked["node"]["log_dir"], Range(time.time() - asked["seconds"], float("inf")))
+    events, cut = recent.read_events(
+        _get_node(options)["log_dir"], Range(time.time() - options["seconds"], float("inf"))
+    )
     return {
         "errors": recent.count_errors(events),
         "denials": recent.count_denials(events),
@@ -275,31 +326,37 @@ def read_logs(asked: Questions) -> dict[str, Any]:
     }
 
 
+def _get_node(options: ReadOptions) -> NodeQuestions:
+    if not options["node"]:
+        raise ValueError("this host has no node")
+    return options["node"]
+
+
 def _find_pid() -> int:
     return int(systemd.read_units(["kafka"])["kafka"]["pid"])
 
 
-def ask_exporter(asked: Questions) -> dict[str, Any]:
+def ask_exporter(options: ReadOptions) -> NodeMetrics:
     """Return what the JMX exporter says about quotas and the log cleaner; empty if Kafka does not run."""
-    return read_metrics(asked["node"], asked["timeout"]) if _find_pid() else {}
+    return read_metrics(_get_node(options), options["timeout"]) if _find_pid() else {}
 
 
-def ask_prometheus(asked: Questions) -> dict[str, Any]:
+def ask_prometheus(options: ReadOptions) -> Scrapes:
     """Return how the scrapes go. A query that hangs is given up early enough to report it."""
-    return read_scrapes(asked["prometheus_url"], asked["sample_limit"], asked["timeout"] / 2)
+    return read_scrapes(options["prometheus_url"], options["sample_limit"], options["timeout"] / 2)
 
 
-def read_gc_log(asked: Questions) -> dict[str, Any]:
+def read_gc_log(options: ReadOptions) -> GcPauses:
     """Return for how long garbage collection has paused Kafka lately; empty if it does not run."""
     uptime = uptime_seconds(pid) if (pid := _find_pid()) else None
-    return {} if uptime is None else read_pauses(asked["node"]["log_dir"], time.time(), uptime)
+    return {} if uptime is None else read_pauses(_get_node(options)["log_dir"], time.time(), uptime)
 
 
-def read_last_words(asked: Questions) -> str:
+def read_last_words(options: ReadOptions) -> str:
     """Return the error with which Kafka last ended, however long ago."""
     end = read_units({"units": ["kafka"]})["kafka"]["end"]
     if end is None or end["how"] != "exited":
         return ""
     return recent.find_last_words(
-        recent.read_events(asked["node"]["log_dir"], Range(end["time"] - 60, end["time"] + 1))[0]
+        recent.read_events(_get_node(options)["log_dir"], Range(end["time"] - 60, end["time"] + 1))[0]
     )

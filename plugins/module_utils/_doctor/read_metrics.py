@@ -6,14 +6,18 @@ from __future__ import annotations
 
 import re
 import socket
-from collections.abc import Iterable, Iterator, Mapping
-from typing import Any
+from collections.abc import Iterable, Iterator
 from urllib.parse import unquote
 
 from .._admin.access import AccessNode, AclEntry
 from .._admin.node import LIBRARY, AdminError
 from .._base.endpoint import Endpoint
 from .._base.local_http import get_slow_answer
+from .._results.doctor import (
+    DelayedClient,
+    NodeMetrics,
+    NodeQuestions,
+)
 from .broker import LONGEST_SECONDS, SILENT_SECONDS
 
 CONNECT_SECONDS, ACL_MS, MOST_CLIENTS = 1, 2000, 50
@@ -40,26 +44,23 @@ def scrape_agent(port: int, addresses: Iterable[str], longest: int) -> str:
 
 def list_series(text: str, name: str) -> Iterator[tuple[dict[str, str], float]]:
     """Yield labels and value of each series with a name."""
-    for found in re.finditer(rf"^{name}(?:\{{(.*)\}})? (\S+)$", text, re.MULTILINE):
-        yield {key: _unescape(value) for key, value in LABEL.findall(found.group(1) or "")}, float(found.group(2))
+    for match in re.finditer(rf"^{name}(?:\{{(.*)\}})? (\S+)$", text, re.MULTILINE):
+        yield {key: _unescape(value) for key, value in LABEL.findall(match.group(1) or "")}, float(match.group(2))
 
 
 def _unescape(text: str) -> str:
     """Undo the escapes of Prometheus' text format, or the same ones of a quoted JMX name."""
-    return re.sub(r"\\(.)", lambda found: "\n" if found.group(1) == "n" else found.group(1), text)
+    return re.sub(r"\\(.)", lambda match: "\n" if match.group(1) == "n" else match.group(1), text)
 
 
-def describe_metrics(text: str) -> dict[str, Any]:
+def describe_metrics(text: str) -> NodeMetrics:
     """Return the figures in a scrape. `held` is empty and `dead_cleaners` is None if the exporter's rules lack them."""
-    delayed = [
-        {
-            "quota": labels.get("quota", ""),
-            "user": unquote(labels.get("user", "")),
-            "client": _unescape(client[1:-1]) if (client := labels.get("client_id", "")).startswith('"') else client,
-            "ms": value,
-        }
-        for labels, value in sorted(list_series(text, DELAY), key=lambda series: -series[1])[:MOST_CLIENTS]
-    ]
+    delayed: list[DelayedClient] = []
+    for labels, value in sorted(list_series(text, DELAY), key=lambda series: -series[1])[:MOST_CLIENTS]:
+        user, client = unquote(labels.get("user", "")), labels.get("client_id", "")
+        if client.startswith('"'):
+            client = _unescape(client[1:-1])
+        delayed.append({"quota": labels.get("quota", ""), "user": user, "client": client, "ms": value, "rights": []})
     return {
         "delayed": delayed,
         "held": {labels.get("quota", ""): int(value) for labels, value in list_series(text, CONNECTIONS)},
@@ -83,11 +84,12 @@ def _read_acls(broker: str) -> set[AclEntry]:
         return set()
 
 
-def read_metrics(node: Mapping[str, Any], longest: int = LONGEST_SECONDS) -> dict[str, Any]:
+def read_metrics(node: NodeQuestions, longest: int = LONGEST_SECONDS) -> NodeMetrics:
     """Return the figures of this host's node. Each delayed client has the `rights` of its user, which lead to its groups."""
     addresses = dict.fromkeys(("127.0.0.1", "::1", node["address"]))
-    found = describe_metrics(scrape_agent(node["jmx_port"], addresses, longest))
-    may_consume = any(item["user"] and item["quota"] in ("Fetch", "Request") for item in found["delayed"])
+    metrics = describe_metrics(scrape_agent(node["jmx_port"], addresses, longest))
+    may_consume = any(item["user"] and item["quota"] in ("Fetch", "Request") for item in metrics["delayed"])
     acls = _read_acls(node["broker"]) if may_consume and node["broker"] else set()
-    delayed = [{**item, "rights": select_group_rights(acls, item["user"])} for item in found["delayed"]]
-    return {**found, "delayed": delayed}
+    for client in metrics["delayed"]:
+        client["rights"] = select_group_rights(acls, client["user"])
+    return metrics

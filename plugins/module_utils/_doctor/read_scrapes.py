@@ -14,6 +14,9 @@ from urllib.parse import urlencode
 
 from .._base.local_http import get_slow_answer
 from .._base.units import read_milliseconds
+from .._results.doctor import (
+    Scrapes,
+)
 from .broker import SILENT_SECONDS
 
 JMX, LAG = "kafka", "kafka_exporter"
@@ -40,7 +43,7 @@ class Scrape(NamedTuple):
     sample_limit: int
 
 
-def read_scrapes(url: str, sample_limit: int, longest: float) -> dict[str, Any]:
+def read_scrapes(url: str, sample_limit: int, longest: float) -> Scrapes:
     """Return the `targets` and the labels of `gaps` and slow `polls`, or the `error` of Prometheus. Raise OSError if it refuses."""
 
     def ask(path: str, **parameters: str) -> Any:

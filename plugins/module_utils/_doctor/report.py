@@ -7,8 +7,8 @@ from __future__ import annotations
 import re
 import textwrap
 from collections import Counter
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
+from typing import TypedDict
 
 from .._base.problems import list_hosts
 from .._base.text import count_things, shorten_changes
@@ -24,12 +24,38 @@ INDENT = " " * len("   evidence: ")
 CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]")
 
 
-def build_report(cases: Sequence[Case], run: str, runbook_url: str) -> dict[str, Any]:
+class ReportedFinding(TypedDict):
+    """A finding in the report; `run_on` is the host for its `command`, or empty for a playbook."""
+
+    cluster: str
+    rule: str
+    hosts: list[str]
+    what: str
+    evidence: list[str]
+    effects: list[str]
+    runbook: str
+    advice: str
+    command: str
+    run_on: str
+
+
+class DoctorReport(TypedDict):
+    """The JSON report."""
+
+    format: int
+    status: str
+    clusters: list[str]
+    problems: list[ReportedFinding]
+    risks: list[ReportedFinding]
+    unchecked: list[str]
+
+
+def build_report(cases: Sequence[Case], run: str, runbook_url: str) -> DoctorReport:
     """Return the report as plain data; `run` is the command that starts a playbook, up to its name."""
     entries = apply_rules(cases)
     nodes = {case.name: [host.name for host, _node in case.nodes if host.symptoms] for case in cases}
 
-    def describe(entry: Entry) -> dict[str, Any]:
+    def describe(entry: Entry) -> ReportedFinding:
         finding = entry.finding
         is_playbook = finding.command.startswith(PLAYBOOK)
         # Kafka's tools are on the nodes, and not on the host of a consumer.
@@ -48,7 +74,9 @@ def build_report(cases: Sequence[Case], run: str, runbook_url: str) -> dict[str,
         }
 
     problems = [describe(entry) for entry in entries if entry.stage != Stage.RISK]
-    unchecked = [text for case in cases for text in list_unchecked(case)]
+    unchecked: list[str] = []
+    for case in cases:
+        unchecked.extend(list_unchecked(case))
     return {
         "format": FORMAT,
         "status": "problems" if problems else "incomplete" if unchecked else "healthy",
@@ -59,20 +87,18 @@ def build_report(cases: Sequence[Case], run: str, runbook_url: str) -> dict[str,
     }
 
 
-def summarize_report(report: Mapping[str, Any]) -> str:
+def summarize_report(report: DoctorReport) -> str:
     """Return the outcome in one line."""
-    counts = [
-        count_things(len(report[f"{kind}s"]), kind) if report[f"{kind}s"] else f"no {kind}"
-        for kind in ("problem", "risk")
-    ]
+    problems = count_things(len(report["problems"]), "problem") if report["problems"] else "no problem"
+    risks = count_things(len(report["risks"]), "risk") if report["risks"] else "no risk"
     names = ", ".join(report["clusters"]) or "monitoring"
     if report["unchecked"] and not report["problems"]:
-        return f"{names}: not everything could be checked; {counts[1] if report['risks'] else 'nothing'} found in the rest."
+        return f"{names}: not everything could be checked; {risks if report['risks'] else 'nothing'} found in the rest."
     gaps = "; not everything could be checked" if report["unchecked"] else ""
-    return f"{names}: {' and '.join(counts)} found{gaps}."
+    return f"{names}: {problems} and {risks} found{gaps}."
 
 
-def render_report(report: Mapping[str, Any]) -> list[str]:
+def render_report(report: DoctorReport) -> list[str]:
     """Return the report as lines that are wrapped already."""
     lines, number = [], 0
     for title, findings in (("PROBLEMS, causes before their effects", report["problems"]), ("RISKS", report["risks"])):
@@ -85,17 +111,17 @@ def render_report(report: Mapping[str, Any]) -> list[str]:
     return [*lines, summarize_report(report)]
 
 
-def _fold_findings(findings: Sequence[Mapping[str, Any]]) -> list[list[Mapping[str, Any]]]:
+def _fold_findings(findings: Sequence[ReportedFinding]) -> list[list[ReportedFinding]]:
     """Return the findings that share each number. Many of one rule and cluster take the place of the first."""
     counts = Counter((finding["cluster"], finding["rule"]) for finding in findings)
-    folded: dict[object, list[Mapping[str, Any]]] = {}
+    folded: dict[object, list[ReportedFinding]] = {}
     for index, finding in enumerate(findings):
         kind = finding["cluster"], finding["rule"]
         folded.setdefault(kind if counts[kind] > MOST_OF_A_RULE else index, []).append(finding)
     return list(folded.values())
 
 
-def _list_examples(others: Sequence[Mapping[str, Any]]) -> list[str]:
+def _list_examples(others: Sequence[ReportedFinding]) -> list[str]:
     examples = [
         ": ".join(filter(None, [list_hosts(other["hosts"]), other["what"], *other["evidence"][:1]]))
         for other in others[:MOST_EXAMPLES]
@@ -104,9 +130,12 @@ def _list_examples(others: Sequence[Mapping[str, Any]]) -> list[str]:
     return [*examples, f"{more} more, which the JSON report lists"] if more > 0 else examples
 
 
-def _render_finding(number: int, similar: Sequence[Mapping[str, Any]], name_cluster: bool) -> list[str]:
+def _render_finding(number: int, similar: Sequence[ReportedFinding], name_cluster: bool) -> list[str]:
     finding, *others = similar
-    effects = list(dict.fromkeys(effect for item in similar for effect in item["effects"]))
+    all_effects = []
+    for item in similar:
+        all_effects += item["effects"]
+    effects = list(dict.fromkeys(all_effects))
     hosts = list_hosts(finding["hosts"], 6)
     where = f"{hosts} ({finding['cluster']})" if hosts and name_cluster else hosts or finding["cluster"]
     evidence, more = finding["evidence"][:MOST_EVIDENCE], len(finding["evidence"]) - MOST_EVIDENCE
@@ -131,4 +160,4 @@ def wrap_line(line: str, indent: str = "      ") -> str:
 
 def escape_controls(text: str) -> str:
     """Return a text with escapes in place of control characters."""
-    return CONTROL.sub(lambda found: found.group().encode("unicode_escape").decode(), text)
+    return CONTROL.sub(lambda match: match.group().encode("unicode_escape").decode(), text)

@@ -38,7 +38,7 @@ def find_canary_failing(case: Case) -> Iterator[Finding]:
 def find_log_level_left(case: Case) -> Iterator[Finding]:
     """Find verbose loggers that are neither declared nor temporary."""
     for host, _node in case.nodes:
-        if verbose := host.read_part("answer", "verbose"):
+        if verbose := host.answer.get("verbose"):
             evidence = [shorten_names(f"{logger} is {level}" for logger, level in verbose.items())]
             yield Finding(
                 [host.name],
@@ -53,7 +53,7 @@ def find_log_level_left(case: Case) -> Iterator[Finding]:
 def find_logins_failed(case: Case) -> Iterator[Finding]:
     """Find clients with a wrong password, certificate or protocol."""
     for host, _node in case.nodes:
-        if counts := host.read_part("logs", "logins"):
+        if counts := host.logs.get("logins"):
             yield Finding(
                 [host.name],
                 f"logins have failed in the last {format_duration(case.seconds)}",
@@ -67,11 +67,11 @@ def find_logins_failed(case: Case) -> Iterator[Finding]:
 def find_errors_logged(case: Case) -> Iterator[Finding]:
     """Find errors in Kafka's logs, except those that are normal at startup or under load."""
     for host, _node in case.nodes:
-        uptime = host.read_part("process", "uptime")
+        uptime = host.process.get("uptime")
         settled = host.symptoms["time"] - uptime + START_SECONDS if uptime is not None and host.follows else 0
         errors = [
             error
-            for error in host.read_part("logs", "errors") or []
+            for error in host.logs.get("errors") or []
             if error["last"] > settled and (SLOW not in error["text"] or error["count"] >= MANY_SLOW)
         ]
         if errors:

@@ -34,7 +34,7 @@ def list_lost_voters(case: Case) -> list[str]:
 
 def is_quorum_lost(case: Case) -> bool:
     """Return whether it is known that no controller leads a majority."""
-    if case.quorums or not any(host.unit.get("exists") for host in case.hosts.values()):
+    if case.quorums or not any(host.unit and host.unit.get("exists") for host in case.hosts.values()):
         return False
     controllers = sum(node.is_controller for _host, node in case.nodes)
     return any(host.answers for host in case.hosts.values()) or 2 * len(list_lost_voters(case)) >= controllers
@@ -60,14 +60,17 @@ def find_quorum_lost(case: Case) -> Iterator[Finding]:
         quotes = [
             f"{name}: {why}"
             for name in controllers
-            if name not in lost and (why := case.hosts[name].read_part("answer", "astray"))
+            if name not in lost and (why := case.hosts[name].answer.get("astray"))
         ]
         evidence = [
             f"{len(controllers) - len(lost)} of {len(controllers)} controllers are running, "
             f"and the quorum needs {count_majority(len(controllers))}",
             *quotes,
         ]
-        advice = "Bring the controllers back; until then no leader is elected. Use kraftops.kafka.recover_quorum only if their disks are lost"
+        advice = (
+            "Bring the controllers back; until then no leader is elected. "
+            "Use kraftops.kafka.recover_quorum only if their disks are lost"
+        )
         advice = FIRST if case.moves else advice
         yield Finding(lost or controllers, "the quorum is lost", evidence, advice, f"{PLAYBOOK}status")
 
@@ -97,7 +100,7 @@ def find_broker_fenced(case: Case) -> Iterator[Finding]:
     state = case.state
     for host, node in case.nodes if state and not state.stale else ():
         if state and node.is_broker and host.answers and not host.held and node.node_id not in state.serving:
-            evidence = [host.read_part("answer", "astray") or "the active controller does not list it as serving"]
+            evidence = [host.answer.get("astray") or "the active controller does not list it as serving"]
             advice = "Check its connection to the controllers, and look for long pauses in gc.log"
             yield Finding([host.name], "the broker runs, but is fenced", evidence, advice, f"{PLAYBOOK}logs")
 

@@ -60,12 +60,11 @@ def list_subjects(reading: Reading, verdict: consumers.Verdict) -> frozenset[Sub
 def describe_groups(case: Case, kind: str, trouble: Trouble) -> Iterator[Finding]:
     """Yield a finding for each group with a verdict. Its hosts are those of the members."""
     state = case.state
-    names = {
-        item: name
-        for host in case.hosts.values()
-        for name, found in host.report.get("names", {}).items()
-        for item in found["addresses"]
-    }
+    names = {}
+    for host in case.hosts.values():
+        if host.report:
+            for name, resolved in host.report.get("names", {}).items():
+                names.update(dict.fromkeys(resolved["addresses"], name))
     for reading in state.readings if state else ():
         group = state.groups[reading.group] if state else Group("")
         verdict = consumers.judge_reading(case, reading, group) if reading.group != GROUP else None

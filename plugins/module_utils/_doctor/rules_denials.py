@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
 
 from .._base.units import format_duration
+from .._results.logs import Denial
 from .case import Case, Host
 from .positions import MINUTE
 from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
@@ -17,7 +17,6 @@ SHOWN = 3
 # An application may give up at its first denial, so a denial counts back to about the time when the group last moved.
 SLACK_SECONDS = 60
 CHECK = f"{PLAYBOOK}users --check"
-Denial = Mapping[str, Any]
 
 
 def measure_standstill(case: Case, reading: Reading) -> int:
@@ -50,14 +49,15 @@ def find_stalled_groups(case: Case, host: Host, denial: Denial) -> set[str]:
 def find_reading_denied(case: Case) -> Iterator[Finding]:
     """Find denials that stall a group."""
     for host, _node in case.nodes:
-        for denial in host.read_part("logs", "denials") or []:
+        for denial in host.logs.get("denials") or []:
             if groups := find_stalled_groups(case, host, denial):
                 ago = format_duration(max(int(host.symptoms["time"] - denial["last"]), 0))
                 yield Finding(
                     [host.name],
                     f"{denial['user']} may not {denial['operation']} {denial['kind'].lower()} {denial['name']}",
                     [f"{denial['count']} x denied from {denial['address']}, most recently {ago} ago"],
-                    "Grant the permission in kafka_users, or remove the deny rule from kafka_acls, and run kraftops.kafka.users. Then start the "
+                    "Grant the permission in kafka_users, or remove the deny rule from kafka_acls, "
+                    "and run kraftops.kafka.users. Then start the "
                     "application, if it has given up. This command shows what differs from the inventory",
                     CHECK,
                     explains=frozenset(Subject("group", name) for name in groups),
@@ -69,9 +69,7 @@ def find_reading_denied(case: Case) -> Iterator[Finding]:
 def find_requests_denied(case: Case) -> Iterator[Finding]:
     """Find the other clients that lack the permissions for their requests."""
     for host, _node in case.nodes:
-        denials = [
-            item for item in host.read_part("logs", "denials") or [] if not find_stalled_groups(case, host, item)
-        ]
+        denials = [item for item in host.logs.get("denials") or [] if not find_stalled_groups(case, host, item)]
         if denials:
             evidence = [
                 "{count} x {user} from {address} may not {operation} {kind} {name}".format_map(item)

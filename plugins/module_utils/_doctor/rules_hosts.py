@@ -6,10 +6,8 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Iterator, Mapping
-from dataclasses import asdict
+from collections.abc import Iterator
 from statistics import median_low
-from typing import Any
 
 from .._base.identity import LISTENER_FILES
 from .._base.monitoring_tls import FOLDER as MONITORING_FOLDER
@@ -18,6 +16,10 @@ from .._logs.events import format_time
 from .._preflight.cluster_identity import check_disks, join_member
 from .._preflight.directories import Disk
 from .._preflight.nodes import MAX_CLOCK_DIFFERENCE, clock_bounds
+from .._results.directories import DirectoryRecord
+from .._results.doctor import (
+    DiskSpace,
+)
 from .case import Case, Host
 from .rule import PLAYBOOK, Finding, Stage, make_rule
 
@@ -27,13 +29,16 @@ NO_SPACE = re.compile(r"No space left on device|No usable temporary directory")
 # A clock that is off by this much or more breaks certificates and retention.
 FAR_SECONDS = 60
 DAY = 86400
-LOST_DISK = "With a new disk, use kraftops.kafka.replace. To continue without a data disk, remove it from kafka_log_dirs and run kraftops.kafka.site"
+LOST_DISK = (
+    "With a new disk, use kraftops.kafka.replace. "
+    "To continue without a data disk, remove it from kafka_log_dirs and run kraftops.kafka.site"
+)
 
 
 def count_reached(case: Case, host: Host) -> tuple[int, int]:
     """Return how many connections of other nodes to a host have worked, and how many were tried."""
     tried = [
-        other.read_part("connections", route.target)
+        other.symptoms.get("connections", {}).get(route.target)
         for other in case.hosts.values()
         for route in other.routes
         if route.host == host.name
@@ -69,7 +74,7 @@ def find_host_down(case: Case) -> Iterator[Finding]:
             yield Finding([host.name], what, [host.failure, ports], advice, "uptime")
 
 
-def list_disks(host: Host) -> list[Mapping[str, Any]]:
+def list_disks(host: Host) -> list[DiskSpace]:
     """Return each file system once."""
     return list(
         {
@@ -78,13 +83,13 @@ def list_disks(host: Host) -> list[Mapping[str, Any]]:
     )
 
 
-def describe_space(disk: Mapping[str, Any]) -> str:
+def describe_space(disk: DiskSpace) -> str:
     """Return how much of a file system is free."""
     inodes = f", {disk['free_inodes']} of {disk['inodes']} inodes" if disk["inodes"] else ""
     return f"free: {format_size(disk['free'])} of {format_size(disk['size'])}{inodes}"
 
 
-def is_full(disk: Mapping[str, Any]) -> bool:
+def is_full(disk: DiskSpace) -> bool:
     """Return whether a file system has no room for new files."""
     return bool(
         disk["free"] < min(FULL_SHARE * disk["size"], FULL_BYTES)
@@ -92,7 +97,7 @@ def is_full(disk: Mapping[str, Any]) -> bool:
     )
 
 
-def list_largest(disk: Mapping[str, Any]) -> str:
+def list_largest(disk: DiskSpace) -> str:
     """Return the command that shows what fills a file system."""
     return f"sudo du -xah --max-depth=2 {shlex.quote(disk['mountpoint'])} | sort -h | tail"
 
@@ -117,9 +122,9 @@ def find_disk_full(case: Case) -> Iterator[Finding]:
                 )
 
 
-def name_fault(disk: Disk) -> str:
+def name_fault(disk: Disk, record: DirectoryRecord) -> str:
     """Return what is wrong with a directory that the preflight rejects."""
-    mountpoint = (disk.record or {})["mountpoint"]
+    mountpoint = record["mountpoint"]
     if mountpoint != disk.found["mountpoint"]:
         return f"the disk {mountpoint} is not mounted"
     if not disk.found["entries"]:
@@ -131,12 +136,14 @@ def name_fault(disk: Disk) -> str:
 def find_directory_unusable(case: Case) -> Iterator[Finding]:
     """Find directories that are not mounted, read-only, or not this node's, as the preflight does."""
     for host, node in case.nodes:
-        manifest = host.report.get("manifest") or {}
-        if not manifest.get("started") or manifest.get("removed"):
+        manifest = host.manifest
+        if not manifest or not manifest.get("started") or manifest.get("removed"):
             continue
-        member = join_member(asdict(node), dict(host.report), frozenset())
+        member = join_member(node, host.report, frozenset())
         problems = check_disks([member])
-        for disk in (disk for disk in member.disks if disk.record):
+        for disk in member.disks:
+            if not disk.record:
+                continue
             if own := [problem for problem in problems if problem.value == disk.path]:
                 fix = own[0].fix.partition(". If this is intended")[0]
                 start = f"restart Kafka with kraftops.kafka.rolling_restart --limit {host.name}"
@@ -145,14 +152,18 @@ def find_directory_unusable(case: Case) -> Iterator[Finding]:
                     [f"{disk.path} {problem.why}" for problem in own],
                     f"findmnt --target {shlex.quote(disk.path)}; lsblk -f",
                 )
-                yield Finding([host.name], name_fault(disk), evidence, advice, command)
+                yield Finding([host.name], name_fault(disk, disk.record), evidence, advice, command)
 
 
 @make_rule(Stage.HOST, "KafkaOfflineLogDir")
 def find_disk_errors(case: Case) -> Iterator[Finding]:
     """Find disks that the kernel complains about, or that cannot be read."""
     for host in case.hosts.values():
-        quotes = [text for _time, text in host.read_part("kernel", "messages") or [] if "Killed process" not in text]
+        quotes = [
+            text
+            for _time, text in host.symptoms.get("kernel", {}).get("messages") or []
+            if "Killed process" not in text
+        ]
         quotes += re.findall(r".*(?:Input/output error|Structure needs cleaning).*", host.errors)
         if quotes:
             advice = f"Check the disk. {LOST_DISK}"
@@ -167,7 +178,7 @@ def find_disk_errors(case: Case) -> Iterator[Finding]:
 
 def measure_clocks(case: Case) -> dict[str, float]:
     """Return by how many seconds each clock is at least ahead of those of most nodes, or behind them."""
-    bounds = {name: clock_bounds(dict(host.report)) for name, host in case.hosts.items() if host.report}
+    bounds = {name: clock_bounds(host.report) for name, host in case.hosts.items() if host.report}
     if not bounds:
         return {}
     low, high = (median_low(ends) for ends in zip(*bounds.values()))
@@ -206,7 +217,7 @@ def advise_renewal(host: Host, path: str) -> tuple[str, str]:
 def find_certificate_invalid(case: Case) -> Iterator[Finding]:
     """Find certificates that peers reject: in a file, or the one that Kafka was started with."""
     for host in case.hosts.values():
-        if host.node and not host.unit.get("exists"):
+        if host.node and not (host.unit and host.unit.get("exists")):
             continue
         for item in host.symptoms.get("certificates", []):
             if "mismatch" in item["flaw"] and any(move.host == host.name for move in case.moves):

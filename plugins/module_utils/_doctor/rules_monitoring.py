@@ -23,13 +23,13 @@ TOO_SLOW = {
 }
 TOO_LARGE = {
     LAG: "Raise prometheus_sample_limit, or leave out groups or topics with kafka_exporter_group_exclude or kafka_exporter_topic_exclude",
-    JMX: "Raise prometheus_sample_limit. The alternative, jmx_exporter_profile: large, needs site.yml and a rolling restart",
+    JMX: "Raise prometheus_sample_limit. The alternative, jmx_exporter_profile: large, needs kraftops.kafka.site and a rolling restart",
 }
 
 
 def is_stopped(host: Host, name: str) -> bool:
     """Return whether a unit is known to exist without a process."""
-    unit = host.read_part("units", name)
+    unit = host.symptoms.get("units", {}).get(name)
     return bool(unit and unit["exists"] and not unit["pid"])
 
 
@@ -42,7 +42,7 @@ def list_scrapes(case: Case) -> Iterator[Scrape]:
     """Yield the last scrapes, unless other rules report their program as down or their port as blocked."""
     blocked = {attempt.route.target for attempt in list_attempts(case, METRICS) if attempt.reason}
     for monitor in case.hosts.values():
-        for target in monitor.read_part("scrapes", "targets") or []:
+        for target in monitor.scrapes.get("targets") or []:
             scrape = Scrape(**target)
             host = case.others.get(scrape.instance)
             is_node_down = host and host.asked and scrape.job == JMX and not host.answers
@@ -116,7 +116,7 @@ def find_service_down(case: Case) -> Iterator[Finding]:
                     f"{name} is not running",
                     [
                         f"{name}.service is {unit['state']}, result {unit['result']}",
-                        *(unit["end"] or {}).get("printed", [])[-1:],
+                        *(unit["end"]["printed"][-1:] if unit["end"] else []),
                     ],
                     "Start it: without it, alerts, graphs or logs are missing",
                     f"sudo systemctl restart {name}",
@@ -129,7 +129,8 @@ def find_service_down(case: Case) -> Iterator[Finding]:
 def find_prometheus_not_answering(case: Case) -> Iterator[Finding]:
     """Find a Prometheus that has a process, and serves no queries."""
     for host in case.hosts.values():
-        if (error := host.read_part("scrapes", "error")) and (host.read_part("units", PROMETHEUS) or {}).get("pid"):
+        error, unit = host.scrapes.get("error"), host.symptoms.get("units", {}).get(PROMETHEUS)
+        if error and unit and unit["pid"]:
             advice = "Alerts may be missing. If it has just started, wait until it has loaded its data; otherwise check its memory and disk"
             yield Finding([host.name], "prometheus runs but does not answer", [error], advice, show_journal(PROMETHEUS))
 
@@ -164,8 +165,8 @@ def find_lag_incomplete(case: Case) -> Iterator[Finding]:
         "Look for the cause in its log. If it times out on a large cluster, set kafka_exporter_implementation: builtin"
     )
     for monitor in case.hosts.values():
-        for labels in monitor.read_part("scrapes", "gaps") or []:
-            if scrape := working.get(labels.get("cluster")):
+        for labels in monitor.scrapes.get("gaps") or []:
+            if "cluster" in labels and (scrape := working.get(labels["cluster"])):
                 what, hosts = f"{name_exporter(scrape)} is missing offsets", [labels.get("instance", scrape.instance)]
                 yield Finding(hosts, what, [describe_gap(case, labels)], advice, show_journal(name_unit(scrape)))
 
@@ -177,7 +178,7 @@ def find_scrape_near_limit(case: Case) -> Iterator[Finding]:
         if not scrape.error:
             yield from describe_limits(case, scrape, "are close to")
     for monitor in case.hosts.values():
-        for labels in monitor.read_part("scrapes", "polls") or []:
+        for labels in monitor.scrapes.get("polls") or []:
             yield Finding(
                 [labels.get("instance", monitor.name)],
                 f"polls of the lag exporter of {labels.get('cluster')} are close to their time limit, or fail",

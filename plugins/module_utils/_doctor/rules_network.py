@@ -26,9 +26,12 @@ class Attempt(NamedTuple):
 
 def find_wrong_names(case: Case, target: Host, address: str) -> tuple[dict[str, str], str]:
     """Return the hosts that resolve an address differently from the majority, with their answers, and the majority's answer."""
-    answers = {name: found for name, host in case.hosts.items() if (found := host.report.get("names", {}).get(address))}
+    answers = {}
+    for name, host in case.hosts.items():
+        if host.report and (resolved := host.report.get("names", {}).get(address)):
+            answers[name] = resolved
     # On the host itself, Debian's 127.0.1.1 is fine.
-    if any(is_loopback(item) for item in answers.get(target.name, {}).get("addresses", [])):
+    if target.name in answers and any(map(is_loopback, answers[target.name]["addresses"])):
         del answers[target.name]
     good = {
         name: found["addresses"] for name, found in answers.items() if not any(map(is_loopback, found["addresses"]))
@@ -67,11 +70,11 @@ def list_attempts(case: Case, *kinds: str) -> list[Attempt]:
         for host in case.hosts.values()
         for route in host.routes
         if (route.kind in kinds if kinds else route.kind not in (CLIENTS, METRICS))
-        and (reason := host.read_part("connections", route.target)) is not None
+        and (reason := host.symptoms.get("connections", {}).get(route.target)) is not None
         and (host.name, route.host) not in misled
         and (target := case.others[route.host]).is_listening(route.port)
         # A frozen process accepts connections only until its backlog is full.
-        and not target.read_part("process", "suspended")
+        and not target.process.get("suspended")
     ]
 
 

@@ -14,6 +14,10 @@ from .._guard.start_refusals import advise_replacement
 from .._host.hold import STOPPED
 from .._host.recovery import describe_recovery
 from .._preflight.services import check_ports
+from .._results.doctor import (
+    Unit,
+)
+from .._results.services import ProcessEnd
 from .._run.lock import describe_lock
 from .case import Case, Host
 from .questions import KAFKA
@@ -27,30 +31,31 @@ START = f"{PLAYBOOK}site"
 START_SECONDS = 180
 
 
-def find_memory_kill(host: Host) -> str:
+def find_memory_kill(host: Host, unit: Unit, end: ProcessEnd) -> str:
     """Return the proof that the kernel has killed Kafka for lack of memory; empty if there is none."""
-    end = host.unit["end"]
-    if end["out_of_memory"] or host.unit["result"] == "oom-kill":
+    if end["out_of_memory"] or unit["result"] == "oom-kill":
         return "systemd reports the kernel's OOM killer"
-    quotes = (text for moment, text in host.read_part("kernel", "messages") or [] if abs(moment - end["time"]) < 30)
+    quotes = (
+        text for moment, text in host.symptoms.get("kernel", {}).get("messages") or [] if abs(moment - end["time"]) < 30
+    )
     return next((text for text in quotes if "Killed process" in text), "")
 
 
 def explain_end(host: Host) -> Optional[Finding]:
     """Return why Kafka last failed; None if it has not since a person started or stopped it."""
-    end, node = host.unit.get("end"), host.node
-    if not end or not node:
+    unit, end, node = host.unit, host.last_end, host.node
+    if not unit or not end or not node:
         return None
     evidence = [f"{format_duration(end['seconds'])} ago: {end['how']}, status {end['status']}"]
-    if host.unit["restarts"]:
-        evidence.append(f"systemd has restarted it {count_things(host.unit['restarts'], 'time')}")
+    if unit["restarts"]:
+        evidence.append(f"systemd has restarted it {count_things(unit['restarts'], 'time')}")
     if not host.runs:
-        evidence.append(f"it is not running now ({host.unit['state']})")
-    limit = host.unit["memory_limit"]
+        evidence.append(f"it is not running now ({unit['state']})")
+    limit = unit["memory_limit"]
     has = (
         f"its unit is limited to {format_size(limit)}"
         if limit
-        else f"the host has {format_size(host.report.get('memory_bytes', 0))}"
+        else f"the host has {format_size(host.report.get('memory_bytes', 0) if host.report else 0)}"
     )
     memory, more = f"the heap is {node.heap}, and {has}", "Give it more memory, or lower kafka_heap"
     if any("OutOfMemoryError" in line for line in end["printed"]):
@@ -58,11 +63,11 @@ def explain_end(host: Host) -> Optional[Finding]:
         return Finding(
             [host.name], "Kafka ran out of heap memory", [*evidence, end["printed"][-1], memory], advice, JOURNAL
         )
-    if proof := find_memory_kill(host):
+    if proof := find_memory_kill(host, unit, end):
         return Finding([host.name], "Kafka was killed for lack of memory", [proof, *evidence, memory], more, JOURNAL)
     if end["status"] == "9/KILL":
         # With cgroup v1, systemd does not learn of the OOM killer, and a container cannot read the kernel's messages.
-        if limit and host.read_part("kernel", "kills"):
+        if limit and host.symptoms.get("kernel", {}).get("kills"):
             return Finding(
                 [host.name], "Kafka was killed, probably for lack of memory", [*evidence, memory], more, JOURNAL
             )
@@ -84,7 +89,7 @@ def find_port_taken(case: Case) -> Iterator[Finding]:
     """Find other programs on Kafka's ports."""
     for host, _node in case.nodes:
         services = [service for service in host.services if service.unit == KAFKA]
-        for problem in check_ports(host.name, services, dict(host.report)) if host.report and not host.answers else ():
+        for problem in check_ports(host.name, services, host.report) if host.report and not host.answers else ():
             what = f"Kafka cannot open port {problem.value}"
             yield Finding(
                 [host.name], what, [f"it {problem.why}"], problem.fix, f"sudo ss -ltnp 'sport = {problem.value}'"
@@ -95,9 +100,9 @@ def find_port_taken(case: Case) -> Iterator[Finding]:
 def find_kafka_failed(case: Case) -> Iterator[Finding]:
     """Find nodes that have failed, and are not back yet."""
     for host, _node in case.nodes:
-        found = explain_end(host)
-        if found and not is_back(case, host) and (not host.runs or host.unit["end"]["seconds"] < case.seconds):
-            yield found
+        finding, end = explain_end(host), host.last_end
+        if finding and end and not is_back(case, host) and (not host.runs or end["seconds"] < case.seconds):
+            yield finding
 
 
 @make_rule(Stage.PROCESS, "KafkaNodeDown")
@@ -105,7 +110,7 @@ def find_kafka_stopped(case: Case) -> Iterator[Finding]:
     """Find nodes that were stopped, or never started."""
     for host, node in case.nodes:
         unit = host.unit
-        if not unit or host.runs or unit["end"] or (host.report.get("manifest") or {}).get("removed"):
+        if not unit or host.runs or unit["end"] or (host.manifest and host.manifest.get("removed")):
             continue
         since = f" for {format_duration(unit['seconds'])}" if unit["seconds"] is not None else ""
         evidence = [f"kafka.service is {unit['state']}{since}, result {unit['result']}"]
@@ -127,8 +132,8 @@ def find_kafka_stopped(case: Case) -> Iterator[Finding]:
 def find_kafka_suspended(case: Case) -> Iterator[Finding]:
     """Find processes that a signal or a debugger holds."""
     for host, _node in case.nodes:
-        if host.read_part("process", "suspended"):
-            evidence = [f"process {host.unit.get('pid')} is in state T, as after SIGSTOP"]
+        if host.process.get("suspended"):
+            evidence = [f"process {host.unit['pid'] if host.unit else None} is in state T, as after SIGSTOP"]
             yield Finding(
                 [host.name],
                 "Kafka is frozen",
@@ -142,7 +147,7 @@ def find_kafka_suspended(case: Case) -> Iterator[Finding]:
 def find_kafka_recovering(case: Case) -> Iterator[Finding]:
     """Find brokers that check their logs after an unclean stop."""
     for host, _node in case.nodes:
-        recovery = host.read_part("process", "recovery")
+        recovery = host.process.get("recovery")
         if recovery and recovery["recovering"] and not host.follows:
             advice = "Wait. Do not restart it: the recovery would begin again"
             yield Finding(
@@ -154,7 +159,8 @@ def advise_directories(host: Optional[Host], paths: list[str]) -> NextStep:
     """Return the step for a broker with failed directories. Kafka would not start again with a blank directory."""
     if host is None:
         return NextStep("Add the broker to the inventory, and run the doctor again", "doctor")
-    if any(found["path"] in paths and not found["meta"] for found in host.report.get("directories", [])):
+    directories = host.report.get("directories", []) if host.report else []
+    if any(directory["path"] in paths and not directory["meta"] for directory in directories):
         return advise_replacement(host.name)
     text = f"Repair the disk or its permissions, then restart the broker with this command. {LOST_DISK}"
     return NextStep(text, "rolling_restart", limit=host.name)
@@ -165,7 +171,7 @@ def find_directory_offline(case: Case) -> Iterator[Finding]:
     """Find data directories that a running broker has taken offline."""
     for node_id, paths in case.state.failed_directories.items() if case.state else ():
         hosts = case.name_nodes([node_id])
-        errors = case.hosts[hosts[0]].read_part("logs", "errors") if hosts[0] in case.hosts else None
+        errors = case.hosts[hosts[0]].logs.get("errors") if hosts[0] in case.hosts else None
         evidence = ["the broker reports a storage error for it", *(error["text"] for error in (errors or [])[:1])]
         step = advise_directories(case.hosts.get(hosts[0]), paths)
         yield Finding(hosts, f"Kafka has taken {', '.join(paths)} offline", evidence, step.text, format_step(step))
@@ -175,14 +181,12 @@ def find_directory_offline(case: Case) -> Iterator[Finding]:
 def find_kafka_not_answering(case: Case) -> Iterator[Finding]:
     """Find processes that run, and do not answer on their own host."""
     for host, node in case.nodes:
-        error, uptime = host.read_part("answer", "error"), host.read_part("process", "uptime")
-        if not error or uptime is None or host.has_bad_certificate or host.read_part("process", "suspended"):
+        error, uptime = host.answer.get("error"), host.process.get("uptime")
+        if not error or uptime is None or host.has_bad_certificate or host.process.get("suspended"):
             continue
-        if host.unit.get("end") and uptime < START_SECONDS:
+        if host.last_end and uptime < START_SECONDS:
             continue  # waiting would be bad advice for a node that keeps failing
-        logged = [
-            item for item in host.read_part("logs", "errors") or [] if item["last"] > host.symptoms["time"] - uptime
-        ]
+        logged = [item for item in host.logs.get("errors") or [] if item["last"] > host.symptoms["time"] - uptime]
         evidence = [error, f"it has run for {format_duration(uptime)}", *(item["text"] for item in logged[:1])]
         if "certificate" in error:
             yield Finding(
@@ -198,7 +202,10 @@ def find_kafka_not_answering(case: Case) -> Iterator[Finding]:
                 [host.name], "Kafka is starting, or is waiting for the quorum", evidence, advice, f"{PLAYBOOK}doctor"
             )
         else:
-            advice = "Look for long pauses in gc.log and a lack of CPU. If this persists, restart Kafka with kraftops.kafka.rolling_restart --limit"
+            advice = (
+                "Look for long pauses in gc.log and a lack of CPU. "
+                "If this persists, restart Kafka with kraftops.kafka.rolling_restart --limit"
+            )
             yield Finding(
                 [host.name],
                 "Kafka runs but does not answer",
@@ -212,16 +219,16 @@ def find_kafka_not_answering(case: Case) -> Iterator[Finding]:
 def find_kafka_restarted(case: Case) -> Iterator[Finding]:
     """Find nodes that have failed a short while ago, and are back."""
     for host, _node in case.nodes:
-        found = explain_end(host)
-        if found and is_back(case, host) and host.unit["end"]["seconds"] < case.seconds:
-            yield found._replace(what=f"{found.what}, and is running again", command=JOURNAL)
+        finding, end = explain_end(host), host.last_end
+        if finding and end and is_back(case, host) and end["seconds"] < case.seconds:
+            yield finding._replace(what=f"{finding.what}, and is running again", command=JOURNAL)
 
 
 @make_rule(Stage.RISK, "KafkaFileDescriptorsHigh")
 def find_files_running_out(case: Case) -> Iterator[Finding]:
     """Find processes near their limit of open files."""
     for host, _node in case.nodes:
-        files, limit = host.read_part("process", "files"), host.read_part("process", "file_limit")
+        files, limit = host.process.get("files", 0), host.process.get("file_limit")
         if limit and files > case.limits.open_files * limit:
             advice = "Find the client that leaks connections, or raise LimitNOFILE in a drop-in"
             yield Finding(
@@ -237,7 +244,7 @@ def find_files_running_out(case: Case) -> Iterator[Finding]:
 def find_restart_pending(case: Case) -> Iterator[Finding]:
     """Find processes whose files have changed."""
     for host, _node in case.nodes:
-        if pending := host.read_part("process", "pending"):
+        if pending := host.process.get("pending"):
             advice = "Review the plan before an unplanned restart loads the change"
             yield Finding(
                 [host.name],
@@ -251,12 +258,12 @@ def find_restart_pending(case: Case) -> Iterator[Finding]:
 @make_rule(Stage.RISK, "KafkaNodeRestarted")
 def find_run_in_progress(case: Case) -> Iterator[Finding]:
     """Find a run that holds the lock, and may be the one that stops nodes."""
-    locks = {lock.get("run"): lock for host, _node in case.nodes if (lock := host.read_part("process", "lock"))}
+    locks = {lock.get("run"): lock for host, _node in case.nodes if (lock := host.process.get("lock"))}
     for lock in locks.values():
         hosts = [
             host.name
             for host, _node in case.nodes
-            if (host.read_part("process", "lock") or {"run": ""}).get("run") == lock.get("run")
+            if (host.process.get("lock") or {"run": ""}).get("run") == lock.get("run")
         ]
         what = "a run is changing the cluster" if lock["left_seconds"] else "a run was interrupted"
         advice = (

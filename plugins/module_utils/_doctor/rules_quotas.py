@@ -4,11 +4,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
 
 from .._base.text import count_things
 from .._base.units import format_duration
+from .._results.doctor import (
+    DelayedClient,
+)
 from .case import Case, Host
 from .rule import Finding, Stage, Subject, make_rule
 
@@ -26,13 +28,14 @@ REMEMBERED_SECONDS = 30
 DESCRIBE = "sudo kafka-configs --describe"
 
 
-def name_client(delayed: Mapping[str, Any]) -> str:
+def name_client(delayed: DelayedClient) -> str:
     """Return the user or client that a quota applies to. Kafka names only the parts that the quota has."""
-    parts = [f"{noun} {delayed[key]}" for key, noun in (("user", "user"), ("client", "client id")) if delayed[key]]
+    names = {"user": delayed["user"], "client id": delayed["client"]}
+    parts = [f"{noun} {name}" for noun, name in names.items() if name]
     return " with ".join(parts) or "clients without an id"
 
 
-def find_slowed_groups(case: Case, delayed: Mapping[str, Any]) -> set[str]:
+def find_slowed_groups(case: Case, delayed: DelayedClient) -> set[str]:
     """Return the groups with waiting messages that a client is in: by its client id, or else by the ACLs of its user."""
     state = case.state
     if state is None or not QUOTAS[delayed["quota"]][1]:
@@ -65,7 +68,7 @@ def advise_quota(setting: str) -> str:
     )
 
 
-def describe_delay(case: Case, host: Host, delayed: Mapping[str, Any]) -> Iterator[Finding]:
+def describe_delay(case: Case, host: Host, delayed: DelayedClient) -> Iterator[Finding]:
     """Yield the finding for one client on one node, unless its delay is short and does no harm."""
     groups, setting = find_slowed_groups(case, delayed), QUOTAS[delayed["quota"]][0]
     if groups or delayed["ms"] > case.limits.throttle_ms:
@@ -84,8 +87,8 @@ def describe_delay(case: Case, host: Host, delayed: Mapping[str, Any]) -> Iterat
 
 def describe_held(host: Host) -> Iterator[Finding]:
     """Yield a finding for connections that have waited for so long that Kafka no longer knows whose they are."""
-    named = {delayed["quota"] for delayed in host.read_part("metrics", "delayed") or []}
-    for quota, count in (host.read_part("metrics", "held") or {}).items():
+    named = {delayed["quota"] for delayed in host.metrics.get("delayed") or []}
+    for quota, count in (host.metrics.get("held") or {}).items():
         if count > 0 and quota in QUOTAS and quota not in named:
             held = count_things(count, "connection")
             yield Finding(
@@ -102,7 +105,7 @@ def describe_held(host: Host) -> Iterator[Finding]:
 @make_rule(Stage.CLIENT, "KafkaClientsThrottled")
 def find_quota_reached(case: Case) -> Iterator[Finding]:
     """Find clients that a quota delays, the longest delay first."""
-    delays = [(host, item) for host, _node in case.nodes for item in host.read_part("metrics", "delayed") or []]
+    delays = [(host, item) for host, _node in case.nodes for item in host.metrics.get("delayed") or []]
     for host, delayed in sorted(delays, key=lambda pair: -pair[1]["ms"]):
         yield from describe_delay(case, host, delayed) if delayed["quota"] in QUOTAS else ()
     for host, _node in case.nodes:

@@ -5,11 +5,11 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
 
 from .._base.text import count_things
 from .._base.units import format_duration
+from .._results.logs import Rebalances
 from .case import Case
 from .rule import Finding, Stage, Subject, make_rule
 
@@ -20,7 +20,7 @@ LOOP_ROUNDS = 3
 PER_CHANGE = 3
 
 
-def is_looping(case: Case, figures: Mapping[str, Any], now: float) -> bool:
+def is_looping(case: Case, figures: Rebalances, now: float) -> bool:
     """Return whether a group still rebalances, and more often than starts and deployments explain."""
     if now - figures["last"] > case.pace.scale_seconds(QUIET_SECONDS):
         return False
@@ -32,9 +32,9 @@ def is_looping(case: Case, figures: Mapping[str, Any], now: float) -> bool:
     return bool(figures["count"] - explained > allowed)
 
 
-def describe_loop(figures: Mapping[str, Any], now: float) -> Iterator[str]:
+def describe_loop(figures: Rebalances, now: float) -> Iterator[str]:
     """Yield the evidence for a group that keeps rebalancing."""
-    since, ago = (format_duration(max(int(now - figures[key]), 0)) for key in ("first", "last"))
+    since, ago = (format_duration(max(int(now - moment), 0)) for moment in (figures["first"], figures["last"]))
     yield f"{count_things(figures['count'], 'rebalance')} in {since}, the last one {ago} ago"
     if figures["rounds"]:
         reason = f"; the last one left because: {figures['reason']}" if figures["reason"] else ""
@@ -45,7 +45,7 @@ def describe_loop(figures: Mapping[str, Any], now: float) -> Iterator[str]:
 def find_group_rebalancing(case: Case) -> Iterator[Finding]:
     """Find groups that keep rebalancing. One that is declared to run in batches comes and goes by design."""
     for host, node in case.nodes:
-        for figures in host.read_part("logs", "rebalances") or []:
+        for figures in host.logs.get("rebalances") or []:
             name, now = figures["group"], host.symptoms["time"]
             policy = case.policy_of(name)
             if policy.ignore or (policy.max_pause and not figures["poll_timeouts"]):

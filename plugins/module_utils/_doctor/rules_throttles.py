@@ -50,7 +50,7 @@ def can_fetch(case: Case, state: State, follower: int, leader: int) -> bool:
     if host is None or "answer" not in host.symptoms:
         return True
     routes = [route for route in host.routes if (route.host, route.kind) == (source, BROKER)]
-    return host.follows and not any(host.read_part("connections", route.target) for route in routes)
+    return host.follows and not any(host.symptoms.get("connections", {}).get(route.target) for route in routes)
 
 
 def list_held_replicas(case: Case) -> list[tuple[Partition, int, Throttle]]:
@@ -101,7 +101,10 @@ def find_replica_throttled(case: Case) -> Iterator[Finding]:
     names = sorted({partition.name for partition, _follower, _throttle in held})
     hosts = case.name_nodes(follower for _partition, follower, _throttle in held)
     if case.state.adding:
-        advice = "Raise the throttle. Partitions are being moved, and removing the throttle with kraftops.kafka.balance would revert the moves"
+        advice = (
+            "Raise the throttle. "
+            "Partitions are being moved, and removing the throttle with kraftops.kafka.balance would revert the moves"
+        )
         command = format_raise(throttles)
     else:
         advice, command = "Remove the throttle: no partition is being moved", format_removal(case)

@@ -18,9 +18,9 @@ def find_node_unread(case: Case) -> Iterator[Finding]:
     state = case.state
     reasons = dict(state.silent) if state else {}
     for host, node in case.nodes:
-        if (host.report.get("manifest") or {}).get("removed"):
+        if host.manifest and host.manifest.get("removed"):
             continue
-        if why := host.read_part("answer", "error") or host.read_part("unread", "answer"):
+        if why := host.answer.get("error") or host.symptoms.get("unread", {}).get("answer"):
             reasons.setdefault(node.node_id, why)
         elif host.report and not host.symptoms:
             reasons.setdefault(node.node_id, host.failure)

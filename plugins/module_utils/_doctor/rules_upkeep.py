@@ -50,7 +50,7 @@ def format_restart(host: str) -> str:
 def find_log_cleaner_dead(case: Case) -> Iterator[Finding]:
     """Find brokers whose threads for compaction have died."""
     for host, _node in case.nodes:
-        if dead := host.read_part("metrics", "dead_cleaners"):
+        if dead := host.metrics.get("dead_cleaners"):
             evidence = [
                 f"{count_things(dead, 'dead thread')}; compacted topics, including __consumer_offsets, keep growing"
             ]
@@ -62,10 +62,10 @@ def find_log_cleaner_dead(case: Case) -> Iterator[Finding]:
 def find_partitions_uncleanable(case: Case) -> Iterator[Finding]:
     """Find partitions that the log cleaner no longer tries to compact."""
     for host, _node in case.nodes:
-        counts = (host.read_part("metrics", "uncleanable") or {}).items()
+        counts = (host.metrics.get("uncleanable") or {}).items()
         evidence = [f"{count_things(count, 'partition')} in {path}" for path, count in counts if count]
         if evidence:
-            names = host.read_part("logs", "uncleanable")
+            names = host.logs.get("uncleanable")
             yield Finding(
                 [host.name],
                 "the log cleaner has given up on partitions, which keep growing",

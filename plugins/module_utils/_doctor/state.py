@@ -11,6 +11,7 @@ from typing import Any, NamedTuple, Optional
 
 from .._admin.snapshot import Replication
 from .._admin.topics import Partition
+from .._results.health import QuorumSummary
 
 
 class Position(NamedTuple):
@@ -86,8 +87,7 @@ class State(Replication):
     asked: int = -1
     stale: str = ""
     """Why the view may be out of date; empty if it is current."""
-    quorum: Optional[Mapping[str, Any]] = None
-    """As summarize_quorum returns it."""
+    quorum: Optional[QuorumSummary] = None
     racks: Mapping[int, str] = field(default_factory=dict)
     """The rack of each registered broker."""
     serving: frozenset[int] = frozenset()
@@ -122,28 +122,28 @@ def write_state(state: State) -> str:
 
 def read_state(text: str) -> State:
     """Return the state that write_state has written."""
-    found = json.loads(text)
+    plain = json.loads(text)
     sets = ("serving", "unclean", "throttled_topics", "throttled_brokers", "compacted")
     by_id = ("racks", "throttle_rates", "failed_directories", "silent")
     typed: dict[str, Any] = {
-        **{name: frozenset(found[name]) for name in sets},
-        **{name: {int(key): value for key, value in found[name].items()} for name in by_id},
+        **{name: frozenset(plain[name]) for name in sets},
+        **{name: {int(key): value for key, value in plain[name].items()} for name in by_id},
         "partitions": tuple(
             Partition(topic, number, leader, tuple(replicas), tuple(isr))
-            for topic, number, leader, replicas, isr in found["partitions"]
+            for topic, number, leader, replicas, isr in plain["partitions"]
         ),
         "groups": {
             name: Group(state, tuple(members), tuple(clients), protocol)
-            for name, (state, members, clients, protocol) in found["groups"].items()
+            for name, (state, members, clients, protocol) in plain["groups"].items()
         },
         "readings": tuple(
             Reading(group, topic, tuple(map(_read_position, positions)), *rest)
-            for group, topic, positions, *rest in found["readings"]
+            for group, topic, positions, *rest in plain["readings"]
         ),
-        "unread_groups": tuple(found["unread_groups"]),
-        "transactions": tuple(Transaction(*transaction) for transaction in found["transactions"]),
+        "unread_groups": tuple(plain["unread_groups"]),
+        "transactions": tuple(Transaction(*transaction) for transaction in plain["transactions"]),
     }
-    return State(**{**found, **typed})
+    return State(**{**plain, **typed})
 
 
 def _read_position(values: list[Any]) -> Position:

@@ -4,18 +4,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from .._base.problems import list_hosts
 from .._base.text import count_things, shorten_names
 from .._base.units import format_size
 from .._model.model import Node
 from .state import State
-from .what_if import OFFLINE, UNCLEAN, UNDER_MINIMUM
+from .what_if import OFFLINE, UNCLEAN, UNDER_MINIMUM, Fate, LoadForecast, LossForecast
 
-Answer = Mapping[str, Any]
-FATES = {
+FATES: dict[Fate, str] = {
     OFFLINE: "offline",
     UNDER_MINIMUM: "without acks=all writes",
     UNCLEAN: "losing messages in an unclean election",
@@ -28,13 +26,13 @@ GROUPS = {
 SHOWN_BROKERS = 10
 
 
-def name_loss(answer: Answer) -> str:
+def name_loss(answer: LossForecast) -> str:
     """Return the racks and hosts whose loss a question assumes."""
     hosts = list_hosts(answer["hosts"], 6)
     return f"rack {', '.join(answer['racks'])} ({hosts})" if answer["racks"] else hosts
 
 
-def summarize_answer(answer: Answer) -> str:
+def summarize_answer(answer: LossForecast) -> str:
     """Return the outcome in one line."""
     parts = [] if answer["quorum"]["survives"] else ["the quorum is lost"]
     parts += [
@@ -43,7 +41,7 @@ def summarize_answer(answer: Answer) -> str:
     return "; ".join(parts) or "clients can continue"
 
 
-def render_answer(cluster: str, answer: Answer) -> list[str]:
+def render_answer(cluster: str, answer: LossForecast) -> list[str]:
     """Return the whole answer to one question."""
     quorum = answer["quorum"]
     then = (
@@ -72,14 +70,14 @@ def render_answer(cluster: str, answer: Answer) -> list[str]:
     return lines + ([f"    and {len(moved) - SHOWN_BROKERS} more brokers"] if len(moved) > SHOWN_BROKERS else [])
 
 
-def _render_load(load: Answer) -> str:
+def _render_load(load: LoadForecast) -> str:
     sizes, rates = map(format_size, load["bytes"]), load["messages_per_second"]
     return "    {}: {} -> {} partitions, {} -> {}, {:.0f} -> {:.0f} messages a second".format(
         load["broker"], *load["leaders"], *sizes, *rates
     )
 
 
-def render_survey(cluster: str, answers: Sequence[Answer]) -> list[str]:
+def render_survey(cluster: str, answers: Sequence[LossForecast]) -> list[str]:
     """Return the racks and hosts whose loss would hurt."""
     racks = sum(bool(answer["racks"]) for answer in answers)
     tried = f"{count_things(racks, 'rack')} and {count_things(len(answers) - racks, 'host')}"
@@ -88,7 +86,10 @@ def render_survey(cluster: str, answers: Sequence[Answer]) -> list[str]:
         return [f"{cluster}: clients can continue after the loss of any one of {tried}."]
     lines = [f"{cluster}: of {tried}, the loss of these would hurt:"]
     for answer in hurting:
-        topics = shorten_names(sorted({topic for found in answer["topics"].values() for topic in found}), 4)
+        names: set[str] = set()
+        for counts in answer["topics"].values():
+            names.update(counts)
+        topics = shorten_names(sorted(names), 4)
         lines.append(f"  {name_loss(answer)}: {summarize_answer(answer)}" + (f" ({topics})" if topics else ""))
     first = hurting[0]
     example = (
@@ -99,23 +100,18 @@ def render_survey(cluster: str, answers: Sequence[Answer]) -> list[str]:
 
 def render_present(cluster: str, state: State, nodes: Sequence[Node]) -> list[str]:
     """Return what is wrong already, since the answers come on top of it."""
-    voters = {voter["node_id"] for voter in (state.quorum or {}).get("voters", []) if voter["caught_up"]}
-    down = [node.name for node in nodes if node.node_id not in (state.serving if node.is_broker else voters)]
+    voters = state.quorum["voters"] if state.quorum else []
+    caught_up = {voter["node_id"] for voter in voters if voter["caught_up"]}
+    down = [node.name for node in nodes if node.node_id not in (state.serving if node.is_broker else caught_up)]
     stopped = sum(item.leader < 0 or state.is_under_minimum(item) for item in state.partitions)
     facts = [f"{list_hosts(down)} out of service"] if down else []
     facts += [f"{count_things(stopped, 'partition')} offline or rejecting writes with acks=all"] if stopped else []
     silent = [node.name for node in nodes if node.node_id in state.silent]
-    return [
-        *(
-            [
-                f"{cluster} already has {' and '.join(facts)}. The effects below are in addition to that; run kraftops.kafka.doctor."
-            ]
-            if facts
-            else []
-        ),
-        *(
-            [f"{list_hosts(silent)} did not answer, so the groups and the load there are missing below."]
-            if silent
-            else []
-        ),
-    ]
+    lines = []
+    if facts:
+        lines.append(
+            f"{cluster} already has {' and '.join(facts)}. The effects below are in addition to that; run kraftops.kafka.doctor."
+        )
+    if silent:
+        lines.append(f"{list_hosts(silent)} did not answer, so the groups and the load there are missing below.")
+    return lines

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_bundle_fetch
 short_description: Fetch the part of a host for the bundle of the doctor
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Reads a fixed list of configuration, units, journals, logs and metrics, and removes secrets from them on the host. Changes nothing.
   - The action plugin keeps the text in the run's temporary folder on the control node, so that it is not part of the result.
@@ -41,6 +41,7 @@ import zlib
 from ansible.module_utils.basic import AnsibleModule
 
 from ...module_utils._doctor.bundle_files import collect_files
+from ...module_utils._results.doctor import BundleFetchResult, ReadOptions
 
 
 def main() -> None:
@@ -51,11 +52,11 @@ def main() -> None:
         "max_bytes": {"type": "int", "required": True},
     }
     module = AnsibleModule(argument_spec=options, supports_check_mode=True)
-    asked = {**module.params["questions"], "seconds": 60 * module.params["minutes"]}
-    files, gaps = collect_files(asked, module.params["max_bytes"])
-    module.exit_json(
-        changed=False, gaps=gaps, data=base64.b64encode(zlib.compress(json.dumps(files).encode())).decode()
-    )
+    questions: ReadOptions = module.params["questions"]
+    read_options: ReadOptions = {**questions, "seconds": 60 * module.params["minutes"]}
+    files, gaps = collect_files(read_options, module.params["max_bytes"])
+    data = base64.b64encode(zlib.compress(json.dumps(files).encode())).decode()
+    module.exit_json(**BundleFetchResult(changed=False, gaps=gaps, data=data))
 
 
 if __name__ == "__main__":

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_state_info
 short_description: Report every partition and consumer group of a Kafka cluster
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Asks one of the first three available brokers for the partitions, and then every broker for its disks, throttles, offsets and groups.
   - Without a quorum, returns what a broker last knew. Changes nothing, and does not fail if no broker answers.
@@ -48,30 +48,29 @@ state: {description: The cluster as JSON text; empty if no broker answered., ret
 reason: {description: Why no broker answered; empty if one did., returned: always, type: str}
 """
 
-from typing import Any
-
-from ...module_utils._admin.module import NODES, KafkaModule
+from ...module_utils._admin.module import NODES, KafkaModule, Options
 from ...module_utils._admin.node import AdminError, LibraryError
 from ...module_utils._doctor.broker import LONGEST_SECONDS
 from ...module_utils._doctor.positions import Pace
 from ...module_utils._doctor.read_cluster import read_cluster
 from ...module_utils._doctor.state import write_state
+from ...module_utils._results.doctor import StateInfoResult
 from ...module_utils._rolling.collect import NoViewError
 
 # Without a quorum, each costs the time limit of a request.
 MOST_ASKED = 3
 
 
-def read_state(module: KafkaModule) -> dict[str, Any]:
+def read_state(module: KafkaModule) -> StateInfoResult:
     """Ask the available brokers, or else the others."""
     brokers = module.read_listeners("broker")
     available = [node["node_id"] for node in module.params["nodes"] if node["broker"] and node["available"]]
-    asked = {node_id: brokers[node_id] for node_id in (available or list(brokers))[:MOST_ASKED]}
+    endpoints = {node_id: brokers[node_id] for node_id in (available or list(brokers))[:MOST_ASKED]}
     pace = Pace(module.params["time_scale"], tuple(module.params["pauses"])) if module.params["positions"] else None
     try:
         return {
             "changed": False,
-            "state": write_state(read_cluster(asked, pace, module.params["timeout"])),
+            "state": write_state(read_cluster(endpoints, pace, module.params["timeout"])),
             "reason": "",
         }
     except (AdminError, LibraryError, NoViewError) as problem:
@@ -80,7 +79,7 @@ def read_state(module: KafkaModule) -> dict[str, Any]:
 
 def main() -> None:
     """Run the module."""
-    options: dict[str, dict[str, Any]] = {
+    options: Options = {
         "positions": {"type": "bool", "default": True},
         "pauses": {"type": "list", "elements": "int", "default": []},
         "time_scale": {"type": "float", "default": 1},

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_symptom_info
 short_description: Report what may be wrong with a host
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Reads how the units ended, the disks and certificates, which ports of other hosts answer, and what the node answers and logs.
   - Changes nothing. A part that cannot be read does not fail the others. Quoted text is returned without secrets.
@@ -47,6 +47,7 @@ symptoms:
 from ansible.module_utils.basic import AnsibleModule
 
 from ...module_utils._doctor.read_host import read_host
+from ...module_utils._results.doctor import ReadOptions, SymptomInfoResult
 
 
 def main() -> None:
@@ -59,14 +60,15 @@ def main() -> None:
         "sample_limit": {"type": "int", "default": 0},
     }
     module = AnsibleModule(argument_spec=options, supports_check_mode=True)
-    asked = {
-        **module.params["questions"],
+    questions: ReadOptions = module.params["questions"]
+    read_options: ReadOptions = {
+        **questions,
         "seconds": 60 * module.params["minutes"],
         "timeout": module.params["timeout"],
         "prometheus_url": module.params["prometheus_url"],
         "sample_limit": module.params["sample_limit"],
     }
-    module.exit_json(changed=False, symptoms=read_host(asked))
+    module.exit_json(**SymptomInfoResult(changed=False, symptoms=read_host(read_options)))
 
 
 if __name__ == "__main__":

@@ -199,3 +199,14 @@ def test_a_controller_without_a_quorum_reads_the_voters_from_its_disk(tmp_path, 
     assert asked["node"]["metadata_log_dir"] == "/var/lib/kafka/metadata"
     found = read_host.read_host({**asked, "node": {**asked["node"], "metadata_log_dir": str(tmp_path)}})
     assert (found.get("metadata_log", {}).get("voters"), found["unread"]) == (voters, {})
+
+
+def test_questions_of_an_earlier_release_skip_the_parts_that_need_newer_keys(monkeypatch):
+    for part in ("units", "disks", "kernel", "certificates", "process", "logs", "last_words", "gc_log"):
+        monkeypatch.setattr(read_host, f"read_{part}", lambda _options: {})
+    monkeypatch.setattr(read_host, "_find_pid", lambda: 1)
+    monkeypatch.setattr(read_host, "ask_node", lambda _options: {"quorum": None})
+    questions = list_questions(make_model(), "controller-1")
+    node = {key: questions["node"][key] for key in ("node_id", "role", "broker", "controller", "log_dir")}
+    symptoms = read_host.read_host({**questions, "node": node, "targets": [], "timeout": HANG})
+    assert (symptoms["answer"], symptoms["unread"]) == ({"quorum": None}, {})
