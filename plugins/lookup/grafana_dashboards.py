@@ -46,7 +46,7 @@ from ansible.plugins.lookup import LookupBase
 
 from ..module_utils._base.untag import untag_value
 from ..module_utils._inventory.dashboard_files import OURS, VAULT, match_folder, read_matches, read_runbooks
-from ..module_utils._monitoring.dashboards import Finding, complete_dashboards, select_dashboards
+from ..module_utils._monitoring.dashboards import DashboardFault, complete_dashboards, select_dashboards
 from ..module_utils._monitoring.data_sources import list_sources
 from ..module_utils._monitoring.grafana_access import find_root_path
 
@@ -78,7 +78,7 @@ class LookupModule(LookupBase):
         return texts
 
 
-def _refuse(problems: list[Finding]) -> None:
+def _refuse(problems: list[DashboardFault]) -> None:
     """Fail, because the role would otherwise remove the dashboards that it cannot read."""
     if problems:
         raise AnsibleLookupError(" ".join(f"{path}: {why}. {fix}." for path, why, fix in problems))

@@ -51,7 +51,11 @@ options:
     type: int
     default: 0
   comment: {description: The reason for the silence., type: str, default: Planned work}
-  author: {description: Who creates the silence. Only a silence of this author is found again., type: str, default: kraftops.kafka}
+  author:
+    description: Who creates the silence. Only a silence of this author is found again.
+    type: str
+    default: kraftops.kafka
+    version_added: 0.2.0
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -76,14 +80,34 @@ note:
 """
 
 from datetime import datetime, timezone
-from typing import Any
+from typing import TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._monitoring.silences import Alertmanager, AlertmanagerError, Wanted, find_refusal, seconds_left
 
 
-def present(manager: Alertmanager, wanted: Wanted, params: dict[str, Any], check: bool) -> dict[str, Any]:
+class SilenceOptions(TypedDict):
+    """The module's options."""
+
+    urls: list[str]
+    state: str
+    alerts: list[str]
+    matchers: dict[str, str]
+    seconds: int
+    grace: int
+    comment: str
+    author: str
+
+
+class SilenceResult(TypedDict):
+    """The module's result; `silence` is the id, or empty if there is no silence."""
+
+    changed: bool
+    silence: str
+
+
+def present(manager: Alertmanager, wanted: Wanted, params: SilenceOptions, check: bool) -> SilenceResult:
     """Create a silence, or extend one that ends too soon."""
     known = manager.active(wanted)
     if known and seconds_left(known, datetime.now(timezone.utc)) >= params["seconds"] / 2:
@@ -93,7 +117,7 @@ def present(manager: Alertmanager, wanted: Wanted, params: dict[str, Any], check
     return {"changed": True, "silence": manager.put(wanted, params["comment"], params["seconds"], known)}
 
 
-def absent(manager: Alertmanager, wanted: Wanted, params: dict[str, Any], check: bool) -> dict[str, Any]:
+def absent(manager: Alertmanager, wanted: Wanted, params: SilenceOptions, check: bool) -> SilenceResult:
     """End a silence now or after the grace period; one that expires by then is not changed."""
     known = manager.active(wanted)
     if not known or (params["grace"] and seconds_left(known, datetime.now(timezone.utc)) <= params["grace"]):
@@ -121,7 +145,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    params = module.params
+    params: SilenceOptions = module.params
     labels = {str(name): str(value) for name, value in params["matchers"].items()}
     why = find_refusal(params["alerts"], labels)
     if why:

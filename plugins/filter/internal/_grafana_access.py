@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ...module_utils._monitoring.grafana_access import describe_access
+from ...module_utils._monitoring.grafana_access import GrafanaAccess, describe_access
 
 DOCUMENTATION = r"""
 name: _grafana_access
@@ -39,7 +39,7 @@ _value:
 """
 
 
-def grafana_access(settings: Mapping[str, Any]) -> dict[str, Any]:
+def grafana_access(settings: Mapping[str, Any]) -> GrafanaAccess:
     """Return how Grafana can be used; see DOCUMENTATION."""
     return describe_access(settings)
 

@@ -13,6 +13,7 @@ from ...module_utils._inventory.dashboard_files import read_runbooks
 from ...module_utils._model.model import from_plain
 from ...module_utils._monitoring import rule_settings as _rule_settings
 from ...module_utils._monitoring.rule_text import RECORD
+from ...module_utils._results.inventory import PlainModel
 from ...plugin_utils import _rule_files
 
 DOCUMENTATION = r"""
@@ -64,9 +65,9 @@ _value:
 
 
 def prometheus_rules(
-    sources: Mapping[str, Any],
-    model: Mapping[str, Any],
-    settings: Mapping[str, Any],
+    sources: Mapping[str, str],
+    model: PlainModel,
+    settings: _rule_settings.RuleOptions,
     render: bool = True,
     added: Optional[Mapping[str, str]] = None,
 ) -> dict[str, Any]:

@@ -3,7 +3,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from typing import Any
 
 from ...module_utils._base.problems import Findings
@@ -11,6 +11,7 @@ from ...module_utils._model.model import from_plain
 from ...module_utils._model.results import read_results
 from ...module_utils._monitoring import scrape_targets as _scrape
 from ...module_utils._preflight.answers import find_unchanged_exporters
+from ...module_utils._results.inventory import PlainFindings, PlainModel
 
 DOCUMENTATION = r"""
 name: _scrape_targets
@@ -48,7 +49,14 @@ _value:
 """
 
 
-def scrape_targets(model: Mapping[str, Any], hostvars: Any = None) -> dict[str, Any]:
+class ScrapeTargets(PlainFindings):
+    """The filter's result."""
+
+    jobs: dict[str, list[_scrape.Target]]
+    exporters: dict[str, str]
+
+
+def scrape_targets(model: PlainModel, hostvars: Any = None) -> ScrapeTargets:
     """Return the targets of all jobs."""
     typed = from_plain(model)
     unchanged = find_unchanged_exporters(read_results(hostvars or {}, typed.nodes))

@@ -9,7 +9,7 @@ import os
 from collections.abc import Iterable
 from pathlib import Path
 
-from .._monitoring.dashboards import Finding
+from .._monitoring.dashboards import DashboardFault
 
 COLLECTION = Path(__file__).resolve().parents[3]
 OURS = str(COLLECTION / "templates" / "dashboards")
@@ -22,7 +22,7 @@ def match_folder(folder: str) -> str:
     return os.path.join(glob.escape(folder), "*.json")
 
 
-def read_matches(patterns: Iterable[str]) -> tuple[dict[str, str], list[Finding]]:
+def read_matches(patterns: Iterable[str]) -> tuple[dict[str, str], list[DashboardFault]]:
     """Return the text of each file that matches, by its path, and findings for the patterns and files that cannot be used."""
     paths: dict[str, str] = {}
     findings = []
@@ -30,12 +30,12 @@ def read_matches(patterns: Iterable[str]) -> tuple[dict[str, str], list[Finding]
         expanded = os.path.expanduser(pattern)
         # A relative path would depend on the playbook's location, and the collection's playbooks are not next to the inventory.
         if not os.path.isabs(expanded):
-            findings.append(Finding(pattern, "a relative path", f"Use an absolute path, such as {EXAMPLE}"))
+            findings.append(DashboardFault(pattern, "a relative path", f"Use an absolute path, such as {EXAMPLE}"))
             continue
         matches = sorted(path for path in glob.glob(expanded, recursive=True) if not os.path.isdir(path))
         if not matches:
             fix = "Append /*.json to the path" if os.path.isdir(expanded) else "Correct the pattern, or remove it"
-            findings.append(Finding(pattern, "matches no file on the control node", fix))
+            findings.append(DashboardFault(pattern, "matches no file on the control node", fix))
         for path in matches:
             paths.setdefault(os.path.realpath(path), path)
     texts = {}
@@ -43,10 +43,14 @@ def read_matches(patterns: Iterable[str]) -> tuple[dict[str, str], list[Finding]
         try:
             texts[path] = Path(path).read_bytes().decode("utf-8-sig")
         except OSError as error:
-            findings.append(Finding(path, f"cannot be read: {error.strerror}", "Fix the file, or narrow the pattern"))
+            findings.append(
+                DashboardFault(path, f"cannot be read: {error.strerror}", "Fix the file, or narrow the pattern")
+            )
         except UnicodeDecodeError:
             findings.append(
-                Finding(path, "not a dashboard, because it is not UTF-8", "Save it as UTF-8, or narrow the pattern")
+                DashboardFault(
+                    path, "not a dashboard, because it is not UTF-8", "Save it as UTF-8, or narrow the pattern"
+                )
             )
     return texts, findings
 

@@ -12,7 +12,7 @@ from typing import Any
 from .._base.problems import Findings
 from .._model.model import Model
 from .._monitoring import data_sources, runbook_dashboard
-from .._monitoring.dashboards import Finding, select_dashboards
+from .._monitoring.dashboards import DashboardFault, select_dashboards
 from .._monitoring.grafana_access import find_login_obstacle
 from .dashboard_files import OURS, VAULT, match_folder, read_matches
 from .reader import HostReader
@@ -75,7 +75,7 @@ class _HostCheck:
         for path, why, fix in selection.warnings:
             self._findings.warning((self._host, f"{CONTENT}[{path}]"), None, why, fix)
 
-    def _report(self, name: str, problems: list[Finding]) -> None:
+    def _report(self, name: str, problems: list[DashboardFault]) -> None:
         # The path goes into the variable's name, because a long value would be truncated.
         for path, why, fix in problems:
             self._findings.problem((self._host, f"{name}[{path}]"), None, why, fix)

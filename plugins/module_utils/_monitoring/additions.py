@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import posixpath
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, TypedDict
 
 from .._base.monitoring_tls import HOST_FILE, TRUST_FILE
 from .._files.marked_yaml import has_secrets, write_entries
@@ -20,6 +20,16 @@ INLINE_FILE, INLINE_GROUP = "added.yml", RULES
 CONFIG_FOLDER = "/etc/prometheus"
 
 Entries = list[dict[str, Any]]
+
+
+class RenderedAdditions(TypedDict):
+    """The rule files by name, and the parts of prometheus.yml; `needs` are the files on the host that they name."""
+
+    rules: dict[str, str]
+    jobs: str
+    remote_write: str
+    private: bool
+    needs: list[str]
 
 
 @dataclass(frozen=True)
@@ -54,7 +64,7 @@ class Additions:
         return list({file.path: file for files in self.matches.values() for file in files}.values())
 
 
-def render_additions(added: Additions) -> dict[str, Any]:
+def render_additions(added: Additions) -> RenderedAdditions:
     """Return the texts for the role prometheus; the lookup prometheus_additions describes them."""
     rules = {file.name: file.text for file in added.files}
     if added.rules:

@@ -8,7 +8,7 @@ import difflib
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, TypedDict
 
 from .._base.problems import Findings
 from .alertmanager_secrets import Secrets
@@ -71,6 +71,14 @@ MATCHER = re.compile(r"""\{?\s*("[^"]+"|[^\s=!~"{}]+)\s*(=~|!~|!=|=)\s*(.*?)\}?"
 OWN_KEYS = frozenset(("name", "severities", "matchers"))
 
 
+class Inhibition(TypedDict):
+    """While the alert `source` fires, it `hides` the alerts whose labels in `equal` have the same values."""
+
+    source: str
+    hides: list[str]
+    equal: list[str]
+
+
 @dataclass(frozen=True)
 class Wishes:
     """The settings from the inventory; names as in the filter's documentation."""
@@ -79,7 +87,7 @@ class Wishes:
     watchdog: dict[str, Any] = field(default_factory=dict)
     smtp: dict[str, Any] = field(default_factory=dict)
     timings: dict[str, dict[str, str]] = field(default_factory=dict)
-    inhibitions: list[dict[str, Any]] = field(default_factory=list)
+    inhibitions: list[Inhibition] = field(default_factory=list)
     secrets_dir: str = "/etc/alertmanager/secrets"
 
 
@@ -124,7 +132,7 @@ def _routes(receivers: list[dict[str, Any]], timings: dict[str, dict[str, str]])
     return {"receiver": NOBODY, "group_by": ["cluster", "alertname"], "routes": [heart, *wanted]}
 
 
-def _inhibition(rule: dict[str, Any]) -> dict[str, Any]:
+def _inhibition(rule: Inhibition) -> dict[str, list[str]]:
     return {
         "source_matchers": [f'alertname="{rule["source"]}"'],
         "target_matchers": [f'alertname=~"{"|".join(rule["hides"])}"'],

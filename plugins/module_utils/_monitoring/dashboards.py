@@ -27,7 +27,7 @@ RESERVED = {
 }
 
 
-class Finding(NamedTuple):
+class DashboardFault(NamedTuple):
     """What is wrong with a file."""
 
     path: str
@@ -40,9 +40,9 @@ class Selection:
     """The text of each dashboard by its file name, without the runbooks, and the findings."""
 
     texts: dict[str, str] = field(default_factory=dict)
-    problems: list[Finding] = field(default_factory=list)
+    problems: list[DashboardFault] = field(default_factory=list)
     # About files of grafana_content_dir, which are installed all the same.
-    warnings: list[Finding] = field(default_factory=list)
+    warnings: list[DashboardFault] = field(default_factory=list)
     taken: dict[tuple[str, str], str] = field(default_factory=dict)
 
     @property
@@ -98,9 +98,9 @@ def select_dashboards(
         if added:
             selection.taken |= {(key, value.lower()): OF_COLLECTION for key, value in _identify(path, json.loads(text))}
     for path, text in replacing.items():
-        selection.warnings += [Finding(path, *fault) for fault in _add_file(selection, path, text, sources)]
+        selection.warnings += [DashboardFault(path, *fault) for fault in _add_file(selection, path, text, sources)]
     for path, text in added.items():
-        selection.problems += [Finding(path, *fault) for fault in _add_file(selection, path, text, sources)]
+        selection.problems += [DashboardFault(path, *fault) for fault in _add_file(selection, path, text, sources)]
     return selection
 
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, TypedDict
 
 Settings = Mapping[str, Mapping[str, Any]]
 # How Grafana's library for ini files spells them. It takes the default for any other word.
@@ -22,6 +22,14 @@ NO_LOGIN = {
     "server.enforce_domain": True,
     NO_ADMINISTRATOR: True,
 }
+
+
+class GrafanaAccess(TypedDict):
+    """How the collection can use Grafana's API."""
+
+    path: str
+    login: bool
+    administrator: bool
 
 
 def is_set_to(settings: Settings, name: str, wanted: bool) -> bool:
@@ -42,7 +50,7 @@ def find_root_path(root_url: str) -> str:
     return found[1].rstrip("/") if found else ""
 
 
-def describe_access(settings: Settings) -> dict[str, Any]:
+def describe_access(settings: Settings) -> GrafanaAccess:
     """Return under which `path` Grafana itself answers, whether it takes a `login`, and whether it has an `administrator`."""
     # Otherwise the proxy removes the path, and Grafana does not know it in a request.
     has_path = is_set_to(settings, "server.serve_from_sub_path", True)

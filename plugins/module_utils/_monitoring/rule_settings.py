@@ -6,7 +6,7 @@ from __future__ import annotations
 import difflib
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, TypedDict
 
 from .._base.problems import Findings
 from .._base.units import GO_DURATION, read_go_seconds, write_milliseconds
@@ -26,12 +26,36 @@ KLAG_RESERVE, KLAG_SHORT_POLL = 5, 10
 LISTED = "docs/alerts.md lists all thresholds with unit and default"
 
 
+class Threshold(TypedDict):
+    """A threshold as a rule file declares it."""
+
+    default: float
+    unit: str
+    says: str
+
+
+class RuleOptions(TypedDict, total=False):
+    """The user's settings, as the role prometheus passes them. Their values are not checked yet."""
+
+    profile: str
+    thresholds: dict[str, float]
+    watched_topics: str
+    time_scale: float
+    runbook_url: str
+    dashboard_url: str
+    scrape_interval: str
+    scrape_timeout: str
+    sample_limit: int
+    lag_exporter: str
+    poll_interval: str
+
+
 @dataclass(frozen=True)
 class Settings:
     """All settings for rendering rules."""
 
     profile: str
-    values: dict[str, Any]
+    values: dict[str, float | str]
     scale: float
     runbook_url: str
     dashboard_url: str
@@ -41,9 +65,9 @@ class Settings:
     """The records that the user's own rules name."""
 
 
-def check_settings(given: Mapping[str, Any], declared: Mapping[str, Mapping[str, Any]], findings: Findings) -> Settings:
+def check_settings(given: RuleOptions, declared: Mapping[str, Threshold], findings: Findings) -> Settings:
     """Return the checked settings; report invalid ones and use their defaults."""
-    values: dict[str, Any] = {key: entry["default"] for key, entry in declared.items()}
+    values: dict[str, float | str] = {key: entry["default"] for key, entry in declared.items()}
     values.update(_thresholds(given.get("thresholds") or {}, declared, findings))
     values["slow_interval"] = _choose_slow_interval(str(given["scrape_interval"]))
     return Settings(
@@ -61,7 +85,7 @@ def _choose_slow_interval(scrape_interval: str) -> str:
     return write_milliseconds(min(SLOW_FACTOR * scrape_ms, LONGEST_LAG_MS))
 
 
-def _thresholds(given: Any, declared: Mapping[str, Mapping[str, Any]], findings: Findings) -> dict[str, float]:
+def _thresholds(given: Any, declared: Mapping[str, Threshold], findings: Findings) -> dict[str, float]:
     """Return the valid thresholds; report the others."""
     if not isinstance(given, Mapping):
         findings.problem(("", "prometheus_alert_thresholds"), given, "must be a mapping", "Write it as `name: number`")
@@ -117,28 +141,28 @@ def _pattern(value: Any, findings: Findings) -> str:
     return str(value).replace("\\", "\\\\").replace('"', '\\"')
 
 
-def scale_pace(given: Mapping[str, Any], scale: float, findings: Findings) -> dict[str, str]:
+def scale_pace(given: RuleOptions, scale: float, findings: Findings) -> dict[str, str]:
     """Return the scaled scrape interval and timeout, at least one second each."""
-    found = {}
+    pace = {}
     for key in ("scrape_interval", "scrape_timeout"):
         duration = str(given[key])
         if not text.DURATION.fullmatch(duration):
             findings.problem(("", f"prometheus_{key}"), duration, "not a duration", "Use a duration such as 15s or 1m")
             continue
         short = scale < 1 and text.parse_duration(duration) * scale < SHORTEST_MS
-        found[key] = "1s" if short else text.scale_duration(duration, scale)
-    if len(found) == 2 and text.parse_duration(found["scrape_timeout"]) > text.parse_duration(found["scrape_interval"]):
+        pace[key] = "1s" if short else text.scale_duration(duration, scale)
+    if len(pace) == 2 and text.parse_duration(pace["scrape_timeout"]) > text.parse_duration(pace["scrape_interval"]):
         fix = "Lower it to the interval or less"
         findings.problem(
             ("", "prometheus_scrape_timeout"), given["scrape_timeout"], "must not be above the scrape interval", fix
         )
-    if "scrape_interval" in found:
-        factor = max(1, min(LAG_FACTOR, LONGEST_LAG_MS / max(1, text.parse_duration(found["scrape_interval"]))))
-        found["lag_scrape_interval"] = text.scale_duration(found["scrape_interval"], factor)
-    return found
+    if "scrape_interval" in pace:
+        factor = max(1, min(LAG_FACTOR, LONGEST_LAG_MS / max(1, text.parse_duration(pace["scrape_interval"]))))
+        pace["lag_scrape_interval"] = text.scale_duration(pace["scrape_interval"], factor)
+    return pace
 
 
-def find_limits(given: Mapping[str, Any], pace: Mapping[str, str]) -> dict[str, float | str]:
+def find_limits(given: RuleOptions, pace: Mapping[str, str]) -> dict[str, float | str]:
     """Return the limits of scrapes for the rules' placeholders. Prometheus exports them only if a feature is switched on."""
     seconds = {key: text.parse_duration(duration) / 1000 for key, duration in pace.items()}
     reads_when_scraped = given.get("lag_exporter", "danielqsj") == "danielqsj"

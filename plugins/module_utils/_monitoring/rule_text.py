@@ -62,7 +62,7 @@ def scale_expression(text: str, scale: float) -> str:
     return "".join(part if index % 2 else scale_code(part) for index, part in enumerate(_VERBATIM.split(text)))
 
 
-def fill_placeholders(text: str, values: Mapping[str, Any], scale: float) -> str:
+def fill_placeholders(text: str, values: Mapping[str, float | str], scale: float) -> str:
     """Replace the placeholders of a text."""
 
     def put(found: re.Match[str]) -> str:
@@ -73,7 +73,7 @@ def fill_placeholders(text: str, values: Mapping[str, Any], scale: float) -> str
             raise UnknownNameError(name)
         value = values[name]
         if kind == "percent":
-            return f"{format_number(value * 100)} %"
+            return f"{format_number(float(value) * 100)} %"
         return value if isinstance(value, str) else format_number(value)
 
     return _PLACEHOLDER.sub(put, text)

@@ -7,7 +7,7 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Collection, Mapping
-from typing import Any
+from typing import Any, TypedDict
 
 from .runbook_links import DASHBOARD, find_panel_id
 
@@ -33,6 +33,16 @@ PARTS = re.compile(
 # The height of a panel is in units of 38 pixels. A line of text takes about 0.6 of them.
 UNITS_PER_LINE = 0.6
 LINE_WIDTH = 140
+
+
+class TextPanel(TypedDict):
+    """A text panel in Grafana's JSON."""
+
+    id: int
+    type: str
+    title: str
+    gridPos: dict[str, int]
+    options: dict[str, str]
 
 
 def link_panel(panel: Any, root_path: str = "") -> str:
@@ -66,7 +76,7 @@ def build_dashboard(runbooks: Mapping[str, str], root_path: str) -> dict[str, An
     }
 
 
-def _build_panel(number: int, title: str, content: str, top: int) -> dict[str, Any]:
+def _build_panel(number: int, title: str, content: str, top: int) -> TextPanel:
     visible = re.sub(r"\]\([^()]*\)", "", content)
     lines = sum(1 + len(line) // LINE_WIDTH for line in visible.splitlines())
     return {

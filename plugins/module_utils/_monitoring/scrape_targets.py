@@ -4,16 +4,22 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
+from typing import TypedDict
 
 from .._base.endpoint import Endpoint
 from .._model.model import Model
 from .._model.service import Service
 
-Target = dict[str, Any]
 NODE_EXPORTER, NODE_JOB = "node_exporter", "node"
 # The label that sets a target's protocol; Prometheus does not store it.
 SCHEME = "__scheme__"
+
+
+class Target(TypedDict):
+    """An entry of a file for Prometheus' file_sd."""
+
+    targets: list[str]
+    labels: dict[str, str]
 
 
 def scrape_targets(model: Model, unchanged: Mapping[str, bool] | None = None) -> dict[str, list[Target]]:

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta, timezone
 from http.client import responses
-from typing import Any, Optional
+from typing import Any, Optional, TypedDict
 from urllib.error import URLError
 
 from .._base.local_http import send_request
@@ -32,6 +32,27 @@ TIMEOUT = 5.0
 API = "/api/v2"
 
 
+class Matcher(TypedDict):
+    """A condition on a label, in Alertmanager's API."""
+
+    name: str
+    value: str
+    isRegex: bool
+    isEqual: bool
+
+
+class Silence(TypedDict, total=False):
+    """A silence in Alertmanager's API. A new one has no `id` and no `status`."""
+
+    id: str
+    status: dict[str, str]
+    matchers: list[Matcher]
+    startsAt: str
+    endsAt: str
+    createdBy: str
+    comment: str
+
+
 class AlertmanagerError(Exception):
     """No Alertmanager answered, or one rejected a request; the text says why."""
 
@@ -45,10 +66,10 @@ class Wanted:
     author: str
 
     @property
-    def matchers(self) -> list[dict[str, Any]]:
+    def matchers(self) -> list[Matcher]:
         """Return Alertmanager's matchers; alert names are plain words and need no escapes."""
-        names = {"name": "alertname", "value": "|".join(sorted(self.alerts)), "isRegex": True, "isEqual": True}
-        rest = [
+        names: Matcher = {"name": "alertname", "value": "|".join(sorted(self.alerts)), "isRegex": True, "isEqual": True}
+        rest: list[Matcher] = [
             {"name": name, "value": value, "isRegex": False, "isEqual": True}
             for name, value in sorted(self.labels.items())
         ]
@@ -85,33 +106,34 @@ class Alertmanager:
                 failures.append(str(failure))
         raise AlertmanagerError("; ".join(failures) or "no Alertmanager is configured")
 
-    def active(self, wanted: Wanted) -> Optional[dict[str, Any]]:
+    def active(self, wanted: Wanted) -> Optional[Silence]:
         """Return the active or pending silence with exactly these matchers and author."""
-        for silence in self._call("GET", "/silences"):
+        silences: list[Silence] = self._call("GET", "/silences")
+        for silence in silences:
             same = _comparable(silence["matchers"]) == _comparable(wanted.matchers)
             if silence["status"]["state"] != "expired" and same and silence["createdBy"] == wanted.author:
-                found: dict[str, Any] = silence
-                return found
+                return silence
         return None
 
-    def put(self, wanted: Wanted, comment: str, seconds: int, known: Optional[dict[str, Any]]) -> str:
+    def put(self, wanted: Wanted, comment: str, seconds: int, known: Optional[Silence]) -> str:
         """Create a silence that ends after `seconds`, or extend the `known` one; return its id."""
         now = datetime.now(timezone.utc)
-        body = {
+        body: Silence = {
             "matchers": wanted.matchers,
             "startsAt": known["startsAt"] if known else now.isoformat(),
             "endsAt": (now + timedelta(seconds=seconds)).isoformat(),
             "createdBy": wanted.author,
             "comment": comment,
-            **({"id": known["id"]} if known else {}),
         }
+        if known:
+            body["id"] = known["id"]
         return str(self._call("POST", "/silences", body)["silenceID"])
 
     def remove(self, identity: str) -> None:
         """Expire a silence now."""
         self._call("DELETE", f"/silence/{identity}")
 
-    def _call(self, method: str, path: str, body: Optional[dict[str, Any]] = None) -> Any:
+    def _call(self, method: str, path: str, body: Optional[Silence] = None) -> Any:
         try:
             status, text = send_request(method, self.url + API + path, TIMEOUT, make_context(), body=body)
         except URLError as error:
@@ -125,7 +147,7 @@ class Alertmanager:
             raise AlertmanagerError(f"{self.url} returned {status}, {why}") from error
 
 
-def seconds_left(silence: Mapping[str, Any], now: datetime) -> float:
+def seconds_left(silence: Silence, now: datetime) -> float:
     """Return the remaining time of a silence."""
     text = str(silence["endsAt"]).replace("Z", "+00:00")
     head, dot, rest = text.partition(".")
@@ -134,7 +156,7 @@ def seconds_left(silence: Mapping[str, Any], now: datetime) -> float:
     return (datetime.fromisoformat(whole) - now).total_seconds()
 
 
-def _comparable(matchers: list[dict[str, Any]]) -> list[tuple[str, str, bool, bool]]:
+def _comparable(matchers: list[Matcher]) -> list[tuple[str, str, bool, bool]]:
     return sorted(
         (matcher["name"], matcher["value"], matcher["isRegex"], matcher.get("isEqual", True)) for matcher in matchers
     )
