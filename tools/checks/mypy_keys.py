@@ -1,4 +1,4 @@
-"""A mypy plugin that rejects `.get("key")` on a TypedDict without that key. mypy allows it, so a renamed key would silently read as None."""
+"""A mypy plugin that rejects `.get("key")` on a TypedDict without that key. mypy allows it, so a renamed key would read as None."""
 
 from __future__ import annotations
 
