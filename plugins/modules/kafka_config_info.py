@@ -57,8 +57,8 @@ from ..module_utils._deprecated.results import with_old_names
 
 def ask_node(module: KafkaModule) -> dict[str, Any]:
     """Return the module's result."""
-    found = read_configs(module.read_address(), *(module.params[name] for name in ("node_id", "keys", "secrets")))
-    return with_old_names({"changed": False, **found})
+    live = read_configs(module.read_address(), *(module.params[name] for name in ("node_id", "keys", "secrets")))
+    return with_old_names({"changed": False, **live})
 
 
 def main() -> None:

@@ -9,9 +9,10 @@ of controllers (Kafka 4.3 and later) without checking the value.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any, Optional, TypedDict
+from typing import Any, Optional
 
 from .._base.endpoint import Endpoint
+from .._results.live_configs import ConfigEntry
 from .node import AdminError, AdminNode, ask_all
 
 # ConfigResource.Type
@@ -23,30 +24,7 @@ SET, DELETE = 0, 1
 # DescribeConfigsResponse.ConfigType
 TYPES = {1: "boolean", 2: "string", 3: "int", 4: "short", 5: "long", 6: "double", 7: "list", 8: "class", 9: "password"}
 
-
-class Synonym(TypedDict):
-    """One of the possible sources of a value; the first in a list takes precedence."""
-
-    name: str
-    value: Optional[str]
-    source: int
-
-
-class Entry(TypedDict):
-    """A property as a node uses it; `source` is Kafka's number (DescribeConfigsResponse.ConfigSource).
-
-    `value` is None for a secret, and for a property that Kafka derives from another (log.retention.hours).
-    """
-
-    value: Optional[str]
-    read_only: bool
-    source: int
-    sensitive: bool
-    type: str
-    synonyms: list[Synonym]
-
-
-Configs = dict[str, Entry]
+Configs = dict[str, ConfigEntry]
 # (key, value); no value removes the key
 Operation = tuple[str, Optional[str]]
 
@@ -98,7 +76,7 @@ def live_configs_of(endpoints: Mapping[int, Endpoint]) -> tuple[dict[int, Config
     return ask_all(endpoints, lambda node_id, endpoint: live_configs(endpoint, node_id))
 
 
-def _entry(item: Any) -> Entry:
+def _entry(item: Any) -> ConfigEntry:
     return {
         "value": item.value,
         "read_only": item.read_only,

@@ -4,8 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any
+from collections.abc import Callable, Mapping
 
 from .._base.errors import InputError
 from .._base.next_step import DIAGNOSE, NextStep, list_steps
@@ -14,13 +13,13 @@ from .node import AdminError
 
 CORRECT = NextStep("Correct the problems that are listed above, and repeat this run")
 
-Action = Callable[[KafkaModule], dict[str, Any]]
+Action = Callable[[KafkaModule], Mapping[str, object]]
 
 
 def add_next_steps(action: Action) -> Action:
     """Return an action for `run_action` whose failures have `next_steps`."""
 
-    def run(module: KafkaModule) -> dict[str, Any]:
+    def run(module: KafkaModule) -> Mapping[str, object]:
         try:
             return action(module)
         except (AdminError, InputError) as problem:

@@ -8,12 +8,21 @@ import json
 import ssl
 from dataclasses import dataclass, field
 from functools import cache
-from typing import Any
+from typing import Any, TypedDict
 
 from .._base.identity import LOGINS_FILE
 
 # X509_V_FLAG_PARTIAL_CHAIN, which Python names only from 3.10 on. Java trusts any certificate in a store, not only a root.
 PARTIAL_CHAIN = 0x80000
+
+
+class StoredLogins(TypedDict, total=False):
+    """The content of LOGINS_FILE. `source` is a digest of what it was derived from; each login has the fields of a Login."""
+
+    source: str
+    files: list[str]
+    logins: dict[str, dict[str, Any]]
+    expiry: dict[str, int]
 
 
 @dataclass(frozen=True)
@@ -48,11 +57,12 @@ def _make_context(login: Login) -> ssl.SSLContext:
     return context
 
 
-def read_stored() -> dict[str, Any]:
+def read_stored() -> StoredLogins:
     """Return the content of LOGINS_FILE; nothing if this host has none, or if this process may not read it."""
     try:
         with open(LOGINS_FILE, encoding="utf-8") as stream:
-            return dict(json.load(stream))
+            stored: StoredLogins = json.load(stream)
+            return stored if isinstance(stored, dict) else {}
     except (OSError, ValueError):
         return {}
 

@@ -9,17 +9,17 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from functools import cache
-from typing import Any, Union
+from typing import Any, TypedDict, Union
 
 # The type of a field, or that of a structure with its fields. A type with a question mark may be null. One that ends in @1 exists
 # from version 1 on, and is -1 before.
-Fields = Mapping[str, Union[str, tuple[str, Mapping[str, Any]]]]
+Fields = Mapping[str, Union[str, tuple[str, "Fields"]]]
 
 LISTENERS = ("[]Listener", {"Name": "string", "Host": "string", "Port": "uint16"})
 ANSWER: Fields = {"ThrottleTimeMs": "int32", "ErrorCode": "int16", "ErrorMessage": "string?"}
 ERROR = {"ErrorCode": "int16", "ErrorMessage": "string?"}
 ASSIGNED = {"TopicPartitions": ("[]AssignedTopic", {"TopicId": "uuid", "TopicName": "string", "Partitions": "[]int32"})}
-MEMBER = {
+MEMBER: Fields = {
     "MemberId": "string",
     "InstanceId": "string?",
     "RackId": "string?",
@@ -31,7 +31,7 @@ MEMBER = {
     "Assignment": ("Assignment", ASSIGNED),
     "TargetAssignment": ("TargetAssignment", ASSIGNED),
 }
-CONSUMER_GROUP = {
+CONSUMER_GROUP: Fields = {
     **ERROR,
     "GroupId": "string",
     "GroupState": "string",
@@ -43,7 +43,10 @@ CONSUMER_GROUP = {
 }
 ASKED_TOPICS = ("[]AskedTopic?", {"TopicName": "string", "Partitions": "[]int32"})
 SHARE = {"PartitionIndex": "int32", "StartOffset": "int64", "LeaderEpoch": "int32", "Lag": "int64@1", **ERROR}
-SHARED_TOPICS = ("[]SharedTopic", {"TopicName": "string", "TopicId": "uuid", "Partitions": ("[]Share", SHARE)})
+SHARED_TOPICS: tuple[str, Fields] = (
+    "[]SharedTopic",
+    {"TopicName": "string", "TopicId": "uuid", "Partitions": ("[]Share", SHARE)},
+)
 # By name: the key of the request, its fields, and those of its response.
 MESSAGES: Mapping[str, tuple[int, Fields, Fields]] = {
     "BrokerHeartbeat": (
@@ -110,6 +113,28 @@ MESSAGES: Mapping[str, tuple[int, Fields, Fields]] = {
 VERSIONS = {90: "0-1"}
 
 
+class FieldSchema(TypedDict, total=False):
+    """A field in the form of Kafka's own schema files."""
+
+    name: str
+    type: str
+    versions: str
+    default: str
+    nullableVersions: str
+    fields: list[FieldSchema]
+
+
+class MessageSchema(TypedDict):
+    """A request or response in the form of Kafka's own schema files."""
+
+    apiKey: int
+    type: str
+    name: str
+    validVersions: str
+    flexibleVersions: str
+    fields: list[FieldSchema]
+
+
 @cache
 def message_classes(name: str) -> tuple[Any, Any]:
     """Return the classes of a request and of its response. kafka-python itself keeps no reference to the latter."""
@@ -132,7 +157,7 @@ def message_classes(name: str) -> tuple[Any, Any]:
     return request, response
 
 
-def _describe_message(key: int, title: str, fields: Fields) -> dict[str, Any]:
+def _describe_message(key: int, title: str, fields: Fields) -> MessageSchema:
     """Return the schema of a message in the form of Kafka's own files."""
     return {
         "apiKey": key,
@@ -144,13 +169,17 @@ def _describe_message(key: int, title: str, fields: Fields) -> dict[str, Any]:
     }
 
 
-def _describe_fields(fields: Fields) -> list[dict[str, Any]]:
-    found = []
+def _describe_fields(fields: Fields) -> list[FieldSchema]:
+    schemas = []
     for name, kind in fields.items():
         kind, inner = kind if isinstance(kind, tuple) else (kind, None)
         kind, _at, since = kind.partition("@")
-        field: dict[str, Any] = {"name": name, "type": kind.rstrip("?"), "versions": f"{since or 0}+"}
-        field |= {"default": "-1"} if since else {}
-        field |= {"nullableVersions": "0+"} if kind.endswith("?") else {}
-        found.append({**field, "fields": _describe_fields(inner)} if inner else field)
-    return found
+        field: FieldSchema = {"name": name, "type": kind.rstrip("?"), "versions": f"{since or 0}+"}
+        if since:
+            field["default"] = "-1"
+        if kind.endswith("?"):
+            field["nullableVersions"] = "0+"
+        if inner:
+            field["fields"] = _describe_fields(inner)
+        schemas.append(field)
+    return schemas

@@ -76,7 +76,7 @@ class KafkaModule(AnsibleModule):
             if node[role]
         }
 
-    def run_action(self, action: Callable[[KafkaModule], dict[str, Any]]) -> None:
+    def run_action(self, action: Callable[[KafkaModule], Mapping[str, object]]) -> None:
         """Exit with what `action` returns, or fail with its error message."""
         try:
             self.exit_json(**action(self))

@@ -5,9 +5,9 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Any
 
 from .._base.endpoint import Endpoint
+from .._results.live_configs import ConfigEntry, LiveConfigs, Synonym
 from .configs import live_configs
 from .node import AdminError
 
@@ -15,20 +15,20 @@ from .node import AdminError
 DYNAMIC = (2, 3)
 
 
-def is_interesting(name: str, entry: dict[str, Any], keys: Collection[str]) -> bool:
+def is_interesting(name: str, entry: ConfigEntry, keys: Collection[str]) -> bool:
     """Return whether a property is requested, set dynamically, or a synonym of a requested one."""
     if entry["source"] in DYNAMIC or name in keys:
         return True
     return any(synonym["name"] in keys for synonym in entry["synonyms"])
 
 
-def without_value(entry: dict[str, Any]) -> dict[str, Any]:
+def without_value(entry: ConfigEntry) -> ConfigEntry:
     """Return a property in the form that Kafka uses for passwords."""
-    synonyms = [{**synonym, "value": None} for synonym in entry["synonyms"]]
+    synonyms: list[Synonym] = [{**synonym, "value": None} for synonym in entry["synonyms"]]
     return {**entry, "value": None, "sensitive": True, "synonyms": synonyms}
 
 
-def read_configs(address: Endpoint, node_id: int, keys: Collection[str], secrets: Collection[str]) -> dict[str, Any]:
+def read_configs(address: Endpoint, node_id: int, keys: Collection[str], secrets: Collection[str]) -> LiveConfigs:
     """Ask the node, and return its `configs`, or the `reason` why it has not answered."""
     try:
         answer = live_configs(address, node_id)
@@ -37,8 +37,8 @@ def read_configs(address: Endpoint, node_id: int, keys: Collection[str], secrets
     # Synonyms with different time units (hours, minutes) do not list each other, so match them by their common prefix.
     stems = {key.rsplit(".", 1)[0] for key in keys if key.rsplit(".", 1)[-1] in ("ms", "minutes", "hours")}
     configs = {
-        name: without_value(dict(entry)) if name in secrets else dict(entry)
+        name: without_value(entry) if name in secrets else entry
         for name, entry in answer.items()
-        if is_interesting(name, dict(entry), keys) or name.rsplit(".", 1)[0] in stems
+        if is_interesting(name, entry, keys) or name.rsplit(".", 1)[0] in stems
     }
     return {"configs": configs, "reason": ""}
