@@ -9,7 +9,6 @@ throttle; the report shows it, and the next run finishes it.
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -20,6 +19,10 @@ from ..module_utils._balance.report import plan_batches
 from ..module_utils._base.next_step import DIAGNOSE, NextStep, list_steps
 from ..module_utils._base.text import count_things
 from ..module_utils._base.units import format_duration
+from ..module_utils._results.balance import (
+    BalanceResult,
+    PlainBatch,
+)
 from ..module_utils._run.owner import is_over
 
 MODULE = "kraftops.kafka.kafka_partition_balance"
@@ -39,7 +42,7 @@ class StoppedError(Exception):
         self.steps = steps or (DIAGNOSE,)
 
 
-def read_steps(answer: Mapping[str, Any]) -> list[NextStep]:
+def read_steps(answer: BalanceResult) -> list[NextStep]:
     """Return the next steps that the module has named."""
     return [NextStep(**step) for step in answer.get("next_steps", ())]
 
@@ -65,9 +68,9 @@ class ActionModule(ActionBase):
                 self._cancel()
             else:
                 self._execute()
-            found = self._step("look")
+            report = self._step("look")
             done = self._done.lines() or ["nothing was changed"]
-            result.update(found, changed=self._moved, done=done, lines=["done:", *done, "now:", *found["lines"]])
+            result.update(report, changed=self._moved, done=done, lines=["done:", *done, "now:", *report["lines"]])
         except StoppedError as reason:
             done = self._done.lines()
             before = f". Completed before that: {'; '.join(done)}" if done else ""
@@ -90,17 +93,17 @@ class ActionModule(ActionBase):
     def _truth(self, name: str) -> bool:
         return str(self._task.args.get(name, False)).lower() in ("true", "yes", "1", "on")
 
-    def _step(self, step: str, **arguments: Any) -> dict[str, Any]:
+    def _step(self, step: str, **arguments: PlainBatch) -> BalanceResult:
         """Do one step on the host; a failure stops the execution. Do nothing for a killed run, because another may have taken over."""
         if is_over():
             raise StoppedError("the run has ended in the meantime")
-        answer = self._execute_module(
+        answer: BalanceResult = self._execute_module(
             module_name=MODULE, module_args={**self._task.args, "step": step, **arguments}, task_vars=self._vars
         )
         if answer.get("failed") or answer.get("unreachable"):
             raise StoppedError(f"{step}: {answer.get('msg', 'the host does not answer')}", *read_steps(answer))
         self._paused += answer.get("paused", [])
-        return dict(answer)
+        return answer.copy()
 
     def _say(self, text: str) -> None:
         self._display.display(f"  {text}")
@@ -117,26 +120,26 @@ class ActionModule(ActionBase):
 
     def _execute(self) -> None:
         """Finish running moves, then plan and execute."""
-        found = self._step("look")
-        if found["under_way"]["moves"] or found["under_way"]["disk_moves"]:
+        report = self._step("look")
+        if report["under_way"]["moves"] or report["under_way"]["disk_moves"]:
             self._say("resuming the moves of an earlier run")
-            self._carry_out({**found["under_way"], "adopted": True}, "earlier moves", found["throttle"])
-        elif found["throttled"]:
+            self._carry_out({**report["under_way"], "adopted": True}, "earlier moves", report["throttle"])
+        elif report["throttled"]:
             self._say("removing the throttles of an earlier run")
             self._finish()
             self._moved = True
             self._done.others.append("removed the throttles of an earlier run")
         for _round in range(ROUNDS):
-            found = self._step("look")
-            if found["impossible"]:
-                raise StoppedError("; ".join(found["impossible"]), *read_steps(found))
-            if not found["planned"]:
+            report = self._step("look")
+            if report["impossible"]:
+                raise StoppedError("; ".join(report["impossible"]), *read_steps(report))
+            if not report["planned"]:
                 return
-            parts = list(plan_batches(found["plan"], max(int(self._task.args.get("batch", 20)), 1)))
+            parts = list(plan_batches(report["plan"], max(int(self._task.args.get("batch", 20)), 1)))
             for number, work in enumerate(parts, 1):
-                self._carry_out(work, f"batch {number} of {len(parts)}", found["throttle"])
+                self._carry_out(work, f"batch {number} of {len(parts)}", report["throttle"])
 
-    def _carry_out(self, work: dict[str, Any], what: str, throttle: int) -> None:
+    def _carry_out(self, work: PlainBatch, what: str, throttle: int) -> None:
         """Start one batch and watch it until it is done; remove its throttles in any case."""
         copies = bool(work["disk_moves"]) or any(set(move["after"]) - set(move["before"]) for move in work["moves"])
         # A step that fails midway may have set throttles; one that refuses has not.
@@ -158,7 +161,7 @@ class ActionModule(ActionBase):
         if copies:
             self._finish()
 
-    def _watch(self, work: dict[str, Any], progress: Progress) -> None:
+    def _watch(self, work: PlainBatch, progress: Progress) -> None:
         most = int(self._task.args.get("network", 50)) / 100
         while True:
             seen = self._step("watch", work=work)
@@ -186,7 +189,7 @@ class ActionModule(ActionBase):
         if done["problems"]:
             raise StoppedError("cannot remove all throttles: " + "; ".join(done["problems"][:NAMED]), CLEAN_UP)
 
-    def _put_back(self, work: dict[str, Any]) -> str:
+    def _put_back(self, work: PlainBatch) -> str:
         """Revert a batch; return a sentence about the result."""
         try:
             problems = self._step("cancel", work=work)["problems"]

@@ -19,7 +19,11 @@ description:
   - Runs on any host that can reach the brokers.
 extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes, kraftops.kafka.connection.bootstrap]
 options:
-  cluster: {description: "The cluster's name in the inventory, for the options that the report suggests.", type: str, default: ""}
+  cluster:
+    description: "The cluster's name in the inventory, for the options that the report suggests."
+    type: str
+    default: ""
+    version_added: 0.2.0
   names: {description: "Display names of the brokers, by id.", type: dict, default: {}}
   execute: {description: Execute the plan., type: bool, default: false}
   cancel: {description: "Revert running moves, and remove all their throttles.", type: bool, default: false}
@@ -32,6 +36,7 @@ options:
     elements: dict
     default: []
   replication_factor:
+    version_added: 0.2.0
     description:
       - The plan raises the factor of Kafka's own topics and of the canary's topic to this one, and never lowers it.
       - A C(replication_factor) in O(topics) wins. V(0) raises none.
@@ -89,13 +94,14 @@ next_steps:
   elements: dict
 """
 
-from typing import Any
+
+from typing import TypedDict
 
 from ..module_utils._admin.failures import add_next_steps
 from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ..module_utils._balance import execute as steps
 from ..module_utils._balance.cluster import Layout, Wishes
-from ..module_utils._balance.collect import Found, connect_cluster, read_cluster
+from ..module_utils._balance.collect import ClusterState, connect_cluster, read_cluster
 from ..module_utils._balance.execute import Batch, Crew
 from ..module_utils._balance.factors import add_factors, describe_pauses
 from ..module_utils._balance.metrics import measure_layout
@@ -108,6 +114,27 @@ from ..module_utils._base.errors import InputError
 from ..module_utils._base.next_step import DIAGNOSE, NextStep, list_steps
 from ..module_utils._base.units import read_throttle
 from ..module_utils._guard.verdict import judge_action
+from ..module_utils._results.balance import BalanceResult, PlainBatch
+from ..module_utils._topics.declared import TopicEntry
+
+
+class BalanceOptions(TypedDict):
+    """The options that the steps read; see DOCUMENTATION."""
+
+    cluster: str
+    names: dict[str, str]
+    execute: bool
+    drain: list[str]
+    exclude_brokers: list[str]
+    exclude_topics: list[str]
+    topics: list[TopicEntry]
+    replication_factor: int
+    tolerance: float
+    throttle: str
+    exporters: dict[str, str]
+    step: str
+    work: PlainBatch
+    wait: float
 
 
 def node_ids(option: str, given: list[str], layout: Layout) -> frozenset[int]:
@@ -121,7 +148,7 @@ def node_ids(option: str, given: list[str], layout: Layout) -> frozenset[int]:
     return frozenset(known[name] for name in given)
 
 
-def wishes_of(params: dict[str, Any], layout: Layout) -> Wishes:
+def wishes_of(params: BalanceOptions, layout: Layout) -> Wishes:
     """Return the requested goals, without the replication factors."""
     if not 0 <= params["tolerance"] <= 100:
         raise InputError(f"tolerance {params['tolerance']:g}: must be a percentage between 0 and 100")
@@ -133,9 +160,9 @@ def wishes_of(params: dict[str, Any], layout: Layout) -> Wishes:
     )
 
 
-def report(params: dict[str, Any], found: Found, throttle: int) -> dict[str, Any]:
+def report(params: BalanceOptions, state: ClusterState, throttle: int) -> BalanceResult:
     """Return the measures and the plan."""
-    layout = found.layout
+    layout = state.layout
     declared = {
         str(topic.get("name")): count
         for topic in params["topics"]
@@ -145,19 +172,20 @@ def report(params: dict[str, Any], found: Found, throttle: int) -> dict[str, Any
     plan = plan_moves(layout, wishes)
     now, then = measure_layout(layout, wishes), measure_layout(apply_plan(layout, plan), wishes)
     faults, doing = describe_imbalance(now), describe_plan(plan, layout, throttle)
-    left = describe_leftovers(found, params["cluster"])
-    lines = [*left, *describe_limits(found, layout, wishes), *short]
+    left = describe_leftovers(state, params["cluster"])
+    lines = [*left, *describe_limits(state, layout, wishes), *short]
     lines += faults or ["the cluster is balanced"]
     lines += ["the plan:", *doing] if doing else ["nothing to do"]
-    unsafe = judge_action(steps.describe_moves(plan.moves), found.known)
+    unsafe = judge_action(steps.describe_moves(plan.moves), state.known)
     lines += [
-        *describe_pauses(plan.moves, found.known),
+        *describe_pauses(plan.moves, state.known),
         *describe_remainder(then),
         *(f"refused: {refusal}" for refusal in unsafe),
     ]
     ways_out = list_steps(find_next_steps(plan, unsafe))
+    advice: BalanceResult = {"next_steps": ways_out} if ways_out else {}
     return {
-        **({"next_steps": ways_out} if ways_out else {}),
+        **advice,
         "changed": params["execute"] and not plan.empty,
         "planned": not plan.empty,
         "lines": lines,
@@ -166,67 +194,71 @@ def report(params: dict[str, Any], found: Found, throttle: int) -> dict[str, Any
         "plan": plain_plan(plan),
         "leftovers": left,
         "impossible": [*describe_refusals(plan), *map(str, unsafe)],
-        "under_way": under_way(found),
-        "throttled": bool(found.rates or found.throttled),
+        "under_way": under_way(state),
+        "throttled": bool(state.rates or state.throttled),
         "throttle": throttle,
     }
 
 
-def elsewhere(found: Found, params: dict[str, Any], batch: Batch) -> list[str]:
+def elsewhere(state: ClusterState, params: BalanceOptions, batch: Batch) -> list[str]:
     """Return the partitions outside a batch that are not in sync, ignoring replicas on drained brokers."""
-    drained = node_ids("kafka_balance_drain", params["drain"], found.layout)
+    drained = node_ids("kafka_balance_drain", params["drain"], state.layout)
     return sorted(
         f"{name[0]}-{name[1]}"
-        for name, missing in found.behind.items()
+        for name, missing in state.behind.items()
         if name not in batch.names and not set(missing) <= drained
     )
 
 
-def away(found: Found, params: dict[str, Any], batch: Batch) -> list[str]:
+def away(state: ClusterState, params: BalanceOptions, batch: Batch) -> list[str]:
     """Return the brokers of a batch that are down, except drained ones, which may be gone permanently."""
-    drained = node_ids("kafka_balance_drain", params["drain"], found.layout)
-    return [found.layout.name(node) for node in sorted(batch.brokers - drained - set(found.endpoints))]
+    drained = node_ids("kafka_balance_drain", params["drain"], state.layout)
+    return [state.layout.name(node) for node in sorted(batch.brokers - drained - set(state.endpoints))]
 
 
-def take_step(module: KafkaModule) -> dict[str, Any]:
+def take_step(module: KafkaModule) -> BalanceResult:
     """Do one step of an execution."""
-    params, bootstrap = module.params, module.read_bootstrap()
+    params: BalanceOptions = module.params
+    bootstrap = module.read_bootstrap()
     names = {int(node): str(name) for node, name in params["names"].items()}
     batch = batch_of(params["work"])
-    found = read_cluster(bootstrap, names, whole=params["step"] != "watch")
+    state = read_cluster(bootstrap, names, whole=params["step"] != "watch")
     with connect_cluster(bootstrap) as node:
-        crew = Crew(node, found.endpoints, names)
+        crew = Crew(node, state.endpoints, names)
         if params["step"] == "begin":
-            return begin(params, crew, batch, found)
+            return begin(params, crew, batch, state)
         if params["step"] == "watch":
             links = Links(params["exporters"])
             progress = steps.watch_moves(crew, batch, params["wait"])
             return {
                 **progress,
-                "behind": elsewhere(found, params, batch),
-                "away": away(found, params, batch),
+                "behind": elsewhere(state, params, batch),
+                "away": away(state, params, batch),
                 "network": links.used(),
             }
-        back, problems, paused = put_back(crew, batch, found) if params["step"] == "cancel" else (0, [], [])
-        problems += steps.clear_throttles(crew, found.throttled, found.rates)
-        return {"problems": problems, "back": back, **({"paused": paused} if paused else {})}
+        back, problems, paused = put_back(crew, batch, state) if params["step"] == "cancel" else (0, [], [])
+        problems += steps.clear_throttles(crew, state.throttled, state.rates)
+        result: BalanceResult = {"problems": problems, "back": back}
+        if paused:
+            result["paused"] = paused
+        return result
 
 
-def put_back(crew: Crew, batch: Batch, found: Found) -> tuple[int, list[str], list[str]]:
+def put_back(crew: Crew, batch: Batch, state: ClusterState) -> tuple[int, list[str], list[str]]:
     """Revert running moves, all or those of a batch; return their number, the errors, and the brokers that need a restart."""
-    moving = [name for name in found.moving if not batch.names or name in batch.names]
-    shifting = {name: paths for name, paths in found.shifting.items() if not batch.names or name[:2] in batch.names}
+    moving = [name for name in state.moving if not batch.names or name in batch.names]
+    shifting = {name: paths for name, paths in state.shifting.items() if not batch.names or name[:2] in batch.names}
     problems = steps.cancel_moves(crew, moving) + steps.shift_back(crew, shifting)
     return len(moving) + len(shifting), problems, steps.find_paused(crew, {name[2] for name in shifting})
 
 
-def begin(params: dict[str, Any], crew: Crew, batch: Batch, found: Found) -> dict[str, Any]:
+def begin(params: BalanceOptions, crew: Crew, batch: Batch, state: ClusterState) -> BalanceResult:
     """Start a batch, unless there is an objection."""
     throttle = read_throttle(params["throttle"])
-    behind = elsewhere(found, params, batch)
+    behind = elsewhere(state, params, batch)
     if behind:
         return refuse_batch(f"{len(behind)} partitions are not in sync: {', '.join(behind[: steps.NAMED])}", DIAGNOSE)
-    changed = {(partition.topic, partition.number): partition.replicas for partition in found.layout.partitions}
+    changed = {(partition.topic, partition.number): partition.replicas for partition in state.layout.partitions}
     stale = [move.name for move in batch.moves if changed.get((move.topic, move.number)) != move.before]
     if stale and not params["work"].get("adopted"):
         return refuse_batch(
@@ -235,17 +267,17 @@ def begin(params: dict[str, Any], crew: Crew, batch: Batch, found: Found) -> dic
     refused = steps.find_refusal(crew, batch, throttle)
     if refused:
         return refuse_batch(refused, RAISE_THROTTLE)
-    return {"refused": "", "problems": steps.start_moves(crew, batch, throttle, found.known)}
+    return {"refused": "", "problems": steps.start_moves(crew, batch, throttle, state.known)}
 
 
-def refuse_batch(why: str, step: NextStep) -> dict[str, Any]:
+def refuse_batch(why: str, step: NextStep) -> BalanceResult:
     """Return the result for a batch that is not started."""
     return {"refused": why, "problems": [], "next_steps": list_steps([step])}
 
 
-def balance(module: KafkaModule) -> dict[str, Any]:
+def balance(module: KafkaModule) -> BalanceResult:
     """Report and plan, or do the requested step."""
-    params = module.params
+    params: BalanceOptions = module.params
     throttle = read_throttle(params["throttle"])
     if params["step"] != "look" and not module.check_mode:
         return {"changed": True, **take_step(module)}

@@ -29,7 +29,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / ".collections"))
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._balance.assignment import Bench
+from ansible_collections.kraftops.kafka.plugins.module_utils._balance.assignment import Assignment
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance.cluster import (
     Broker,
     Disk,
@@ -227,21 +227,21 @@ def needed(shape: Shape) -> int:
 
 def least(shape: Shape) -> int:
     """A bound below which no plan can be: what must move anyway, what is too much in bytes, or as many smallest replicas."""
-    bench = Bench(shape.layout, shape.wishes)
+    assignment = Assignment(shape.layout, shape.wishes)
     off = [
         [
-            max(bench.load[measure][at] - bench.high[measure][at], 0),
-            max(bench.low[measure][at] - bench.load[measure][at], 0),
+            max(assignment.load[measure][at] - assignment.high[measure][at], 0),
+            max(assignment.low[measure][at] - assignment.load[measure][at], 0),
         ]
         for measure in (0, 1)
-        for at, takes in enumerate(bench.takes)
+        for at, takes in enumerate(assignment.takes)
         if takes
     ]
     count, size = (
         max(sum(over for over, _under in part), sum(under for _over, under in part))
         for part in (off[: len(off) // 2], off[len(off) // 2 :])
     )
-    return max(needed(shape), int(size), sum(bench.sizes[: int(count)]))
+    return max(needed(shape), int(size), sum(assignment.sizes[: int(count)]))
 
 
 def measure(shape: Shape, libs: Path | None) -> bool:

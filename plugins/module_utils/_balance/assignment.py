@@ -22,7 +22,7 @@ MEASURES = (COUNT, BYTES)
 EPSILON = 1e-9
 
 
-class Bench:
+class Assignment:
     """The planned placement of each replica."""
 
     def __init__(self, layout: Layout, wishes: Wishes) -> None:
@@ -33,7 +33,9 @@ class Bench:
             layout.partitions, key=lambda partition: (partition.bytes, partition.number, partition.topic)
         )
         self.sizes = [partition.bytes for partition in self.partitions]
-        listed = {node for partition in self.partitions for node in partition.replicas}
+        listed: set[int] = set()
+        for partition in self.partitions:
+            listed.update(partition.replicas)
         self.ids = sorted({*layout.brokers, *listed})
         index = {node: number for number, node in enumerate(self.ids)}
         self.rack = [layout.brokers[node].rack if node in layout.brokers else "" for node in self.ids]

@@ -19,7 +19,7 @@ from .cluster import Broker, Disk, Layout, Placed
 
 
 @dataclass
-class Found:
+class ClusterState:
     """A cluster at one moment."""
 
     layout: Layout
@@ -50,12 +50,12 @@ def connect_cluster(bootstrap: Iterable[Endpoint]) -> MovesNode:
     return first_current(MovesNode, bootstrap)
 
 
-def read_cluster(bootstrap: Iterable[Endpoint], names: Mapping[int, str], whole: bool = True) -> Found:
+def read_cluster(bootstrap: Iterable[Endpoint], names: Mapping[int, str], whole: bool = True) -> ClusterState:
     """Read the cluster; `names` are the brokers' display names by id. Without `whole`, read only running moves and lagging replicas."""
     with connect_cluster(bootstrap) as node:
         metadata, registered, moving = node.metadata(), node.registered(), node.moving()
-        asked = {partition.topic for partition in metadata.partitions} if whole else set()
-        topics = node.topic_configs(asked, [*THROTTLED, MIN_ISR])
+        topic_names = {partition.topic for partition in metadata.partitions} if whole else set()
+        topics = node.topic_configs(topic_names, [*THROTTLED, MIN_ISR])
     minimums = {
         topic: int(entry.value or 1) for topic, entries in topics.items() if (entry := entries.pop(MIN_ISR, None))
     }
@@ -68,18 +68,22 @@ def read_cluster(bootstrap: Iterable[Endpoint], names: Mapping[int, str], whole:
         for node_id in sorted(everyone)
     }
     # Before 4.0 Kafka does not list brokers that are down; the replica lists do.
-    for node_id in {node for partition in metadata.partitions for node in partition.replicas} - set(brokers):
+    with_replicas: set[int] = set()
+    for partition in metadata.partitions:
+        with_replicas.update(partition.replicas)
+    for node_id in with_replicas - set(brokers):
         brokers[node_id] = Broker(node_id, names.get(node_id, f"broker {node_id}"), "", {}, serves=False)
-    return Found(
+    throttled = {}
+    for topic, entries in topics.items():
+        throttles = {key: str(entry.value) for key, entry in sorted(entries.items()) if entry.own and entry.value}
+        if throttles:
+            throttled[topic] = throttles
+    return ClusterState(
         Layout(brokers, tuple(_placed(metadata, moving, disks))),
         metadata.endpoints,
         moving,
         _shifting(disks),
-        {
-            topic: {key: str(entry.value) for key, entry in sorted(entries.items()) if entry.own and entry.value}
-            for topic, entries in topics.items()
-            if any(entry.own and entry.value for entry in entries.values())
-        },
+        throttled,
         rates,
         silent,
         {item[:2]: tuple(missing) for item in view.partitions if (missing := view.find_missing(item))},
@@ -102,12 +106,15 @@ def _ask_one(node_id: int, endpoint: Endpoint) -> tuple[list[Stored], dict[str, 
 
 
 def _shifting(disks: Mapping[int, list[Stored]]) -> dict[tuple[str, int, int], tuple[str, str]]:
-    found = {}
+    shifting = {}
     for node, directories in disks.items():
-        here = {name: directory.path for directory in directories for name in directory.replicas}
+        sources: dict[Name, str] = {}
         for directory in directories:
-            found.update({(*name, node): (here.get(name, directory.path), directory.path) for name in directory.coming})
-    return found
+            sources.update(dict.fromkeys(directory.replicas, directory.path))
+        for directory in directories:
+            for topic, number in directory.coming:
+                shifting[topic, number, node] = sources.get((topic, number), directory.path), directory.path
+    return shifting
 
 
 def _broker(registration: Registration, name: str, stored: Optional[list[Stored]]) -> Broker:

@@ -12,7 +12,7 @@ import re
 import time
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
-from typing import Any, NamedTuple, Optional
+from typing import NamedTuple, Optional
 
 from .._admin.moves import (
     DISK_RATE,
@@ -32,6 +32,9 @@ from .._base.versions import resumes_cleaning
 from .._base.waiting import Wait
 from .._guard.actions import Known, Reassign
 from .._guard.verdict import require_safe
+from .._results.balance import (
+    BalanceResult,
+)
 from .plan import DiskMove, Move
 
 RATE_SECONDS = 5.0
@@ -56,7 +59,9 @@ class Batch(NamedTuple):
     @property
     def brokers(self) -> set[int]:
         """Return the brokers that send or receive data."""
-        moved = {broker for move in self.moves for broker in (*move.before, *move.after)}
+        moved: set[int] = set()
+        for move in self.moves:
+            moved.update(move.before, move.after)
         return moved | {disk_move.broker for disk_move in self.disk_moves}
 
     @property
@@ -80,12 +85,12 @@ class Crew:
         """Return the bytes of replicas, by topic, number and broker, without brokers that do not answer."""
         names = list(wanted)
         answers, _silent = self._stored({broker: names for broker in brokers if broker in self.endpoints})
-        return {
-            (*name, broker): count
-            for broker, directories in answers.items()
-            for directory in directories
-            for name, count in directory.replicas.items()
-        }
+        sizes = {}
+        for broker, directories in answers.items():
+            for directory in directories:
+                for (topic, number), size in directory.replicas.items():
+                    sizes[topic, number, broker] = size
+        return sizes
 
     def coming(self, wanted: Iterable[DiskMove]) -> dict[tuple[str, int, int], int]:
         """Return the bytes already in the new directory, for replicas that are still moving between directories."""
@@ -95,12 +100,12 @@ class Crew:
         answers, silent = self._stored(names)
         if silent:
             raise AdminError("; ".join(silent.values()))
-        return {
-            (*name, broker): count
-            for broker, directories in answers.items()
-            for directory in directories
-            for name, count in directory.coming.items()
-        }
+        sizes = {}
+        for broker, directories in answers.items():
+            for directory in directories:
+                for (topic, number), size in directory.coming.items():
+                    sizes[topic, number, broker] = size
+        return sizes
 
     def _stored(self, wanted: Mapping[int, Iterable[Name]]) -> tuple[dict[int, list[Stored]], dict[int, str]]:
         """Ask brokers in parallel for replicas on their disks; also return those that did not answer."""
@@ -121,7 +126,10 @@ class Crew:
         away = {broker: ["not serving"] for broker in brokers if broker not in self.endpoints}
         answers, silent = ask_all({broker: self.endpoints[broker] for broker in brokers if broker not in away}, ask)
         refused = {**away, **answers, **{broker: [why] for broker, why in silent.items()}}
-        return [f"{self.name(broker)}: {why}" for broker in sorted(refused) for why in refused[broker]]
+        errors = []
+        for broker in sorted(refused):
+            errors += [f"{self.name(broker)}: {why}" for why in refused[broker]]
+        return errors
 
 
 def rates_of(crew: Crew, batch: Batch, leaders: Mapping[Name, int]) -> dict[Name, float]:
@@ -157,10 +165,10 @@ def too_slow(
 def find_refusal(crew: Crew, batch: Batch, throttle: int) -> str:
     """Return why the moves would never finish with this throttle; empty if they will."""
     leaders = {(partition.topic, partition.number): partition.leader for partition in crew.node.metadata().partitions}
-    found = too_slow(batch, rates_of(crew, batch, leaders), leaders, throttle)
-    if found is None:
+    bottleneck = too_slow(batch, rates_of(crew, batch, leaders), leaders, throttle)
+    if bottleneck is None:
         return ""
-    broker, needed = found
+    broker, needed = bottleneck
     return (
         f"the moves would never finish with a throttle of {format_size(throttle)}/s: the moving partitions of {crew.name(broker)} "
         f"receive {format_size(int(needed))}/s meanwhile. Raise kafka_balance_throttle to at least twice that, or exclude the topic"
@@ -180,13 +188,13 @@ def throttled_replicas(batch: Batch) -> dict[str, dict[str, Optional[str]]]:
 
 def throttled_brokers(crew: Crew, batch: Batch, throttle: int) -> dict[int, dict[str, Optional[str]]]:
     """Return the throttle rates for each broker of a batch."""
-    found: dict[int, dict[str, Optional[str]]] = {}
+    rates_by_broker: dict[int, dict[str, Optional[str]]] = {}
     for move in batch.moves:
         for broker in {*move.before, *move.after} if move.adding else ():
-            found.setdefault(broker, {}).update({LEADER_RATE: str(throttle), FOLLOWER_RATE: str(throttle)})
+            rates_by_broker.setdefault(broker, {}).update({LEADER_RATE: str(throttle), FOLLOWER_RATE: str(throttle)})
     for disk_move in batch.disk_moves:
-        found.setdefault(disk_move.broker, {})[DISK_RATE] = str(throttle)
-    return {broker: rates for broker, rates in found.items() if broker in crew.endpoints}
+        rates_by_broker.setdefault(disk_move.broker, {})[DISK_RATE] = str(throttle)
+    return {broker: rates for broker, rates in rates_by_broker.items() if broker in crew.endpoints}
 
 
 def describe_moves(moves: Iterable[Move]) -> Reassign:
@@ -233,7 +241,7 @@ def _choose_directories(crew: Crew, batch: Batch) -> list[str]:
     return problems
 
 
-def watch_moves(crew: Crew, batch: Batch, seconds: float) -> dict[str, Any]:
+def watch_moves(crew: Crew, batch: Batch, seconds: float) -> BalanceResult:
     """Wait for the given time or until the batch is done; return its progress."""
     for _attempt in Wait(seconds):
         moving = crew.node.moving()
@@ -247,10 +255,17 @@ def watch_moves(crew: Crew, batch: Batch, seconds: float) -> dict[str, Any]:
         if not (left or shifting):
             break
     wanted = {(move.topic, move.number) for move in left}
-    there = crew.stored(wanted, {broker for move in left for broker in move.adding}) if left else {}
-    parts = [
-        (move.bytes, there.get((move.topic, move.number, broker), 0)) for move in left for broker in move.adding
-    ] + [(disk_move.bytes, coming[disk_move.topic, disk_move.number, disk_move.broker]) for disk_move in shifting]
+    receivers: set[int] = set()
+    for move in left:
+        receivers.update(move.adding)
+    received = crew.stored(wanted, receivers) if left else {}
+    # For each unfinished replica, its size and the bytes that have arrived.
+    parts = []
+    for move in left:
+        for broker in move.adding:
+            parts.append((move.bytes, received.get((move.topic, move.number, broker), 0)))
+    for disk_move in shifting:
+        parts.append((disk_move.bytes, coming[disk_move.topic, disk_move.number, disk_move.broker]))
     return {
         "left": len(left) + len(shifting),
         "copied": batch.copied - sum(max(whole - part, 0) for whole, part in parts),

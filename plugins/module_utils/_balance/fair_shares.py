@@ -61,22 +61,22 @@ def _shared(layout: Layout, wishes: Wishes, weights: Iterable[int]) -> dict[int,
     """Return the share of each participating broker, given the weight of each partition."""
     rule, taking = rack_rule(layout, wishes), taking_part(layout, wishes)
     by_factor: dict[int, float] = defaultdict(float)
-    apart: dict[str, float] = defaultdict(float)
+    held_by_others: dict[str, float] = defaultdict(float)
     for placed, weight in zip(layout.partitions, weights):
         by_factor[wishes.count_replicas(placed)] += weight
         for node in placed.replicas:
             if node in layout.brokers and node not in taking and node not in wishes.drain:
-                apart[layout.brokers[node].rack] += weight
+                held_by_others[layout.brokers[node].rack] += weight
     racks: dict[str, float] = defaultdict(float)
-    for factor, sum_of in sorted(by_factor.items()):  # a sum of fractions depends on their order
+    for factor, total_weight in sorted(by_factor.items()):  # a sum of fractions depends on their order
         for rack, part in rack_parts(rule, factor).items():
-            racks[rack] += part * sum_of
+            racks[rack] += part * total_weight
     brokers_per_rack = Counter(layout.brokers[node].rack for node in taking)
-    return {
-        node: max(racks[rack] - apart[rack], 0.0) / brokers_per_rack[rack]
-        for node in taking
-        for rack in [layout.brokers[node].rack]
-    }
+    shares = {}
+    for node in taking:
+        rack = layout.brokers[node].rack
+        shares[node] = max(racks[rack] - held_by_others[rack], 0.0) / brokers_per_rack[rack]
+    return shares
 
 
 def leader_shares(held: Mapping[int, int], total: float) -> dict[int, float]:

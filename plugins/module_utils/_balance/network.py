@@ -22,13 +22,15 @@ Sample = Mapping[str, Mapping[str, float]]
 
 def parse_counters(text: str) -> dict[str, dict[str, float]]:
     """Return the counters and the speed of each device that has a speed."""
-    found: dict[str, dict[str, float]] = {}
+    counters: dict[str, dict[str, float]] = {}
     for name, device, value in SERIES.findall(text):
-        found.setdefault(device, {})[name] = float(value)
+        counters.setdefault(device, {})[name] = float(value)
     for device, value in SAID.findall(text):
-        if found.get(device, {}).get("speed_bytes", 0) <= 0:
-            found.setdefault(device, {})["speed_bytes"] = float(value)
-    return {device: values for device, values in found.items() if values.get("speed_bytes", 0) > 0 and len(values) == 3}
+        if counters.get(device, {}).get("speed_bytes", 0) <= 0:
+            counters.setdefault(device, {})["speed_bytes"] = float(value)
+    return {
+        device: values for device, values in counters.items() if values.get("speed_bytes", 0) > 0 and len(values) == 3
+    }
 
 
 def measure_use(before: Sample, after: Sample, seconds: float) -> float:

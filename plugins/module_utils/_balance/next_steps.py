@@ -44,4 +44,4 @@ def advise_restart(hosts: Iterable[str]) -> Refusal:
 def find_next_steps(plan: Plan, unsafe: Iterable[Refusal]) -> list[NextStep]:
     """Return the ways out of what is impossible in a plan; `unsafe` are the guard's refusals."""
     causes = ((plan.undrained, MAKE_ROOM), (plan.factorless, ADD_BROKERS))
-    return [step for found, step in causes if found] + [refusal.step for refusal in unsafe]
+    return [step for applies, step in causes if applies] + [refusal.step for refusal in unsafe]

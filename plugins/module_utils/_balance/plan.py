@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-from .assignment import Bench
+from .assignment import Assignment
 from .cluster import Layout, Placed, Wishes
 from .disks import Directories, Resident
 from .distribution_goals import even_out
@@ -86,23 +86,23 @@ class Plan:
 
 def plan_moves(layout: Layout, wishes: Wishes) -> Plan:
     """Return the plan for a cluster. It does not depend on the order of the input."""
-    bench = Bench(layout, wishes)
-    undrained, factorless, unspread = drain_brokers(bench), set_replicas(bench), spread_racks(bench)
-    even_out(bench)
-    leaders = Leaders(bench)
+    assignment = Assignment(layout, wishes)
+    undrained, factorless, unspread = drain_brokers(assignment), set_replicas(assignment), spread_racks(assignment)
+    even_out(assignment)
+    leaders = Leaders(assignment)
     even_leaders(leaders)
     even_topics(leaders)
-    directories, disk_moves = _directories(bench)
+    directories, disk_moves = _directories(assignment)
     reorders: list[Move] = []
     moves: list[Move] = []
-    for number, placed in enumerate(bench.partitions):
-        after = tuple(bench.ids[broker] for broker in bench.replicas[number])
+    for number, placed in enumerate(assignment.partitions):
+        after = tuple(assignment.ids[broker] for broker in assignment.replicas[number])
         if after == placed.replicas:
             continue
         move = Move(placed.topic, placed.number, placed.replicas, after, placed.bytes, directories.get(number, {}))
         (moves if set(after) != set(placed.replicas) else reorders).append(move)
     return Plan(
-        _elections(bench, {(move.topic, move.number) for move in [*reorders, *moves]}),
+        _elections(assignment, {(move.topic, move.number) for move in [*reorders, *moves]}),
         tuple(sorted(reorders, key=lambda move: (move.topic, move.number))),
         tuple(_in_order(layout, wishes, moves)),
         tuple(disk_moves),
@@ -112,57 +112,57 @@ def plan_moves(layout: Layout, wishes: Wishes) -> Plan:
     )
 
 
-def _elections(bench: Bench, moved: set[tuple[str, int]]) -> tuple[Placed, ...]:
+def _elections(assignment: Assignment, moved: set[tuple[str, int]]) -> tuple[Placed, ...]:
     return tuple(
         placed
-        for placed in sorted(bench.partitions)
+        for placed in sorted(assignment.partitions)
         if placed.leader >= 0
         and placed.replicas[0] != placed.leader
         and (placed.topic, placed.number) not in moved
-        and not bench.wishes.leaves(placed.topic)
-        and placed.replicas[0] in bench.layout.brokers
-        and bench.layout.brokers[placed.replicas[0]].serves
+        and not assignment.wishes.leaves(placed.topic)
+        and placed.replicas[0] in assignment.layout.brokers
+        and assignment.layout.brokers[placed.replicas[0]].serves
     )
 
 
 def _in_order(layout: Layout, wishes: Wishes, moves: list[Move]) -> list[Move]:
     """Return the moves in order: rack repairs and small ones first, so that most partitions are safe early."""
-    bench = Bench(layout._replace(partitions=()), wishes)
+    assignment = Assignment(layout._replace(partitions=()), wishes)
     racks = {node: broker.rack for node, broker in layout.brokers.items()}
 
     def key(move: Move) -> tuple[bool, int, str, int]:
-        crowded = bench.rule.faults([racks.get(node, "") for node in move.before], len(move.before)) > 0
+        crowded = assignment.rule.faults([racks.get(node, "") for node in move.before], len(move.before)) > 0
         return not crowded, move.bytes, move.topic, move.number
 
     return sorted(moves, key=key)
 
 
-def _directories(bench: Bench) -> tuple[dict[int, dict[int, str]], list[DiskMove]]:
+def _directories(assignment: Assignment) -> tuple[dict[int, dict[int, str]], list[DiskMove]]:
     """Return the directories for new replicas, by partition and broker, and the moves between directories."""
     chosen: dict[int, dict[int, str]] = {}
     shifted = []
-    for broker, node in enumerate(bench.ids):
-        disks = bench.layout.brokers[node].disks if bench.takes[broker] else {}
+    for broker, node in enumerate(assignment.ids):
+        disks = assignment.layout.brokers[node].disks if assignment.takes[broker] else {}
         if len(disks) < 2:
             continue
-        residents = [_resident(bench, number, broker) for number in bench.held[broker]]
+        residents = [_resident(assignment, number, broker) for number in assignment.held[broker]]
         places = Directories(disks, [resident for resident in residents if resident.directory])
         places.settle([resident for resident in residents if not resident.directory])
-        places.even_out(bench.wishes.tolerance, bench.wishes.ignored_bytes)
+        places.even_out(assignment.wishes.tolerance, assignment.wishes.ignored_bytes)
         for number, path in sorted(places.chosen.items()):
-            placed = bench.partitions[number]
+            placed = assignment.partitions[number]
             source = placed.directories.get(node, "")
-            if broker not in bench.original[number]:
+            if broker not in assignment.original[number]:
                 chosen.setdefault(number, {})[node] = path
             elif source and source != path:
                 shifted.append(DiskMove(placed.topic, placed.number, node, source, path, placed.bytes))
     return chosen, shifted
 
 
-def _resident(bench: Bench, number: int, broker: int) -> Resident:
-    directory = bench.partitions[number].directories.get(bench.ids[broker], "")
-    here = broker in bench.original[number]
-    return Resident(number, bench.sizes[number], directory if here else "", bench.stays[number])
+def _resident(assignment: Assignment, number: int, broker: int) -> Resident:
+    directory = assignment.partitions[number].directories.get(assignment.ids[broker], "")
+    here = broker in assignment.original[number]
+    return Resident(number, assignment.sizes[number], directory if here else "", assignment.stays[number])
 
 
 def apply_plan(layout: Layout, plan: Plan) -> Layout:

@@ -4,11 +4,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.text import count_things
 from .._base.units import format_duration, format_size
+from .._results.balance import (
+    PlainBatch,
+)
 
 
 class Done:
@@ -19,7 +21,7 @@ class Done:
         self.elected = self.reordered = self.moved = self.copied = self.shifted = self.shifted_bytes = 0
         self.others: list[str] = []
 
-    def add(self, work: Mapping[str, Any]) -> None:
+    def add(self, work: PlainBatch) -> None:
         """Count a completed batch."""
         self.elected += len(work["elections"])
         for move in work["moves"]:
@@ -46,7 +48,7 @@ class Done:
 class Progress:
     """The progress of one batch; the rate is measured since the previous line."""
 
-    def __init__(self, what: str, work: Mapping[str, Any]) -> None:
+    def __init__(self, what: str, work: PlainBatch) -> None:
         """Compute the total work."""
         self.what = what
         self.several = len(work["moves"]) + len(work["disk_moves"]) + len(work["elections"])

@@ -4,11 +4,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
 from .._base.text import count_things, shorten_names
 from .._base.units import format_duration, format_size
+from .._results.balance import (
+    Deviation,
+    Measures,
+    UnevenTopic,
+)
 from .cluster import Layout
 from .plan import Move, Plan
 
@@ -33,18 +35,16 @@ def shorten_lines(lines: list[str], what: str) -> list[str]:
     return lines if len(lines) <= LINES else [*lines[:LINES], f"... and {len(lines) - LINES} more {what}"]
 
 
-def describe_imbalance(measured: Mapping[str, Any]) -> list[str]:
+def describe_imbalance(measured: Measures) -> list[str]:
     """Describe the imbalance, one finding per line; empty if the cluster is balanced."""
     partitions = measured["partitions"]
-    racks = [
-        f"{name} has {spell_number(count)} replicas in {rack_name(rack)}"
-        for name, crowded in partitions["off_racks"].items()
-        for rack, count in crowded.items()
-    ]
-    lines = shorten_lines(racks, "such partitions") + shorten_lines(
-        [_off(broker) for broker in measured["off"]], "such brokers"
-    )
-    lines += shorten_lines([_topic(topic) for topic in measured["topics"]], "such topics")
+    racks = []
+    for name, crowded in partitions["off_racks"].items():
+        for rack, count in crowded.items():
+            racks.append(f"{name} has {spell_number(count)} replicas in {rack_name(rack)}")
+    lines = shorten_lines(racks, "such partitions")
+    lines += shorten_lines([_describe_deviation(deviation) for deviation in measured["off"]], "such brokers")
+    lines += shorten_lines([_describe_topic(topic) for topic in measured["topics"]], "such topics")
     if partitions["not_preferred"]:
         affected = count_things(len(partitions["not_preferred"]), "partition")
         verb = "is" if len(partitions["not_preferred"]) == 1 else "are"
@@ -63,26 +63,26 @@ def rack_name(rack: str) -> str:
     return f"rack {rack}" if rack else "no rack"
 
 
-def _off(broker: Mapping[str, Any]) -> str:
-    where = f"of its bytes in {broker['path']}" if "path" in broker else f"of {broker['measure']}"
-    part, fair = format_percents(broker["part"], broker["fair"])
-    return f"{broker['broker']} holds {part} {where} (fair share {fair})"
+def _describe_deviation(deviation: Deviation) -> str:
+    where = f"of its bytes in {deviation['path']}" if "path" in deviation else f"of {deviation['measure']}"
+    part, fair = format_percents(deviation["part"], deviation["fair"])
+    return f"{deviation['broker']} holds {part} {where} (fair share {fair})"
 
 
-def _topic(topic: Mapping[str, Any]) -> str:
+def _describe_topic(topic: UnevenTopic) -> str:
     led = f"{topic['leaders']} of {topic['partitions']} partitions of {topic['topic']}"
     return f"{topic['broker']} leads {led} (fair share {topic['fair']:g})"
 
 
-def describe_remainder(then: Mapping[str, Any]) -> list[str]:
+def describe_remainder(then: Measures) -> list[str]:
     """Describe the imbalance of leaders that remains after the plan; `then` is the result of `measure_layout` for that state."""
     brokers = [
-        f"{_off(broker)}, even after the plan: no order of replicas spreads leaders better"
-        for broker in then["off"]
-        if broker["measure"] == "leaders"
+        f"{_describe_deviation(deviation)}, even after the plan: no order of replicas spreads leaders better"
+        for deviation in then["off"]
+        if deviation["measure"] == "leaders"
     ]
     topics = [
-        f"{_topic(topic)}, even after the plan: no order of replicas spreads the leaders of all topics better"
+        f"{_describe_topic(topic)}, even after the plan: no order of replicas spreads the leaders of all topics better"
         for topic in then["topics"]
     ]
     return shorten_lines(brokers, "such brokers") + shorten_lines(topics, "such topics")

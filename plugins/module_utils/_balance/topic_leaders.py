@@ -17,7 +17,7 @@ from collections.abc import Iterator
 from typing import NamedTuple, Optional
 
 from .fair_shares import most_leaders
-from .leaders import ANYWHERE, NOTHING, Leaders, Step, back_from, find_way
+from .leaders import ANYWHERE, NOTHING, Handover, Leaders, find_path, trace_path
 
 # How many edges the exact search may visit: a few seconds.
 EFFORT = 10_000_000
@@ -39,7 +39,7 @@ class Edge(NamedTuple):
 def even_topics(leaders: Leaders, effort: int = EFFORT) -> None:
     """Exchange leaders of topics until no exchange helps, or the effort is spent."""
     numbers: dict[str, list[int]] = {}
-    for number, placed in enumerate(leaders.bench.partitions):
+    for number, placed in enumerate(leaders.assignment.partitions):
         numbers.setdefault(placed.topic, []).append(number)
     QuickSearch(leaders, sorted(numbers)).exhaust()
     exact = ExactSearch(leaders, numbers, effort)
@@ -68,34 +68,36 @@ class QuickSearch:
         """Hand one leader of a topic over; return whether that helps and is possible."""
         led = {broker: self.leaders.topics[broker, topic] for broker in self.leaders.share}
         least = min(led.values(), default=0)
-        for giver in sorted(
-            (broker for broker in led if led[broker] >= least + 2), key=lambda broker: (-led[broker], broker)
-        ):
-            came = self._reach(giver, topic)
-            heirs = sorted(
-                (broker for broker in came if led.get(broker, led[giver]) + 2 <= led[giver]),
-                key=lambda broker: (led[broker], broker),
-            )
-            back = find_way(heirs, {giver}, lambda candidate: self._harmless(candidate, topic))
-            if back:
-                for number, taker in [*back_from(back[0][1], came), *back]:
-                    if number != NOTHING:
-                        self.leaders.hand_over(number, taker)
-                return True
+        givers = [broker for broker in led if led[broker] >= least + 2]
+        givers.sort(key=lambda broker: (-led[broker], broker))
+        for giver in givers:
+            reached_by = self._reach(giver, topic)
+            takers = [broker for broker in reached_by if broker in led and led[broker] + 2 <= led[giver]]
+            takers.sort(key=lambda broker: (led[broker], broker))
+            # The giver gets a leader of another topic in return, so that every broker's total stays in its band.
+            return_path = find_path(takers, {giver}, lambda candidate: self._harmless(candidate, topic))
+            if not return_path:
+                continue
+            _nothing, taker = return_path[0]
+            outward_path = trace_path(taker, reached_by)
+            for number, new_leader in outward_path + return_path:
+                if number != NOTHING:
+                    self.leaders.hand_over(number, new_leader)
+            return True
         return False
 
-    def _reach(self, giver: int, topic: str) -> dict[int, Step]:
+    def _reach(self, giver: int, topic: str) -> dict[int, Handover]:
         """Return the brokers that a leader of a topic can reach by handovers within the topic, and how."""
-        came, waiting = {giver: (NOTHING, giver)}, [giver]
+        reached_by, waiting = {giver: (NOTHING, giver)}, [giver]
         while waiting:
             broker = waiting.pop(0)
-            for heir, by_topic in enumerate(self.leaders.heirs[broker]):
-                if topic in by_topic and heir not in came:
-                    came[heir] = next(iter(by_topic[topic])), broker
-                    waiting.append(heir)
-        return came
+            for taker, by_topic in enumerate(self.leaders.takeovers[broker]):
+                if topic in by_topic and taker not in reached_by:
+                    reached_by[taker] = next(iter(by_topic[topic])), broker
+                    waiting.append(taker)
+        return reached_by
 
-    def _harmless(self, giver: int, topic: str) -> Iterator[Step]:
+    def _harmless(self, giver: int, topic: str) -> Iterator[Handover]:
         """Yield the partitions that a broker can hand over, and to which broker, without making another topic worse."""
         if giver == ANYWHERE:
             yield from ((NOTHING, broker) for broker in self.leaders.share if self.leaders.may_lead(broker, -1))
@@ -103,10 +105,10 @@ class QuickSearch:
         if self.leaders.may_lead(giver, 1):
             yield NOTHING, ANYWHERE
         topics = self.leaders.topics
-        for heir in self.leaders.share:
-            for other, numbers in self.leaders.heirs[giver][heir].items():
-                if other != topic and topics[heir, other] + 1 <= topics[giver, other]:
-                    yield min(numbers), heir
+        for taker in self.leaders.share:
+            for other, numbers in self.leaders.takeovers[giver][taker].items():
+                if other != topic and topics[taker, other] + 1 <= topics[giver, other]:
+                    yield min(numbers), taker
                     break
 
 
@@ -132,10 +134,10 @@ class ExactSearch:
         anywhere: Place = ("", ANYWHERE)
         places: dict[Place, None] = {}
         for giver in self.leaders.share:
-            for heir in self.leaders.share:
-                for topic, numbers in self.leaders.heirs[giver][heir].items():
-                    places.update({(topic, giver): None, (topic, heir): None})
-                    yield Edge((topic, giver), (topic, heir), 0, min(numbers))
+            for taker in self.leaders.share:
+                for topic, numbers in self.leaders.takeovers[giver][taker].items():
+                    places.update({(topic, giver): None, (topic, taker): None})
+                    yield Edge((topic, giver), (topic, taker), 0, min(numbers))
         for topic, broker in places:
             led = self.leaders.topics[broker, topic]
             yield Edge((topic, broker), ("", broker), self._cost(topic, led + 1))
@@ -152,33 +154,37 @@ class ExactSearch:
 
     def _negative_cycle(self, edges: list[Edge]) -> Optional[list[Edge]]:
         """Return a cycle of negative cost by the Bellman-Ford algorithm; None when the effort is spent."""
-        costs = dict.fromkeys((place for edge in edges for place in (edge.source, edge.target)), 0)
-        came: dict[Place, Edge] = {}
+        costs: dict[Place, int] = {}
+        for edge in edges:
+            costs[edge.source] = costs[edge.target] = 0
+        reached_by: dict[Place, Edge] = {}
         while self.effort > 0:
             self.effort -= len(edges)
             changed = False
             for edge in edges:
                 if costs[edge.source] + edge.cost < costs[edge.target]:
-                    costs[edge.target], came[edge.target], changed = costs[edge.source] + edge.cost, edge, True
+                    costs[edge.target] = costs[edge.source] + edge.cost
+                    reached_by[edge.target] = edge
+                    changed = True
             if not changed:
                 return None
-            cycle = _cycle(came)
+            cycle = _cycle(reached_by)
             if cycle:
                 return cycle
         return None
 
 
-def _cycle(came: dict[Place, Edge]) -> Optional[list[Edge]]:
+def _cycle(reached_by: dict[Place, Edge]) -> Optional[list[Edge]]:
     """Return a cycle among the edges by which vertices were last reached."""
     seen: dict[Place, Place] = {}
-    for start in came:
-        at = start
-        while at in came and at not in seen:
-            seen[at] = start
-            at = came[at].source
-        if seen.get(at) == start and at in came:
-            cycle = [came[at]]
-            while cycle[-1].source != at:
-                cycle.append(came[cycle[-1].source])
+    for start in reached_by:
+        place = start
+        while place in reached_by and place not in seen:
+            seen[place] = start
+            place = reached_by[place].source
+        if seen.get(place) == start and place in reached_by:
+            cycle = [reached_by[place]]
+            while cycle[-1].source != place:
+                cycle.append(reached_by[cycle[-1].source])
             return cycle[::-1]
     return None

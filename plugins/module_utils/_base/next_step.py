@@ -5,9 +5,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import asdict, dataclass, field, replace
-from typing import Any, NamedTuple, Optional
+from dataclasses import dataclass, field, replace
+from typing import NamedTuple, Optional
 
+from .._results.next_steps import PlainNextStep
 from .confirmations import split_items
 
 # In place of a playbook: the run that was refused, with the confirmations and the limit that it had.
@@ -73,6 +74,16 @@ def join_variables(first: Mapping[str, str], second: Mapping[str, str]) -> dict[
     }
 
 
-def list_steps(steps: Iterable[Optional[NextStep]]) -> list[dict[str, Any]]:
+def list_steps(steps: Iterable[Optional[NextStep]]) -> list[PlainNextStep]:
     """Return the merged steps as plain data, for the option `next_steps` of the action `refuse`."""
-    return [asdict(step) for step in merge_steps(steps)]
+    return [
+        {
+            "text": step.text,
+            "playbook": step.playbook,
+            "variables": dict(step.variables),
+            "limit": step.limit,
+            "tags": step.tags,
+            "instead": step.instead,
+        }
+        for step in merge_steps(steps)
+    ]

@@ -9,7 +9,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import Any, Optional
+from typing import Any, Optional, TypedDict
 
 from .._base.errors import InputError
 from .._base.values import BadValueError
@@ -71,12 +71,22 @@ class Seen:
     """The bytes beyond new limits, by topic and key."""
 
 
-def parse_topics(given: Iterable[Mapping[str, Any]]) -> list[Declared]:
+class TopicEntry(TypedDict, total=False):
+    """An entry of kafka_topics."""
+
+    name: str
+    partitions: Optional[int]
+    replication_factor: Optional[int]
+    config: Mapping[str, object]
+    state: str
+
+
+def parse_topics(given: Iterable[TopicEntry]) -> list[Declared]:
     """Return the topics of the inventory."""
-    found = []
+    topics = []
     for topic in given:
         configs = {str(key): _value(topic["name"], key, value) for key, value in (topic.get("config") or {}).items()}
-        found.append(
+        topics.append(
             Declared(
                 str(topic["name"]),
                 topic.get("partitions"),
@@ -85,7 +95,7 @@ def parse_topics(given: Iterable[Mapping[str, Any]]) -> list[Declared]:
                 topic.get("state") or PRESENT,
             )
         )
-    return found
+    return topics
 
 
 def _value(topic: str, key: Any, value: Any) -> Optional[str]:

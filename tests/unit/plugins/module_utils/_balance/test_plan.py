@@ -12,7 +12,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._balance.assignment import Bench
+from ansible_collections.kraftops.kafka.plugins.module_utils._balance.assignment import Assignment
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance.cluster import (
     Broker,
     Disk,
@@ -88,11 +88,11 @@ def faults(given: Layout, wishes: Wishes) -> dict[str, int]:
 
 def loads(given: Layout, wishes: Wishes) -> float:
     """Return the sum of what the planner wants to be zero: how far loads are out of their bands."""
-    bench = Bench(given, wishes)
+    assignment = Assignment(given, wishes)
     return sum(
-        bench.off(one, broker, bench.load[one][broker])
+        assignment.off(one, broker, assignment.load[one][broker])
         for one in (0, 1)
-        for broker, takes in enumerate(bench.takes)
+        for broker, takes in enumerate(assignment.takes)
         if takes
     )
 
@@ -252,13 +252,13 @@ def test_leaders_of_one_topic_are_handed_over_though_nobody_can_give_one_in_retu
     single = [(11, 12, 13)] * 2 + [(12, 11, 13)] * 3 + [(13, 14, 12)] * 5 + [(14, 12, 13)] * 6
     placed = [Placed("wide", n, row[0], row) for n, row in enumerate(wide)]
     placed += [Placed(f"single-{n}", 0, row[0], row) for n, row in enumerate(single)]
-    bench = Bench(Layout(brokers("abca"), tuple(placed)), Wishes(tolerance=0))
-    spread_leaders(bench)
-    led = Counter(bench.ids[replicas[0]] for replicas in bench.replicas)
-    of_wide = Counter(row[0] for one, row in zip(bench.partitions, bench.replicas) if one.topic == "wide")
+    assignment = Assignment(Layout(brokers("abca"), tuple(placed)), Wishes(tolerance=0))
+    spread_leaders(assignment)
+    led = Counter(assignment.ids[replicas[0]] for replicas in assignment.replicas)
+    of_wide = Counter(row[0] for one, row in zip(assignment.partitions, assignment.replicas) if one.topic == "wide")
     assert set(led.values()) == {6}
     assert max(of_wide.values()) == 2
-    assert [set(row) for row in bench.replicas] == [set(row) for row in bench.original]
+    assert [set(row) for row in assignment.replicas] == [set(row) for row in assignment.original]
 
 
 @pytest.mark.parametrize(
@@ -269,15 +269,15 @@ def test_a_leader_is_handed_over_for_nothing_only_where_numbers_stay_right(other
     wide = [(11, 12, 13)] * 4 + [(12, 13, 11), (13, 11, 12)]
     placed = [Placed("wide", n, row[0], row) for n, row in enumerate(wide)]
     placed += [Placed(f"alone-{n}", 0, node, (node,)) for n, node in enumerate(others)]
-    bench = Bench(Layout(brokers("abc"), tuple(placed)), Wishes())
-    spread_leaders(bench)
-    of_wide = Counter(row[0] for one, row in zip(bench.partitions, bench.replicas) if one.topic == "wide")
+    assignment = Assignment(Layout(brokers("abc"), tuple(placed)), Wishes())
+    spread_leaders(assignment)
+    of_wide = Counter(row[0] for one, row in zip(assignment.partitions, assignment.replicas) if one.topic == "wide")
     assert [of_wide[broker] for broker in range(3)] == after
 
 
-def spread_leaders(bench: Bench) -> None:
+def spread_leaders(assignment: Assignment) -> None:
     """Choose the preferred leaders of all partitions."""
-    leaders = Leaders(bench)
+    leaders = Leaders(assignment)
     even_leaders(leaders)
     even_topics(leaders)
 
@@ -307,9 +307,11 @@ def test_no_choice_of_leaders_is_better(seed: int) -> None:
     topics = sorted(dice.choice("xyz") for _n in range(dice.randint(1, 7)))
     rows = [tuple(dice.sample(nodes, dice.randint(1, min(3, several)))) for _topic in topics]
     placed = tuple(Placed(topic, n, row[0], row) for n, (topic, row) in enumerate(zip(topics, rows)))
-    bench = Bench(Layout(brokers("abca"[:several]), placed), Wishes())
-    spread_leaders(bench)
-    led = {(one.topic, one.number): bench.ids[row[0]] for one, row in zip(bench.partitions, bench.replicas)}
+    assignment = Assignment(Layout(brokers("abca"[:several]), placed), Wishes())
+    spread_leaders(assignment)
+    led = {
+        (one.topic, one.number): assignment.ids[row[0]] for one, row in zip(assignment.partitions, assignment.replicas)
+    }
     found = spread([led[one.topic, one.number] for one in placed], topics, several)
     assert found == min(spread(choice, topics, several) for choice in itertools.product(*rows))
 
@@ -322,21 +324,21 @@ def test_a_large_cluster_ends_with_the_quick_search() -> None:
         row = tuple(dice.sample(one.replicas, 3))
         placed.append(one._replace(replicas=row, leader=row[0]))
     given = new_broker(12, 3, dice).layout._replace(partitions=tuple(placed))
-    quick, exact = Bench(given, Wishes()), Bench(given, Wishes())
-    for bench, effort in ((quick, 0), (exact, 10**9)):
-        leaders = Leaders(bench)
+    quick, exact = Assignment(given, Wishes()), Assignment(given, Wishes())
+    for assignment, effort in ((quick, 0), (exact, 10**9)):
+        leaders = Leaders(assignment)
         even_leaders(leaders)
         even_topics(leaders, effort)
     assert uneven_topics(given, exact) <= uneven_topics(given, quick) < 0.1 * uneven_topics(given)
 
 
-def uneven_topics(given: Layout, bench: Bench | None = None) -> int:
+def uneven_topics(given: Layout, assignment: Assignment | None = None) -> int:
     """Return how many topics one broker leads more of than its part."""
-    if bench is None:
+    if assignment is None:
         return len(measure_layout(given, Wishes())["topics"])
     placed = tuple(
-        one._replace(leader=bench.ids[row[0]], replicas=tuple(bench.ids[broker] for broker in row))
-        for one, row in zip(bench.partitions, bench.replicas)
+        one._replace(leader=assignment.ids[row[0]], replicas=tuple(assignment.ids[broker] for broker in row))
+        for one, row in zip(assignment.partitions, assignment.replicas)
     )
     return len(measure_layout(given._replace(partitions=placed), Wishes())["topics"])
 

@@ -16,7 +16,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._balance.cluster im
     Placed,
     Wishes,
 )
-from ansible_collections.kraftops.kafka.plugins.module_utils._balance.collect import Found
+from ansible_collections.kraftops.kafka.plugins.module_utils._balance.collect import ClusterState
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance.execute import Batch, throttled_replicas, too_slow
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance.metrics import measure_layout
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance.network import Links, measure_use, parse_counters
@@ -156,8 +156,8 @@ def test_the_plan_in_words() -> None:
     ]
 
 
-def found(**other: Any) -> Found:
-    return Found(layout((11, 12, 13), (12, 13, 11)), {}, **other)
+def found(**other: Any) -> ClusterState:
+    return ClusterState(layout((11, 12, 13), (12, 13, 11)), {}, **other)
 
 
 def test_leftovers() -> None:
@@ -182,7 +182,9 @@ def test_leftovers() -> None:
 def test_cautions() -> None:
     gone = {**BROKERS, 12: BROKERS[12]._replace(serves=False), 13: BROKERS[13]._replace(serves=False)}
     given = layout((11, 12, 13), brokers=gone)
-    assert describe_limits(Found(given, {}, silent={13: "no route"}), given, Wishes(drain=frozenset({11, 14}))) == [
+    assert describe_limits(
+        ClusterState(given, {}, silent={13: "no route"}), given, Wishes(drain=frozenset({11, 14}))
+    ) == [
         "broker-3 did not report its disks and is skipped: no route",
         "broker-2 is not serving; the plan counts its replicas where they are now. If it will not return: -e kafka_balance_drain=broker-2",
         "without the drained brokers, replicas can use only 2 racks of 3",
