@@ -41,9 +41,10 @@ from typing import Any
 
 from ..module_utils._base.untag import untag_value
 from ..module_utils._model.model import from_plain
+from ..module_utils._results.preflight import GuardedNode
 
 
-def cluster_nodes(model: Any, cluster: Any, unavailable: Any = ()) -> list[dict[str, Any]]:
+def cluster_nodes(model: Any, cluster: Any, unavailable: Any = ()) -> list[GuardedNode]:
     """Return the nodes; see DOCUMENTATION."""
     absent = set(untag_value(unavailable))
     return [

@@ -8,6 +8,7 @@ from typing import Any
 
 from ..module_utils._base.secrets import use_key
 from ..module_utils._inventory import check as _inventory_check
+from ..module_utils._results.inventory import InventoryCheck
 from ..plugin_utils._artifact_components import components
 from ..plugin_utils._deprecated_calls import accept_defaults
 from ..plugin_utils._role_specs import read_role_defaults, read_role_specs
@@ -42,6 +43,7 @@ options:
     elements: str
     default: []
   short:
+    version_added: 0.3.0
     description: Whether many findings of one kind share a line in C(lines) and C(findings).
     type: bool
     default: false
@@ -66,20 +68,22 @@ _value:
 
 
 def inventory_check(
-    groups: Mapping[str, Any],
+    groups: Mapping[str, list[str]],
     hostvars: Mapping[str, Any],
     digest_key: str = "",
     play_variables: Collection[str] = (),
     defaults: Mapping[str, Any] | None = None,
     short: bool = False,
-) -> dict[str, Any]:
+) -> InventoryCheck:
     """Check an inventory; see DOCUMENTATION."""
     use_key(digest_key)
     defaults = {**read_role_defaults(), **(defaults or {})}
     checked = _inventory_check.inventory_check(
         groups, hostvars, defaults, read_role_specs(), components, play_variables, short
     )
-    answers = {line for lines in checked["answers"].values() for line in lines}
+    answers: set[str] = set()
+    for lines in checked["answers"].values():
+        answers.update(lines)
     return {**checked, "findings": [line for line in checked["lines"] if line not in answers], "defaults": defaults}
 
 

@@ -54,8 +54,16 @@ options:
     type: list
     elements: str
     default: []
-  cluster: {description: "The cluster's name in the inventory, for the confirmations in RV(next_steps).", type: str, default: ""}
-  timeout: {description: Seconds without progress after which to stop waiting for the leaders of new partitions., type: int, default: 30}
+  cluster:
+    description: "The cluster's name in the inventory, for the confirmations in RV(next_steps)."
+    type: str
+    default: ""
+    version_added: 0.2.0
+  timeout:
+    description: Seconds without progress after which to stop waiting for the leaders of new partitions.
+    type: int
+    default: 30
+    version_added: 0.2.0
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -115,6 +123,7 @@ from ..module_utils._admin.resources import ResourcesNode
 from ..module_utils._base.grouping import LISTED
 from ..module_utils._base.next_step import DIAGNOSE, list_steps
 from ..module_utils._base.text import shorten_names
+from ..module_utils._results.topics import CountChange, TopicConfigChange, TopicsResult
 from ..module_utils._topics.apply import add_sizes, apply_plan, find_objections, read_topics
 from ..module_utils._topics.declared import Seen, parse_topics
 from ..module_utils._topics.plan import INTERNAL, Permissions, TopicPlan, find_next_step, plan_topics, show_value
@@ -123,25 +132,26 @@ from ..module_utils._topics.summary import UNDECLARED, summarize_messages
 NAMED = 10
 
 
-def result_of(plan: TopicPlan, others: list[str]) -> dict[str, Any]:
+def result_of(plan: TopicPlan, others: list[str]) -> TopicsResult:
     """Return the plan as the module's result; `others` are the undeclared topics."""
+    configured: dict[str, dict[str, TopicConfigChange]] = {}
+    for name, changes in plan.configs.items():
+        configured[name] = {key: {"from": before, "to": after} for key, (before, after) in changes.items()}
     return {
         "changed": plan.changed,
         "created": [topic.name for topic in plan.create],
-        "grown": {name: _pair(pair) for name, pair in plan.grow.items()},
-        "configured": {
-            name: {key: _pair(pair) for key, pair in changes.items()} for name, changes in plan.configs.items()
-        },
+        "grown": _describe_counts(plan.grow),
+        "configured": configured,
         "deleted": plan.delete,
-        "factors": {name: _pair(pair) for name, pair in plan.factors.items()},
+        "factors": _describe_counts(plan.factors),
         "undeclared": plan.undeclared,
         "lines": lines(plan) + describe_undeclared(others),
         "diff": as_diff(plan),
     }
 
 
-def _pair(pair: tuple[Any, Any]) -> dict[str, Any]:
-    return {"from": pair[0], "to": pair[1]}
+def _describe_counts(counts: dict[str, tuple[int, int]]) -> dict[str, CountChange]:
+    return {name: {"from": before, "to": after} for name, (before, after) in counts.items()}
 
 
 def lines(plan: TopicPlan) -> list[str]:
@@ -202,7 +212,7 @@ def shorten_messages(module: KafkaModule, messages: list[str], seen: Seen) -> li
     return messages if module._diff else summarize_messages(messages, seen.bytes)
 
 
-def keep_topics(module: KafkaModule) -> dict[str, Any]:
+def keep_topics(module: KafkaModule) -> TopicsResult:
     """Apply the declaration and return the module's result."""
     params = module.params
     topics = parse_topics(params["topics"])

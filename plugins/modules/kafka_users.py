@@ -25,6 +25,7 @@ options:
     elements: str
     required: true
   logins:
+    version_added: 0.2.0
     description:
       - Listeners of the host that runs the module, one for each SCRAM mechanism that O(clients) do not cover. Passwords are set for
         these mechanisms too, and are tried on these listeners.
@@ -58,6 +59,7 @@ options:
     elements: dict
     default: []
   service_users:
+    version_added: 0.3.0
     description: Users that are not reported as undeclared, besides the canary and those that the nodes log in as.
     type: list
     elements: str
@@ -67,10 +69,12 @@ options:
     type: bool
     default: false
   plain:
+    version_added: 0.2.0
     description: Whether a listener accepts the passwords with the mechanism PLAIN. They then need no listener with SCRAM.
     type: bool
     default: false
   acl_default:
+    version_added: 0.2.0
     description:
       - V(allow) is for a cluster with C(allow.everyone.if.no.acl.found=true). There, the first ACL on a resource closes it to everyone
         else, and removing the last one opens it to everyone.
@@ -79,6 +83,7 @@ options:
     choices: [deny, allow]
     default: deny
   confirmed:
+    version_added: 0.2.0
     description: Whether resources may be closed or opened; see O(acl_default).
     type: bool
     default: false
@@ -129,7 +134,8 @@ closing: {description: The unconfirmed ACLs that would close a resource., return
 problems: {description: "All problems.", returned: failure, type: list, elements: str}
 """
 
-from typing import Any
+
+from typing import Optional
 
 from ..module_utils._access.apply import LOGINS, apply_access, find_login_ports, read_access, read_plain_users
 from ..module_utils._access.declared import PRESENT, Access, find_problems, parse_access
@@ -144,12 +150,13 @@ from ..module_utils._base.errors import InputError
 from ..module_utils._base.grouping import LISTED
 from ..module_utils._base.text import shorten_changes
 from ..module_utils._base.unlogged import UnloggedOptionModule
+from ..module_utils._results.users import UsersResult
 
 
 class UsersModule(UnloggedOptionModule, KafkaModule):
     """Hides the passwords of the users, and leaves their topics, groups and quotas readable."""
 
-    def find_secrets(self) -> dict[str, Any]:
+    def find_secrets(self) -> dict[str, Optional[str]]:
         """Return the passwords by user."""
         return {name: user.get("password") for name, user in self.unlogged.items() if isinstance(user, dict)}
 
@@ -174,7 +181,7 @@ def protect_nodes(plan: AccessPlan) -> None:
         )
 
 
-def keep_users(module: KafkaModule) -> dict[str, Any]:
+def keep_users(module: KafkaModule) -> UsersResult:
     """Apply the declaration and return the module's result."""
     declared, params = read_declared(module), module.params
     has_listener = params["clients"] or params["logins"] or params["plain"]

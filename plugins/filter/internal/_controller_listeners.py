@@ -33,9 +33,10 @@ from typing import Any
 from ...module_utils._base.untag import untag_value
 from ...module_utils._config.listeners import controller_endpoints
 from ...module_utils._model.model import from_plain
+from ...module_utils._results.stored_logs import VoterEndpoint
 
 
-def controller_listeners(model: Any, host: Any) -> list[dict[str, Any]]:
+def controller_listeners(model: Any, host: Any) -> list[VoterEndpoint]:
     """Return the listeners; see DOCUMENTATION."""
     typed = from_plain(model)
     node = typed.nodes[str(untag_value(host))]

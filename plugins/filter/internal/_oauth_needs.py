@@ -40,9 +40,10 @@ from ...module_utils._base.untag import untag_value
 from ...module_utils._config.oauth import allow_urls
 from ...module_utils._config.oauth_sources import list_oauth_files, list_sources
 from ...module_utils._model.model import from_plain
+from ...module_utils._results.oauth import OAuthNeeds
 
 
-def oauth_needs(model: Any, host: str, java_options: Any = ()) -> dict[str, Any]:
+def oauth_needs(model: Any, host: str, java_options: Any = ()) -> OAuthNeeds:
     """Return what the node needs; see DOCUMENTATION."""
     typed = from_plain(model)
     node = typed.nodes[str(host)]

@@ -3,7 +3,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from typing import Any, Optional
 
 from ...module_utils._base.secrets import reference_of
@@ -11,6 +11,8 @@ from ...module_utils._base.untag import untag_value
 from ...module_utils._config.properties import complete_properties
 from ...module_utils._model.find_node import model_and_host
 from ...module_utils._planning.staged_files import apply_stage
+from ...module_utils._results.inventory import PlainFindings, PlainModel
+from ...module_utils._results.plan import StagedFile
 from ...plugin_utils._deprecated_calls import accept_interim
 
 DOCUMENTATION = r"""
@@ -55,9 +57,14 @@ _value:
 """
 
 
-def server_properties(
-    model: Mapping[str, Any], host: str, staged: Optional[Mapping[str, Any]] = None
-) -> dict[str, Any]:
+class ServerProperties(PlainFindings):
+    """A node's properties, and the keys of those that refer to a secret."""
+
+    properties: dict[str, str]
+    secrets: list[str]
+
+
+def server_properties(model: PlainModel, host: str, staged: Optional[StagedFile] = None) -> ServerProperties:
     """Return the properties of one node."""
     parsed, node, findings = model_and_host(model, host)
     if not node:

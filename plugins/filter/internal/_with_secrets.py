@@ -64,7 +64,7 @@ _value:
 
 
 def with_secrets(
-    properties: Mapping[str, Any], host: str, variables: Mapping[str, Any], digest_key: str = ""
+    properties: Mapping[str, str], host: str, variables: Mapping[str, Any], digest_key: str = ""
 ) -> dict[str, str]:
     """Return the properties with their secrets; see DOCUMENTATION."""
     use_key(digest_key)

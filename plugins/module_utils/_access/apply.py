@@ -8,7 +8,6 @@ import ssl
 from collections.abc import Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import astuple
-from typing import Any
 
 from .._admin.access import AccessNode, AclEntry
 from .._admin.found_login import read_logins
@@ -22,6 +21,7 @@ from .._config import jaas
 from .._config.found import JAAS_FILE, SECRETS_FILE
 from .._files.java_properties import parse_properties
 from .._host.info import read_text
+from .._model.settings import LocalLogin
 from .declared import PRESENT, Access, Acl, User
 from .plan import AccessPlan, Seen
 
@@ -52,16 +52,16 @@ def find_login_ports(module: KafkaModule, asked: Endpoint) -> list[LoginPort]:
         ) from problem
 
 
-def _make_local_port(module: KafkaModule, item: dict[str, Any]) -> LoginPort:
+def _make_local_port(module: KafkaModule, login: LocalLogin) -> LoginPort:
     """Return a listener of this host. Its certificate may be from any CA, and is not verified: the connection does not leave the host."""
     context = None
-    if item["tls"]:
+    if login["tls"]:
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
         # A listener of a found cluster may ask for a certificate in addition to the password.
         if (own := read_logins().get(AS_BROKER)) and own.identity:
             context.load_cert_chain(own.identity)
-    return LoginPort(module.parse_endpoint("logins", item["address"]), context, item["mechanism"])
+    return LoginPort(module.parse_endpoint("logins", login["address"]), context, login["mechanism"])
 
 
 def read_access(node: AccessNode, declared: Access, ports: Sequence[LoginPort]) -> Seen:

@@ -12,7 +12,7 @@ import difflib
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from typing import Any
+from typing import Any, TypedDict
 
 from .._admin.access import DEFAULT, QuotaEntity
 from .._base.addresses import ip_of
@@ -24,7 +24,7 @@ LITERAL, PREFIXED = "literal", "prefixed"
 ALLOW, DENY = "allow", "deny"
 TOPIC, GROUP, CLUSTER, TRANSACTIONAL_ID = "topic", "group", "cluster", "transactional_id"
 CLUSTER_NAME = "kafka-cluster"
-# AclEntry.supportedOperations; `all` is for every resource.
+# DeclaredAcl.supportedOperations; `all` is for every resource.
 OPERATIONS = {
     TOPIC: ("all", "read", "write", "create", "describe", "delete", "alter", "describe_configs", "alter_configs"),
     GROUP: ("all", "read", "describe", "delete", "describe_configs", "alter_configs"),
@@ -111,12 +111,56 @@ class Access:
         return {f"User:{user.name}" for user in self.users} | {acl.principal for acl in self.acls}
 
 
+class DeclaredReading(TypedDict, total=False):
+    """What a user may read."""
+
+    topics: list[str]
+    groups: list[str]
+
+
+class DeclaredUser(TypedDict, total=False):
+    """An entry of kafka_users that find_problems has accepted."""
+
+    password: str
+    keep_password: bool
+    oauth: bool
+    state: str
+    produce: list[str]
+    consume: DeclaredReading
+    transactional: list[str]
+    quota: dict[str, float]
+
+
+class DeclaredAcl(TypedDict, total=False):
+    """An entry of kafka_acls that find_problems has accepted. It names exactly one resource."""
+
+    principal: str
+    permission: str
+    operation: str
+    host: str
+    state: str
+    topic: str
+    group: str
+    cluster: bool
+    transactional_id: str
+
+
+class DeclaredQuota(TypedDict, total=False):
+    """An entry of kafka_quotas that find_problems has accepted."""
+
+    user: str
+    client_id: str
+    ip: str
+    state: str
+    quota: dict[str, float]
+
+
 def parse_access(
-    users: Mapping[str, Any], acls: Iterable[Mapping[str, Any]], quotas: Iterable[Mapping[str, Any]] = ()
+    users: Mapping[str, DeclaredUser], acls: Iterable[DeclaredAcl], quotas: Iterable[DeclaredQuota] = ()
 ) -> Access:
     """Parse users, ACLs and quotas that find_problems has accepted."""
     users = {spell_name(str(name)): item for name, item in users.items()}
-    found = [
+    parsed_users = [
         User(
             name,
             str(item.get("password", "")),
@@ -127,12 +171,15 @@ def parse_access(
         )
         for name, item in users.items()
     ]
-    own = {acl for name, item in users.items() if item.get("state") != ABSENT for acl in _expand_user(name, item)}
+    user_acls: set[Acl] = set()
+    for name, item in users.items():
+        if item.get("state") != ABSENT:
+            user_acls.update(_expand_user(name, item))
     limits = {_parse_entity(item): _parse_quotas(item.get("quota") or {}) for item in quotas}
-    by_state = {PRESENT: own, ABSENT: set()}
+    by_state = {PRESENT: user_acls, ABSENT: set()}
     for given in acls:
         by_state[given.get("state", PRESENT)].add(parse_acl(given))
-    return Access(tuple(found), frozenset(by_state[PRESENT]), limits, frozenset(by_state[ABSENT]))
+    return Access(tuple(parsed_users), frozenset(by_state[PRESENT]), limits, frozenset(by_state[ABSENT]))
 
 
 def has_token(item: Any) -> bool:
@@ -157,7 +204,7 @@ def list_passwords(users: Any) -> dict[str, str]:
     return {str(name): str(item["password"]) for name, item in present.items() if item.get("password")}
 
 
-def _parse_entity(given: Mapping[str, Any]) -> QuotaEntity:
+def _parse_entity(given: Mapping[str, object]) -> QuotaEntity:
     entity = QuotaEntity(*(str(given.get(kind, "")) for kind in QuotaEntity._fields))
     return entity._replace(user=_spell_if_valid(entity.user))
 
@@ -166,11 +213,11 @@ def _spell_if_valid(name: str) -> str:
     return name if any(_check_subject(name)) else spell_name(name)
 
 
-def _parse_quotas(given: Mapping[str, Any]) -> dict[str, float]:
+def _parse_quotas(given: Mapping[str, float]) -> dict[str, float]:
     return {key: float(value) for key, value in given.items()}
 
 
-def _expand_user(name: str, item: Mapping[str, Any]) -> Iterator[Acl]:
+def _expand_user(name: str, item: DeclaredUser) -> Iterator[Acl]:
     """Yield the ACLs that a user's shorthands mean. Reading and writing include describing (Authorizer's implied operations)."""
     consume = item.get("consume") or {}
     for resource, operation, names in (
@@ -188,10 +235,10 @@ def parse_pattern(text: str) -> tuple[str, str]:
     return (PREFIXED, text[:-1]) if text.endswith("*") and text != "*" else (LITERAL, text)
 
 
-def parse_acl(given: Mapping[str, Any]) -> Acl:
+def parse_acl(given: DeclaredAcl) -> Acl:
     """Return a valid ACL as Kafka compares it."""
     resource = next(kind for kind in OPERATIONS if kind in given)
-    pattern, name = (LITERAL, CLUSTER_NAME) if resource == CLUSTER else parse_pattern(str(given[resource]))
+    pattern, name = (LITERAL, CLUSTER_NAME) if resource == CLUSTER else parse_pattern(str(given.get(resource)))
     principal = f"User:{spell_name(str(given['principal']).removeprefix('User:'))}"
     host = _spell_address(str(given.get("host", "*")))
     return Acl(principal, resource, pattern, name, given["operation"], given.get("permission", ALLOW), host)
@@ -236,7 +283,9 @@ def _is_absent(item: Any) -> bool:
     return isinstance(item, Mapping) and item.get("state") == ABSENT
 
 
-def _find_contradictions(users: Mapping[str, Any], acls: list[Any], quotas: Iterable[Any]) -> Iterator[str]:
+def _find_contradictions(
+    users: Mapping[str, DeclaredUser], acls: list[DeclaredAcl], quotas: Iterable[DeclaredQuota]
+) -> Iterator[str]:
     """Yield the contradictions between declarations that are each valid on their own."""
     absent = {spell_name(str(name)) for name, item in users.items() if item.get("state") == ABSENT}
     numbers = {parse_acl(given): number for number, given in enumerate(acls, 1) if not _is_absent(given)}
@@ -343,7 +392,7 @@ def _check_subject(name: str) -> Iterator[str]:
         yield f"not a certificate subject in the format that Kafka uses. Use the output of this command: {COMMAND}"
 
 
-def _check_keys(item: Mapping[str, Any], known: Collection[str], may_be_secret: bool = False) -> Iterator[str]:
+def _check_keys(item: Iterable[str], known: Collection[str], may_be_secret: bool = False) -> Iterator[str]:
     """Yield the unknown keys. Next to a password, a key may be the end of that password, so only likely typos are quoted."""
     for key in sorted(str(key) for key in item if key not in known):
         if may_be_secret and not difflib.get_close_matches(key, known, cutoff=0.7):

@@ -36,7 +36,7 @@ class Seen:
     """Why the passwords could not be tried; `logins` is then empty."""
 
 
-class Change(NamedTuple):
+class AccessChange(NamedTuple):
     """How a change is shown, alone and among many."""
 
     line: str
@@ -84,42 +84,46 @@ class AccessPlan:
         lines = [_describe_group(group) for group in group_many(changes, lambda change: change.kind)]
         return [*lines, SEE_ALL] if len(lines) < len(changes) else lines
 
-    def _list_changes(self) -> Iterator[Change]:
+    def _list_changes(self) -> Iterator[AccessChange]:
         for user in self.create:
-            yield Change(f"create user {user.name}", "create {} users", user.name)
+            yield AccessChange(f"create user {user.name}", "create {} users", user.name)
         if self.change and self.why_untried:
             names = shorten_names(user.name for user in self.change)
-            yield Change(f"set the declared password of {names}, because it cannot be tried yet: {self.why_untried}")
+            yield AccessChange(
+                f"set the declared password of {names}, because it cannot be tried yet: {self.why_untried}"
+            )
         else:
             for user in self.change:
-                yield Change(f"change the password of {user.name}", "change the passwords of {} users", user.name)
+                yield AccessChange(f"change the password of {user.name}", "change the passwords of {} users", user.name)
         yield from (_describe_acl("grant", acl) for acl in self.grant)
         for entity, quotas in self.quotas.items():
             yield from (_describe_quota(entity, key, value) for key, value in quotas.items())
         yield from (_describe_acl("revoke", acl) for acl in self.revoke)
         for name in self.lock_out:
-            yield Change(f"lock out user {name}", "lock out {} users", name)
+            yield AccessChange(f"lock out user {name}", "lock out {} users", name)
         for user in self.moved:
             why = f"{user.name}, who logs in with a {'token' if user.has_token else 'certificate'}"
-            yield Change(f"disable the password of {why}", "disable the passwords of {} users", why)
+            yield AccessChange(f"disable the password of {why}", "disable the passwords of {} users", why)
 
 
-def _describe_acl(verb: str, acl: Acl) -> Change:
+def _describe_acl(verb: str, acl: Acl) -> AccessChange:
     """Describe a grant or a revocation. The ACLs that reach furthest rank first."""
     everything = (acl.principal == "User:*", acl.name == "*" or acl.resource == CLUSTER, acl.operation == "all")
     reach = 0 if acl.operation.startswith("describe") else 1 + (acl.pattern == PREFIXED) + 2 * sum(everything)
     noun = "deny rules" if acl.permission == DENY else "permissions"
-    return Change(f"{verb}: {acl}", f"{verb} {{}} {noun}", str(acl), -reach)
+    return AccessChange(f"{verb}: {acl}", f"{verb} {{}} {noun}", str(acl), -reach)
 
 
-def _describe_quota(entity: QuotaEntity, key: str, value: Optional[float]) -> Change:
+def _describe_quota(entity: QuotaEntity, key: str, value: Optional[float]) -> AccessChange:
     """Describe a new value of a quota. The lowest limits rank first."""
     if value is None:
-        return Change(f"{entity}: {key} = no limit", f"remove {{}} quotas of {key}", str(entity))
-    return Change(f"{entity}: {key} = {value:.15g}", f"set {{}} quotas of {key}", f"{entity} = {value:.15g}", value)
+        return AccessChange(f"{entity}: {key} = no limit", f"remove {{}} quotas of {key}", str(entity))
+    return AccessChange(
+        f"{entity}: {key} = {value:.15g}", f"set {{}} quotas of {key}", f"{entity} = {value:.15g}", value
+    )
 
 
-def _describe_group(changes: list[Change]) -> str:
+def _describe_group(changes: list[AccessChange]) -> str:
     if len(changes) == 1:
         return changes[0].line
     examples = [change.example for change in sorted(changes, key=lambda change: change.rank)]

@@ -5,12 +5,12 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
-from typing import Any
 
 from .._base.endpoint import AS_BROKER, AS_CONTROLLER, PLAINTEXT, SSL, Endpoint, Security
 from .._base.identity import NODE_FILE
 from .._base.mechanisms import SCRAM, SCRAM_512
 from .._model.model import Cluster, Model, Node
+from .._model.settings import LocalLogin
 from .links import read_links
 from .listener import Listener
 from .listeners import CLIENT, CLIENT_TLS, CONTROLLER, CONTROLLER_TLS, INTERNAL, list_for_clients, list_listeners
@@ -66,15 +66,17 @@ def _is_login_server(cluster: Cluster, listener: Listener) -> bool:
     return is_ordinary and SCRAM_512 in listener.mechanisms
 
 
-def _list_local_logins(cluster: Cluster, node: Node) -> list[dict[str, Any]]:
+def _list_local_logins(cluster: Cluster, node: Node) -> list[LocalLogin]:
     listeners = list_for_clients(cluster, node)
     covered = {SCRAM_512} if any(_is_login_server(cluster, listener) for listener in listeners) else set()
-    return [
-        {"mechanism": mechanism, "address": str(listener.bound.seen_locally()), "tls": listener.has_tls}
-        for mechanism in SCRAM
-        for listener in [item for item in listeners if mechanism in item.mechanisms][:1]
-        if mechanism not in covered
-    ]
+    logins: list[LocalLogin] = []
+    for mechanism in SCRAM:
+        listener = next((item for item in listeners if mechanism in item.mechanisms), None)
+        if listener and mechanism not in covered:
+            logins.append(
+                {"mechanism": mechanism, "address": str(listener.bound.seen_locally()), "tls": listener.has_tls}
+            )
+    return logins
 
 
 def _set_addresses(cluster: Cluster, nodes: list[Node], secured: bool) -> Cluster:

@@ -6,14 +6,21 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any
+from typing import TypedDict
 
 from .listener import format_prefix
 
 PROPERTY, SECTION = "sasl.jaas.config", "KafkaServer"
 FILE_OPTION = "-Djava.security.auth.login.config="
-# Each entry has a `module` and its `options`.
-Entry = Mapping[str, Any]
+
+
+class Entry(TypedDict):
+    """A login module with its options."""
+
+    module: str
+    options: dict[str, str]
+
+
 # The entries of a node, by the name of their property or of their section in the file.
 Entries = Mapping[str, Sequence[Entry]]
 
@@ -37,11 +44,11 @@ def parse_entries(text: str) -> list[Entry]:
 
 def parse_sections(text: str) -> dict[str, list[Entry]]:
     """Return the entries of each section of a file."""
-    words, found = _split_words(text), {}
+    words, sections = _split_words(text), {}
     for start in (number for number, word in enumerate(words) if word == "{" and number):
         end = next((number for number in range(start, len(words)) if words[number] == "}"), len(words))
-        found[_unquote(words[start - 1])] = list(_read_entries(words[start + 1 : end]))
-    return found
+        sections[_unquote(words[start - 1])] = list(_read_entries(words[start + 1 : end]))
+    return sections
 
 
 def find_entries(entries: Entries, listener: str, mechanism: str) -> Sequence[Entry]:

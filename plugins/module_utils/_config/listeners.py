@@ -11,12 +11,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from functools import partial
-from typing import Any, Optional
+from typing import Optional
 
 from .._base.endpoint import Endpoint
 from .._base.identity import NODE_FILE, name_listener_file
 from .._base.mechanisms import SCRAM_512
 from .._model.model import Cluster, Model, Node
+from .._results.stored_logs import VoterEndpoint
 from .listener import (
     ADVERTISED,
     BETWEEN_BROKERS,
@@ -139,7 +140,7 @@ def listener_ports(cluster: Cluster, node: Node) -> dict[str, int]:
     return {listener.name: listener.bound.port for listener in list_listeners(cluster, node)}
 
 
-def controller_endpoints(cluster: Cluster, node: Node) -> list[dict[str, Any]]:
+def controller_endpoints(cluster: Cluster, node: Node) -> list[VoterEndpoint]:
     """Return the name, host and port of each listener of a controller, as the quorum records them."""
     own = (listener for listener in list_listeners(cluster, node) if listener.audience == CONTROLLERS)
     return [{"name": item.name, "host": item.advertised.host, "port": item.advertised.port} for item in own]

@@ -5,10 +5,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
 
 from .._base.mechanisms import LOGIN_MODULES, OAUTH
 from .._base.versions import minor_of
+from .._model.settings import OAuthSettings
 from .jaas import PROPERTY as JAAS
 from .jaas import format_entry
 from .listener import find_setting, format_prefix, read_listeners
@@ -29,11 +29,8 @@ HANDLER = f"{PACKAGE}.OAuthBearerValidatorCallbackHandler"
 VALIDATOR, VALIDATOR_SINCE = f"{PACKAGE}.BrokerJwtValidator", (4, 1)
 ALLOWED_URLS = "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls="
 
-Settings = Mapping[str, Any]
-"""The value of kafka_oauth, as _inventory/listener_variables.py has parsed it."""
 
-
-def build_properties(listener: str, settings: Settings, version: str) -> dict[str, str]:
+def build_properties(listener: str, settings: OAuthSettings, version: str) -> dict[str, str]:
     """Return the properties of the mechanism OAUTHBEARER on one listener."""
     options = {}
     if settings["ca_path"]:
@@ -63,7 +60,7 @@ def _choose_validator(listener: str, version: str) -> dict[str, str]:
     return {format_prefix(listener) + VALIDATOR_KEY: VALIDATOR} if minor_of(version) >= VALIDATOR_SINCE else {}
 
 
-def name_keys_url(settings: Settings) -> str:
+def name_keys_url(settings: OAuthSettings) -> str:
     """Return the URL from which a broker loads the issuer's keys."""
     return str(settings["jwks_url"] or f"file:{settings['jwks_path']}")
 
@@ -94,10 +91,10 @@ def allow_urls(options: Sequence[str], urls: Sequence[str]) -> list[str]:
     return [*(option for option in options if not option.startswith(ALLOWED_URLS)), ALLOWED_URLS + ",".join(allowed)]
 
 
-def list_files(settings: Settings) -> Iterator[tuple[str, str]]:
+def list_files(settings: OAuthSettings) -> Iterator[tuple[str, str]]:
     """Yield the path on the host and the path on the control node of each file.
 
     A file is named after the digest of its content. New content therefore changes a property, and is rolled out and back like one.
     """
-    pairs = ((settings[f"{kind}_path"], settings[f"{kind}_file"]) for kind in ("jwks", "ca"))
+    pairs = ((settings["jwks_path"], settings["jwks_file"]), (settings["ca_path"], settings["ca_file"]))
     return (pair for pair in pairs if pair[0])

@@ -11,6 +11,7 @@ from collections.abc import Mapping
 from .._base.identity import ADMIN, NODE, NODE_FILE, TRUST_FILE, format_principal
 from .._base.mechanisms import LOGIN_MODULES, OAUTH, PLAIN
 from .._model.model import Cluster, Node
+from .._model.settings import OAuthSettings
 from . import jaas, oauth
 from .found import add_provider
 from .listener import Listener, find_setting, format_prefix
@@ -79,10 +80,9 @@ def _allow_logins(cluster: Cluster, node: Node, listener: Listener) -> dict[str,
     return owned
 
 
-def find_oauth(cluster: Cluster, node: Node, listener: str) -> oauth.Settings:
+def find_oauth(cluster: Cluster, node: Node, listener: str) -> OAuthSettings:
     """Return the settings of OAUTHBEARER for a listener: its own, or those of the cluster."""
-    settings: oauth.Settings = node.listeners.get(listener, {}).get("oauth") or cluster.oauth
-    return settings
+    return node.listeners.get(listener, {}).get("oauth") or cluster.oauth
 
 
 def format_plain_logins(passwords: Mapping[str, str]) -> str:

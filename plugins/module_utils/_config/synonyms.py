@@ -9,8 +9,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any, Optional
+from typing import Optional
 
+from .._results.live_configs import ConfigEntry
 from .property_types import normalize_value, whole_number
 
 Properties = Mapping[str, str]
@@ -74,7 +75,7 @@ class Live:
 LiveProperties = Mapping[str, Live]
 
 
-def live_properties(entries: Mapping[str, Any]) -> dict[str, Live]:
+def live_properties(entries: Mapping[str, ConfigEntry]) -> dict[str, Live]:
     """Parse the entries of DescribeConfigs, requested with synonyms."""
     return {
         name: Live(

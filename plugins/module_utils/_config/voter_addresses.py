@@ -10,13 +10,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Optional
 
 from .._base.addresses import ip_of, is_loopback, normalize_host
 from .._base.endpoint import Endpoint
 from .._base.next_step import AGAIN, NextStep, Refusal
 from .._base.problems import Problem
 from .._model.model import Node
+from .._results.stored_logs import MetadataLog, VoterEndpoint
 from .listeners import OPENED_BY_CONTROLLERS, PORTS
 
 ADDRESS, PAGE = "kafka_address", "docs/addresses.md"
@@ -39,7 +40,7 @@ class Move:
         return f"{self.host}: {', and '.join(values)}"
 
 
-def compare_voter(node: Node, endpoints: Iterable[Mapping[str, Any]]) -> Move:
+def compare_voter(node: Node, endpoints: Iterable[VoterEndpoint]) -> Move:
     """Return how the recorded endpoints of a controller differ from the inventory."""
     recorded, declared, address = {}, {}, Endpoint.parse(node.controller).host
     ports = {name: node.ports[name] for name in OPENED_BY_CONTROLLERS[node.step] if not node.found_properties}
@@ -53,7 +54,7 @@ def compare_voter(node: Node, endpoints: Iterable[Mapping[str, Any]]) -> Move:
     return Move(node.name, recorded, declared)
 
 
-def find_moves(nodes: Iterable[Node], logs: Iterable[Mapping[str, Any]]) -> list[Move]:
+def find_moves(nodes: Iterable[Node], logs: Iterable[Optional[MetadataLog]]) -> list[Move]:
     """Return the voters that have other addresses in the best copy of the log; none if the remaining voters still form a majority."""
     best = max(filter(None, logs), key=lambda log: (log["epoch"], log["offset"]), default=None)
     voters = {voter["node_id"]: voter["endpoints"] for voter in best["voters"]} if best else {}
@@ -93,7 +94,9 @@ def describe_detours(moves: Sequence[Move]) -> Iterator[str]:
         )
 
 
-def refuse_moves(nodes: Iterable[Node], logs: Iterable[Mapping[str, Any]], has_lost_logs: bool) -> Iterator[Refusal]:
+def refuse_moves(
+    nodes: Iterable[Node], logs: Iterable[Optional[MetadataLog]], has_lost_logs: bool
+) -> Iterator[Refusal]:
     """Yield a refusal if the controllers cannot find each other, whatever a recovery does to their disks."""
     if moves := find_moves(nodes, logs):
         why = "nodes find the controllers only at the addresses in the metadata log, and those addresses cannot change without a quorum"

@@ -4,18 +4,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
-from typing import Any
+from typing import Final
 
 from .._config.listener import BROKERS, CONTROLLERS
 from .._config.listeners import list_listeners
 from .._model.model import Model
 from .._model.service import Service
+from .._model.settings import FirewallSettings
 from .._results.health import ClusterSummary
 
 ROLE = "kafka_firewall"
-CLIENTS, VIEWERS, SCRAPERS, NODES = "clients", "viewers", "scrapers", "nodes"
+CLIENTS: Final = "clients"
+VIEWERS: Final = "viewers"
+SCRAPERS: Final = "scrapers"
+NODES: Final = "nodes"
 
 
 @dataclass(frozen=True)
@@ -82,7 +86,7 @@ def _open_listeners(model: Model, host: str, leaving: Collection[str]) -> Iterat
 
 
 def _open_service(
-    service: Service, monitors: list[str], declared: Mapping[str, Any], scraped: bool
+    service: Service, monitors: list[str], declared: FirewallSettings, scraped: bool
 ) -> Iterator[Opening]:
     first, *for_peers = service.open_ports
     networks = declared.get(SCRAPERS, []) if scraped else []

@@ -37,7 +37,7 @@ def read_with_templates(name: str, own: Mapping[str, Any]) -> tuple[Any, bool]:
 def _hide(text: str) -> str:
     if hasattr(text, "__UNSAFE__"):
         return text
-    hidden = _BRACES.sub(lambda found: found[0].translate(_HIDE) if _is_go(found[1]) else found[0], text)
+    hidden = _BRACES.sub(lambda match: match[0].translate(_HIDE) if _is_go(match[1]) else match[0], text)
     if hidden == text:
         return text
     # Since ansible-core 2.19, tags say whether the rest may be a template, and whether it came from a vault.
@@ -47,7 +47,7 @@ def _hide(text: str) -> str:
 
 
 def _is_go(inside: str) -> bool:
-    bare = re.sub(_QUOTED, lambda found: "`" if found[0].startswith("`") else '"', inside)
+    bare = re.sub(_QUOTED, lambda match: "`" if match[0].startswith("`") else '"', inside)
     return bool(_GO.search(bare.strip("-").strip()))
 
 

@@ -26,6 +26,6 @@ def check_receivers(
         if not node.alertmanager_install or any((host, name) in refused for name in (RECEIVERS, WATCHDOG, SMTP)):
             continue
         given = {name: readers[host].given(name) for name in (RECEIVERS, WATCHDOG, SMTP)}
-        found = Findings()
-        build_configuration(Wishes(given[RECEIVERS] or [], given[WATCHDOG] or {}, given[SMTP] or {}), found)
-        findings.problems += [replace(problem, host=host) for problem in found.problems]
+        host_findings = Findings()
+        build_configuration(Wishes(given[RECEIVERS] or [], given[WATCHDOG] or {}, given[SMTP] or {}), host_findings)
+        findings.problems += [replace(problem, host=host) for problem in host_findings.problems]

@@ -51,18 +51,18 @@ class Reader(HostReader):
     def list_programs(self, group: str, catalogue: Components) -> dict[str, Wanted]:
         """Return, by component, the programs that the host downloads as a member of a group."""
         rows = (item for item in COMPONENTS if item.tags and group in item.groups and item.name in catalogue)
-        found = {
+        programs = {
             item.name: self._read_version(item.name, f"{item.name}_version")
             for item in rows
             if not item.switch or self.get(item.switch)
         }
-        if "kafka" in found:
-            found["kafka_python"] = Wanted(SOURCE, self.get(SOURCE), "kafka_python", KAFKA_PYTHON)
-        if "kafka_exporter" in found and self.get(IMPLEMENTATION) == "klag-exporter":
-            found["kafka_exporter"] = self._read_version("klag_exporter", KLAG_VERSION)
-        elif "kafka_exporter" in found and self.get(IMPLEMENTATION) == "builtin":
-            found["kafka_exporter"] = Wanted(SOURCE, self.get(SOURCE), "kafka_python", KAFKA_PYTHON)
-        return found
+        if "kafka" in programs:
+            programs["kafka_python"] = Wanted(SOURCE, self.get(SOURCE), "kafka_python", KAFKA_PYTHON)
+        if "kafka_exporter" in programs and self.get(IMPLEMENTATION) == "klag-exporter":
+            programs["kafka_exporter"] = self._read_version("klag_exporter", KLAG_VERSION)
+        elif "kafka_exporter" in programs and self.get(IMPLEMENTATION) == "builtin":
+            programs["kafka_exporter"] = Wanted(SOURCE, self.get(SOURCE), "kafka_python", KAFKA_PYTHON)
+        return programs
 
     def _read_version(self, component: str, variable: str) -> Wanted:
         return Wanted(variable, self.get(variable), component, self.get(variable))
@@ -81,9 +81,9 @@ class Reader(HostReader):
     def check(self, wanted: list[Wanted], refusals: Refusals) -> None:
         """Report unavailable programs."""
         where, own = self.get(SOURCE), self.get(VARIABLE)
-        found = [(program, refusals.find(program, where, own)) for program in wanted if program.version]
-        reasons = Counter(error.why for _one, error in found if error)
-        for program, error in found:
+        outcomes = [(program, refusals.find(program, where, own)) for program in wanted if program.version]
+        reasons = Counter(error.why for _one, error in outcomes if error)
+        for program, error in outcomes:
             if error and reasons[error.why] > 1:  # the source itself is at fault, not one program
                 why, fix = error.why.removeprefix(f"{where}: ").rstrip("."), error.fix or "Use a source that exists"
                 self.report(SOURCE, where, values.BadValueError(why, fix))
@@ -98,9 +98,8 @@ class Reader(HostReader):
         """Return unavailable programs without reporting them."""
         reported, self._findings = self._findings, Findings()
         self.check(wanted, refusals)
-        found, self._findings = self._findings, reported
-        problems: list[dict[str, str]] = found.plain()["problems"]
-        return problems
+        unreported, self._findings = self._findings, reported
+        return unreported.plain()["problems"]
 
 
 class Refusals:
@@ -120,12 +119,12 @@ class Refusals:
         text = json.dumps(own, sort_keys=True, default=str)
         if text not in self._known:
             self._known[text] = self._components(own)
-        asked = (wanted.component, wanted.version, source, text, *self._architectures)
-        if asked not in self._found:
-            self._found[asked] = find_refusal(
+        cache_key = (wanted.component, wanted.version, source, text, *self._architectures)
+        if cache_key not in self._found:
+            self._found[cache_key] = find_refusal(
                 self._known[text], wanted.component, wanted.version, source, self._architectures
             )
-        return self._found[asked]
+        return self._found[cache_key]
 
 
 def check_artifacts(

@@ -14,6 +14,7 @@ from .._base.untag import untag_value
 from .._config.properties import share_properties
 from .._logging.config import check_json_logs, describe_log_limits
 from .._model.model import Model, to_plain
+from .._results.inventory import InventoryCheck
 from . import alertmanager as _alertmanager_input
 from . import artifacts as _artifact_input
 from . import limits as _limits
@@ -58,7 +59,7 @@ def inventory_check(
     components: Callable[[dict[str, Any]], dict[str, Any]],
     play_variables: Collection[str] = (),
     short: bool = False,
-) -> dict[str, Any]:
+) -> InventoryCheck:
     """Return the model, problems, warnings and answers, and all of it as readable lines. None of it contains secrets.
 
     `specs`: the parsed meta/argument_specs.yml of all roles, which define the variables that the model does not need.
@@ -66,7 +67,9 @@ def inventory_check(
     With `short`, many findings of one kind share a line.
     """
     # Ansible recomputes all variables of a host on every access.
-    hosts = dict.fromkeys(host for group in _topology.GROUPS for host in groups.get(group) or [] if host in hostvars)
+    hosts: dict[str, None] = {}
+    for group in _topology.GROUPS:
+        hosts.update({host: None for host in groups.get(group) or [] if host in hostvars})
     if len(hosts) > _limits.HOSTS:
         return _refuse_size(len(hosts))
     hostvars, defaults = {str(host): hostvars[host] for host in hosts}, untag_value(defaults)
@@ -77,7 +80,9 @@ def inventory_check(
     _unread_variables.refuse_play_variables(known.intersection(play_variables), run)
     _unread_variables.refuse_cluster_choice({host: node.cluster for host, node in model.nodes.items()}, readers, run)
     _check_variables(groups, readers, options, known, other)
-    refused = {(host, name) for host, reader in readers.items() for name in reader.refused}
+    refused: set[tuple[str, str]] = set()
+    for host, reader in readers.items():
+        refused.update((host, name) for name in reader.refused)
     log_levels = _log_levels_input.read_run_options(groups, hostvars, run)
     _log_shipper_input.check_shipper(groups, hostvars, defaults, refused, run)
     missing = _artifact_input.check_artifacts(groups, hostvars, defaults, components, refused, run)
@@ -95,9 +100,7 @@ def inventory_check(
     properties = _check_properties(model)
     _loggers.warn_unknown(model, readers, log_levels["override"], run)
     quorum, placement = check_quorum(model)[1], _placement.check_placement(model, refused)
-    plain = [findings.plain() for findings in (topology, quorum, placement, properties, run, other)]
-    problems = merge_findings(problem for findings in plain for problem in findings["problems"])
-    warnings = merge_findings(warning for findings in plain for warning in findings["warnings"])
+    problems, warnings = _merge_all(topology, quorum, placement, properties, run, other)
     notes = {name: describe_tolerance(model, name) + describe_log_limits(model, name) for name in model.clusters}
     if not problems:
         model = replace(model, declared_partitions=_topics_input.count_partitions(model, readers))
@@ -113,12 +116,29 @@ def inventory_check(
     }
 
 
-def _refuse_size(hosts: int) -> dict[str, Any]:
+def _merge_all(*checks: Findings) -> tuple[list[dict[str, str]], list[dict[str, str]]]:
+    """Return the problems and the warnings of all checks, each only once."""
+    problems, warnings = [], []
+    for findings in checks:
+        plain = findings.plain()
+        problems += plain["problems"]
+        warnings += plain["warnings"]
+    return merge_findings(problems), merge_findings(warnings)
+
+
+def _refuse_size(hosts: int) -> InventoryCheck:
     findings = Findings()
     why = f"the groups kafka and monitoring have {hosts} hosts, but at most {_limits.HOSTS} are supported"
     findings.problem(("", "groups"), None, why, "Give each cluster its own inventory")
-    found = findings.plain()
-    return {**found, "model": {}, "log_levels": {}, "answers": {}, "lines": _lines(found["problems"], [], {})}
+    problems = findings.plain()["problems"]
+    return {
+        "problems": problems,
+        "warnings": [],
+        "model": {},
+        "log_levels": {},
+        "answers": {},
+        "lines": _lines(problems, [], {}),
+    }
 
 
 def _check_properties(model: Model) -> Findings:
@@ -132,7 +152,11 @@ def _check_properties(model: Model) -> Findings:
 
 
 def _check_variables(
-    groups: Any, readers: dict[str, HostReader], options: Any, known: set[str], findings: Findings
+    groups: Any,
+    readers: dict[str, HostReader],
+    options: Mapping[str, _variable_types.OptionSpec],
+    known: set[str],
+    findings: Findings,
 ) -> None:
     """Check every variable of every role on every host, and warn about unused ones."""
     readable = _variable_types.readers_of(options)
@@ -167,7 +191,8 @@ def _lines(
     if warnings:
         lines += [_count(len(warnings), "warning"), *_format_findings(warnings, short)]
     if not problems:
-        lines += [sentence for sentences in notes.values() for sentence in sentences]
+        for sentences in notes.values():
+            lines += sentences
     return lines
 
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, TypedDict
 
 from .._model.external import ExternalCluster
 from .._model.model import FOUND, Cluster
@@ -271,7 +271,16 @@ def find_services(
     return services
 
 
-def _copy_traits(component: Component) -> dict[str, Any]:
+class _Traits(TypedDict):
+    """The fields of Service that depend only on the component."""
+
+    in_opt: bool
+    pages: bool
+    exporter: bool
+    on_monitoring: bool
+
+
+def _copy_traits(component: Component) -> _Traits:
     """Return what the preflight, the firewall and the doctor need from a row; their layers cannot import this table."""
     return {
         "in_opt": component.in_opt,
@@ -289,8 +298,8 @@ def _is_scraped(component: Component, host: str, installed: bool, settings: Sett
 
 def _named_ports(component: Component, host: str, settings: Settings) -> dict[str, int]:
     variable = component.named_ports
-    found = settings(host, variable) if variable else {}
-    return {f"{variable}[{name.lower()}]": item["port"] for name, item in found.items()}
+    listeners = settings(host, variable) if variable else {}
+    return {f"{variable}[{name.lower()}]": item["port"] for name, item in listeners.items()}
 
 
 def _cluster_services(
@@ -300,11 +309,15 @@ def _cluster_services(
     [variable] = component.ports
     for cluster in clusters.values():
         unit, port = f"{component.name}-{cluster.name}", {variable: cluster.kafka_exporter_port}
-        known = {
-            "ports": port,
-            "job": component.job,
-            "scraped": True,
-            "cluster": cluster.name,
+        yield Service(
+            component.name,
+            MONITORING,
+            address,
+            unit,
+            component.name,
+            ports=port,
+            job=component.job,
+            scraped=True,
+            cluster=cluster.name,
             **_copy_traits(component),
-        }
-        yield Service(component.name, MONITORING, address, unit, component.name, **known)
+        )

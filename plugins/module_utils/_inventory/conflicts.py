@@ -62,9 +62,11 @@ def _loopback(nodes: list[Node], findings: Findings) -> None:
 
 def _listeners(brokers: list[Node], findings: Findings) -> None:
     """Report a broker that lacks a listener that other brokers have: clients on that listener would not see its partitions."""
-    every = dict.fromkeys(name for broker in brokers for name in broker.listeners)
+    all_names: dict[str, None] = {}
     for broker in brokers:
-        for name in every.keys() - broker.listeners.keys():
+        all_names.update(dict.fromkeys(broker.listeners))
+    for broker in brokers:
+        for name in all_names.keys() - broker.listeners.keys():
             why = f"{name.lower()} is missing, but other brokers have it: clients on that listener would not see this broker"
             findings.problem(
                 (broker.name, "kafka_listeners"), None, why, "Give every broker of the cluster the same listeners"

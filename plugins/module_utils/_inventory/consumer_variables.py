@@ -10,6 +10,7 @@ from typing import Any
 
 from .._base import values
 from .._base.units import read_seconds
+from .._model.settings import ConsumerPolicy
 from .._monitoring.consumer_policies import SEVERITIES, USUAL_PAUSE
 from .._monitoring.patterns import find_fault
 from .value_parsers import Parse
@@ -65,23 +66,23 @@ def _parse_key(key: str, value: Any) -> Any:
 def _parse_policy(value: Any) -> dict[str, Any]:
     if not isinstance(value, dict):
         raise values.BadValueError("not a mapping", f"Use a list such as {EXAMPLE}")
-    found, wrong = {}, []
+    policy, wrong = {}, []
     for key, item in value.items():
         try:
-            found[str(key)] = _parse_key(str(key), item)
+            policy[str(key)] = _parse_key(str(key), item)
         except values.BadValueError as bad:
             wrong.append((value, bad))
     if wrong:
         raise values.BadElementsError(wrong)
-    if "group" not in found and "topic" not in found:
+    if "group" not in policy and "topic" not in policy:
         raise values.BadValueError("names neither a group nor a topic", 'Add one; group: ".*" means all groups')
-    if not any(key in found for key in EFFECTS):
+    if not any(key in policy for key in EFFECTS):
         raise values.BadValueError("the policy has no effect", f"Add one of {', '.join(EFFECTS)}")
-    if found.get("ignore") and ("max_pause" in found or "severity" in found):
+    if policy.get("ignore") and ("max_pause" in policy or "severity" in policy):
         raise values.BadValueError("max_pause and severity do not apply with ignore", "Remove them, or remove ignore")
-    return found
+    return policy
 
 
-def parse_policies(value: Any) -> list[dict[str, Any]]:
+def parse_policies(value: Any) -> list[ConsumerPolicy]:
     """Return the policies as the model holds them, with pauses in seconds."""
     return values.parse_elements(value, _parse_policy, "mappings", EXAMPLE)

@@ -21,7 +21,10 @@ def number_clusters(names: Iterable[str], first: int, taken: Collection[int]) ->
 def keep_ports(model: Model, existing: Mapping[str, int]) -> Model:
     """Return the model with the ports that the numbered clusters have on the monitoring host, unless another service needs one."""
     numbered, host = model.numbered_exporters, model.monitoring[0]
-    taken = {port for service in model.services[host] if service.cluster not in numbered for port in service.open_ports}
+    taken: set[int] = set()
+    for service in model.services[host]:
+        if service.cluster not in numbered:
+            taken.update(service.open_ports)
     ports: dict[str, int] = {}
     for name in numbered:
         if name in existing and existing[name] not in {*taken, *ports.values()}:

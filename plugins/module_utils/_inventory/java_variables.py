@@ -46,12 +46,12 @@ _TAKES_A_VALUE = re.compile(r"--[a-z-]+|-cp|-classpath|-p|-m")
 
 def parse_options(value: Any) -> list[str]:
     """Return JVM options, one per element; reject those that have their own variable."""
-    found = values.parse_elements(value, values.parse_text, "options", '["-Dname=value"]')
-    bad = [(option, _not_an_option(option, before)) for option, before in zip(found, ["", *found])]
+    options = values.parse_elements(value, values.parse_text, "options", '["-Dname=value"]')
+    bad = [(option, _not_an_option(option, before)) for option, before in zip(options, ["", *options])]
     wrong = [(option, why) for option, why in bad if why is not None]
     if wrong:
         raise values.BadElementsError(wrong)
-    return found
+    return options
 
 
 def _not_an_option(option: str, before: str) -> values.BadValueError | None:
@@ -67,43 +67,43 @@ def _not_an_option(option: str, before: str) -> values.BadValueError | None:
 
 def parse_gc_options(value: Any) -> list[str]:
     """Return the options of one garbage collector."""
-    found = parse_options(value)
+    options = parse_options(value)
     # The last option about a collector counts.
-    switches = {match["name"]: match["sign"] for match in map(_SWITCH.fullmatch, found) if match}
+    switches = {match["name"]: match["sign"] for match in map(_SWITCH.fullmatch, options) if match}
     chosen = [f"-XX:+{name}" for name, sign in switches.items() if sign == "+"]
     if len(chosen) > 1:
         why = f"{' and '.join(chosen)} select different garbage collectors: Java would not start"
         raise values.BadValueError(why, "Keep one of them")
-    return found
+    return options
 
 
 def parse_options_without_collector(value: Any) -> list[str]:
     """Return JVM options that are used together with kafka_gc_options."""
-    found = parse_options(value)
-    wrong = [option for option in found if _COLLECTOR.fullmatch(option)]
+    options = parse_options(value)
+    wrong = [option for option in options if _COLLECTOR.fullmatch(option)]
     if wrong:
         why = values.BadValueError("a second garbage collector: Java would not start", "Set kafka_gc_options instead")
         raise values.BadElementsError([(option, why) for option in wrong])
-    return found
+    return options
 
 
 def parse_agent(value: Any) -> str:
     """Return a JMX agent option for the JVM; an empty string selects the collection's own agent."""
-    found = values.parse_text(value)
-    if found and not found.startswith("-javaagent:"):
+    agent = values.parse_text(value)
+    if agent and not agent.startswith("-javaagent:"):
         raise values.BadValueError(
             "not an option: Java would treat it as the class to run", "Use -javaagent:/path/agent.jar=options"
         )
-    return found
+    return agent
 
 
 def parse_home(value: Any) -> str:
     """Return the directory of a Java installation; an empty string selects the system's Java."""
-    found = str(value).strip().rstrip("/")
-    if found in ("", "/usr"):
-        return found
-    home = found.removesuffix("/java").removesuffix("/bin")
-    if home != found:
+    given = str(value).strip().rstrip("/")
+    if given in ("", "/usr"):
+        return given
+    home = given.removesuffix("/java").removesuffix("/bin")
+    if home != given:
         raise values.BadValueError("a path inside a Java installation", f"Use {home or '/usr'}")
     try:
         return values.parse_service_directory(value)

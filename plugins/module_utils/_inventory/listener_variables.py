@@ -18,6 +18,7 @@ from .._base.mechanisms import KERBEROS, MECHANISMS, SCRAM_512
 from .._base.values import BadValueError
 from .._config.listener import EVERYWHERE
 from .._config.oauth import FOLDER
+from .._model.settings import ListenerSettings, OAuthSettings
 from .external_variables import parse_file
 
 _NAME = re.compile("[a-z][a-z0-9_]*")
@@ -32,8 +33,8 @@ Parsers = Mapping[str, Callable[[Any], Any]]
 
 def parse_mechanisms(value: Any) -> list[str]:
     """Return SASL mechanisms in upper case, without duplicates."""
-    found = values.parse_elements(value or 0, _parse_mechanism, "mechanisms", f'["{SCRAM_512}"]')
-    return list(dict.fromkeys(found))
+    mechanisms = values.parse_elements(value or 0, _parse_mechanism, "mechanisms", f'["{SCRAM_512}"]')
+    return list(dict.fromkeys(mechanisms))
 
 
 def _parse_mechanism(value: Any) -> str:
@@ -44,27 +45,33 @@ def _parse_mechanism(value: Any) -> str:
     return name
 
 
-def parse_oauth(value: Any) -> dict[str, Any]:
+def parse_oauth(value: Any) -> OAuthSettings:
     """Return the settings of OAUTHBEARER, with the paths of their files on the hosts; nothing for an empty mapping."""
-    found = _parse_keys(value, _OAUTH)
-    if not found:
+    settings: OAuthSettings = _parse_keys(value, _OAUTH)
+    if not settings:
         return {}
-    required = ("issuer", "audience") if found.get("verify_audience", True) else ("issuer",)
-    if found.get("audience") and "audience" not in required:
+    required = ("issuer", "audience") if settings.get("verify_audience", True) else ("issuer",)
+    if settings.get("audience") and "audience" not in required:
         raise BadValueError("has an audience, but verify_audience is false", "Remove one of them")
-    if missing := [key for key in required if not found.get(key)]:
+    if missing := [key for key in required if not settings.get(key)]:
         why = f"has no {' and no '.join(missing)}, so brokers would accept tokens that were issued for other services"
         waiver = ". Only if the issuer's tokens have no claim aud, set verify_audience: false in place of audience"
         fix = f"Set {' and '.join(missing)}, as in {OAUTH_EXAMPLE}"
         raise BadValueError(why, fix + waiver if "audience" in missing else fix)
-    if bool(found.get("jwks_url")) == bool(found.get("jwks_file")):
+    if bool(settings.get("jwks_url")) == bool(settings.get("jwks_file")):
         raise BadValueError("needs exactly one source of the issuer's keys", "Set either jwks_url or jwks_file")
-    if found.get("ca_file") and not found.get("jwks_url", "").startswith("https:"):
+    if settings.get("ca_file") and not settings.get("jwks_url", "").startswith("https:"):
         raise BadValueError("ca_file is used only with an https address in jwks_url", "Remove ca_file")
-    found = {"jwks_url": "", "jwks_file": "", "ca_file": "", **found, "user_claim": found.get("user_claim") or "sub"}
-    return found | {
-        "jwks_path": _name_copy(found["jwks_file"], "json"),
-        "ca_path": _name_copy(found["ca_file"], "pem"),
+    settings = {
+        "jwks_url": "",
+        "jwks_file": "",
+        "ca_file": "",
+        **settings,
+        "user_claim": settings.get("user_claim") or "sub",
+    }
+    return settings | {
+        "jwks_path": _name_copy(settings["jwks_file"], "json"),
+        "ca_path": _name_copy(settings["ca_file"], "pem"),
     }
 
 
@@ -100,8 +107,10 @@ def _read_text(path: str) -> str:
 def _parse_keys_file(value: Any) -> str:
     path = parse_file(value)
     text = _read_text(path)
+    members: set[str] = set()
     try:
-        members = {member for key in json.loads(text)["keys"] for member in key.keys()}  # noqa: SIM118 (fails for other types)
+        for key in json.loads(text)["keys"]:
+            members.update(key.keys())
     except (ValueError, TypeError, KeyError, AttributeError):
         members = set()
     if "kty" not in members:
@@ -153,29 +162,29 @@ _LISTENER: Parsers = {
 }
 
 
-def _parse_keys(value: Any, parsers: Parsers) -> dict[str, Any]:
-    """Return a mapping with each value parsed; an error names the key."""
-    given, found = values.parse_mapping(value), {}
+def _parse_keys(value: Any, parsers: Parsers) -> Any:
+    """Return a mapping with each value parsed, whose type follows from `parsers`; an error names the key."""
+    given, parsed = values.parse_mapping(value), {}
     if unknown := [key for key in given if key not in parsers]:
         raise BadValueError(f"unknown key {', '.join(unknown)}", f"Use {', '.join(parsers)}")
     for key, item in given.items():
         try:
-            found[key] = parsers[key](item)
+            parsed[key] = parsers[key](item)
         except BadValueError as bad:
             fix = f"Write it as a list: {key}: [{item}]" if bad.why.startswith("a string, not a list") else bad.fix
             raise BadValueError(f"{key}: {bad.why}", fix, bad.secret) from bad
-    return found
+    return parsed
 
 
-def parse_listeners(value: Any) -> dict[str, dict[str, Any]]:
+def parse_listeners(value: Any) -> dict[str, ListenerSettings]:
     """Return the entries of kafka_listeners by their name in Kafka. An empty address means the node's own."""
-    found = {}
+    listeners = {}
     for name, item in values.parse_mapping(value).items():
         try:
-            found[_parse_name(name)] = _parse_listener(name, item)
+            listeners[_parse_name(name)] = _parse_listener(name, item)
         except BadValueError as bad:
             raise BadValueError(f"{name}: {bad.why}", bad.fix, bad.secret) from bad
-    return found
+    return listeners
 
 
 def _parse_name(name: str) -> str:
@@ -187,18 +196,22 @@ def _parse_name(name: str) -> str:
     return name.upper()
 
 
-def _parse_listener(name: str, value: Any) -> dict[str, Any]:
-    found = _parse_keys(value, _LISTENER)
-    if "port" not in found:
+def _parse_listener(name: str, value: Any) -> ListenerSettings:
+    listener: ListenerSettings = _parse_keys(value, _LISTENER)
+    if "port" not in listener:
         raise BadValueError("needs a port", f"Write {name}: {{port: 9097, address: broker-1.example.com}}")
-    if found.get("protocol") == "SSL" and (unused := [key for key in ("mechanisms", "oauth") if key in found]):
+    if listener.get("protocol") == "SSL" and (unused := [key for key in ("mechanisms", "oauth") if key in listener]):
         why = f"{' and '.join(unused)} would have no effect with protocol SSL, where clients log in with certificates"
         raise BadValueError(why, "Use protocol: SASL_SSL, or remove that")
-    if found.get("key") and not found.get("certificate"):
+    if listener.get("key") and not listener.get("certificate"):
         raise BadValueError(
             "has a key, but no certificate", "Set certificate to the file with the certificate and its issuers"
         )
-    if found.get("bind_address") in EVERYWHERE:
-        del found["bind_address"]
-    defaults = {"address": found.get("bind_address", ""), "advertised_port": found["port"], "protocol": "SASL_SSL"}
-    return {**defaults, **found}
+    if listener.get("bind_address") in EVERYWHERE:
+        del listener["bind_address"]
+    defaults: ListenerSettings = {
+        "address": listener.get("bind_address", ""),
+        "advertised_port": listener["port"],
+        "protocol": "SASL_SSL",
+    }
+    return {**defaults, **listener}

@@ -9,21 +9,22 @@ from typing import Any
 
 from .._base import values
 from .._base.problems import Findings, list_hosts
+from .._results.inventory import LogLevelOptions
 from .reader import HostReader
 
 OVERRIDE, TTL, MAX_TTL = "kafka_log_level_override", "kafka_log_level_ttl", "kafka_log_levels_max_ttl"
 APPLY, SERIAL = "kafka_log_levels_apply", "kafka_log_levels_serial"
-DEFAULTS: dict[str, Any] = {APPLY: "live", MAX_TTL: "24h", SERIAL: [1, "25%", "100%"], TTL: "1h"}
+DEFAULTS = {APPLY: "live", MAX_TTL: "24h", SERIAL: [1, "25%", "100%"], TTL: "1h"}
 OPTIONS = (*DEFAULTS, OVERRIDE)
 
 
 class OptionsReader(HostReader):
     """Reads the options on one host. They belong to a run, so they are not role variables."""
 
-    def read_options(self) -> dict[str, Any]:
+    def read_options(self) -> LogLevelOptions:
         """Return this host's options; report invalid combinations."""
         temporary = self.has(OVERRIDE)
-        options = {
+        options: LogLevelOptions = {
             "apply": self.get(APPLY),
             "override": self.levels(OVERRIDE) if temporary else {},
             "serial": self.get(SERIAL),
@@ -39,7 +40,7 @@ class OptionsReader(HostReader):
         return options
 
 
-def read_run_options(groups: Any, hostvars: Mapping[str, Any], findings: Findings) -> dict[str, Any]:
+def read_run_options(groups: Any, hostvars: Mapping[str, Any], findings: Findings) -> LogLevelOptions:
     """Return the options, which must be the same on all Kafka hosts; `temporary` is true if the run sets or removes overrides."""
     hosts_by_options: dict[str, list[str]] = {}
     for host in dict.fromkeys(str(name) for name in groups.get("kafka") or [] if name in hostvars):
@@ -55,5 +56,5 @@ def read_run_options(groups: Any, hostvars: Mapping[str, Any], findings: Finding
             )
             fix = "Set it on the command line, and select hosts with --limit"
             findings.problem(("", name), None, f"differs between hosts in one run: {differing}", fix)
-    result: dict[str, Any] = variants[0]
+    result: LogLevelOptions = variants[0]
     return result

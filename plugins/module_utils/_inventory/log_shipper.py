@@ -36,16 +36,16 @@ class Reader(HostReader):
             self.get(name)
         if self.refused:
             return
-        found: list[str] = self.get(URLS)
-        if not found and not self._own.get(URLS):
+        urls: list[str] = self.get(URLS)
+        if not urls and not self._own.get(URLS):
             fix = "Set at least one address, such as https://search-1:9200"
             self.report(URLS, None, values.BadValueError(f"{ENABLED} is true, but no search server is set", fix))
         if bool(self.get(USER)) != bool(self.get(PASSWORD)):
             has, lacks = (USER, PASSWORD) if self.get(USER) else (PASSWORD, USER)
             self.report(lacks, None, values.BadValueError(f"missing, but {has} is set", "Set both or neither"))
-        if self.get(PASSWORD) and any(url.startswith("http:") for url in found):
+        if self.get(PASSWORD) and any(url.startswith("http:") for url in urls):
             fix = "Use https, or a trusted network"
-            self._findings.warning((self.host, URLS), found, "the password is sent over the network in plain text", fix)
+            self._findings.warning((self.host, URLS), urls, "the password is sent over the network in plain text", fix)
 
 
 def check_shipper(

@@ -63,16 +63,16 @@ def parse_servers(value: Any) -> list[str]:
 
 def _url(index: int, value: str) -> str:
     try:
-        found = parse_web_address(value.strip())
+        address = parse_web_address(value.strip())
     except AddressError as bad:
         if bad.secret:
             fix = "Set the name and password in log_shipper_user and log_shipper_password"
             raise values.BadValueError(bad.why, fix, secret=True) from bad
         raise values.BadValueError(f"element {index} is {bad.why}", bad.fix) from bad
-    if not found.port or found.path:
-        why = f"element {index} is an address {'with a path' if found.path else 'without a port'}"
+    if not address.port or address.path:
+        why = f"element {index} is an address {'with a path' if address.path else 'without a port'}"
         raise values.BadValueError(why, URLS_FIX)
-    return str(found)
+    return str(address)
 
 
 def parse_certificates(value: Any) -> str:

@@ -49,13 +49,16 @@ def names_of(line: tuple[int, int]) -> frozenset[str]:
     """Return the loggers of a Kafka minor version: classes and their packages. An unknown version is treated as the newest."""
     known = [tuple(int(part) for part in version.split(".")) for version in data.LINES]
     index = max((at for at, version in enumerate(known) if version <= line), default=0)
-    classes = [
-        f"{package}.{name.partition(':')[0]}"
-        for package, names in data.CLASSES.items()
-        for name in names.split()
-        if _covers(name.partition(":")[2], index)
-    ]
-    return frozenset(parent for name in (*classes, *data.NAMED) for parent in _with_parents(name))
+    loggers = list(data.NAMED)
+    for package, entries in data.CLASSES.items():
+        for entry in entries.split():
+            name, _colon, versions = entry.partition(":")
+            if _covers(versions, index):
+                loggers.append(f"{package}.{name}")
+    names: set[str] = set()
+    for logger in loggers:
+        names.update(_with_parents(logger))
+    return frozenset(names)
 
 
 def _covers(lines: str, index: int) -> bool:
@@ -87,12 +90,14 @@ def suggest_loggers(logger: str, line: tuple[int, int]) -> list[str]:
     names = sorted(names_of(line))
     if not logger.lower().startswith(("kafka", "org.apache.kafka")):
         return difflib.get_close_matches(logger, names, n=NAMED, cutoff=CLOSE)
-    last: dict[str, list[str]] = {}
+    by_last_part: dict[str, list[str]] = {}
     for name in names:
-        last.setdefault(name.rpartition(".")[2].lower(), []).append(name)
-    ends = difflib.get_close_matches(logger.rpartition(".")[2].lower(), last, n=1, cutoff=CLOSE)
-    found = [*find_similar_loggers(logger, names, NAMED), *(name for end in ends for name in last[end])]
-    return sorted(dict.fromkeys(found), key=lambda name: -_likeness(logger, name))[:NAMED]
+        by_last_part.setdefault(name.rpartition(".")[2].lower(), []).append(name)
+    ends = difflib.get_close_matches(logger.rpartition(".")[2].lower(), by_last_part, n=1, cutoff=CLOSE)
+    candidates = list(find_similar_loggers(logger, names, NAMED))
+    for end in ends:
+        candidates += by_last_part[end]
+    return sorted(dict.fromkeys(candidates), key=lambda name: -_likeness(logger, name))[:NAMED]
 
 
 def _likeness(logger: str, name: str) -> float:

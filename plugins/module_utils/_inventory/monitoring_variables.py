@@ -35,9 +35,9 @@ def parse_arguments(taken: Mapping[str, str]) -> Parse:
     """Return a parser of a program's arguments; `taken` maps options that its unit already sets to their variables."""
 
     def parse(value: Any) -> list[str]:
-        found = values.parse_elements(value, values.parse_text, "arguments", '["--log.level=debug"]')
+        parsed = values.parse_elements(value, values.parse_text, "arguments", '["--log.level=debug"]')
         wrong = []
-        for argument, before in zip(found, ["", *found]):
+        for argument, before in zip(parsed, ["", *parsed]):
             option = argument.partition("=")[0].lstrip("-")
             if not argument.startswith("-") and (not before.startswith("-") or "=" in before):
                 wrong.append((argument, values.BadValueError("not an option", "Start it with two hyphens")))
@@ -56,16 +56,16 @@ def parse_arguments(taken: Mapping[str, str]) -> Parse:
                 )
         if wrong:
             raise values.BadElementsError(wrong)
-        return found
+        return parsed
 
     return parse
 
 
-def parse_timings(value: Any) -> dict[str, Any]:
+def parse_timings(value: Any) -> dict[str, dict[str, str]]:
     """Return Alertmanager's wait times by severity."""
-    found = values.parse_mapping(value)
+    timings = values.parse_mapping(value)
     fix = "Write it as {critical: {group_wait: 10s, group_interval: 1m, repeat_interval: 1h}}"
-    for severity, inside in found.items():
+    for severity, inside in timings.items():
         if severity not in (*SEVERITIES, WATCHDOG) or not isinstance(inside, dict):
             known = ", ".join((*SEVERITIES, WATCHDOG))
             raise values.BadValueError(f"{severity} must be a severity ({known}) with a mapping of timings", fix)
@@ -78,25 +78,25 @@ def parse_timings(value: Any) -> dict[str, Any]:
                 or (name != "group_wait" and not re.search("[1-9]", str(time)))
             ):
                 raise values.BadValueError(f"{severity}: {name} must be a duration above 0", fix)
-    return found
+    return timings
 
 
 def parse_alerts(value: Any) -> list[str]:
     """Return the names of alerts that may be silenced while a node restarts."""
-    found = values.parse_elements(value, values.parse_text, "names of alerts", '["KafkaNodeDown"]')
-    why, _point, fix = find_refusal(found, {"instance": "any"}).partition(". ") if found else ("", "", "")
+    alerts = values.parse_elements(value, values.parse_text, "names of alerts", '["KafkaNodeDown"]')
+    why, _point, fix = find_refusal(alerts, {"instance": "any"}).partition(". ") if alerts else ("", "", "")
     if why:
         raise values.BadValueError(why, fix.rstrip("."))
-    return found
+    return alerts
 
 
 def parse_pattern(value: Any) -> str:
     """Return a regular expression that the lag exporters accept."""
-    found = values.parse_text(value)
-    fault = find_fault(found)
+    pattern = values.parse_text(value)
+    fault = find_fault(pattern)
     if fault:
         raise values.BadValueError(fault, "Use a regular expression such as ^orders, or .* for everything")
-    return found
+    return pattern
 
 
 def folder_with(names: str) -> Parse:
@@ -106,14 +106,14 @@ def folder_with(names: str) -> Parse:
     """
 
     def parse(value: Any) -> str:
-        found = values.parse_text(value)
-        if found and not os.path.isabs(found):
+        parsed = values.parse_text(value)
+        if parsed and not os.path.isabs(parsed):
             raise values.BadValueError("a relative path", "Use an absolute path on the control node")
-        if found and not glob.glob(os.path.join(glob.escape(found), names)):
+        if parsed and not glob.glob(os.path.join(glob.escape(parsed), names)):
             raise values.BadValueError(
                 f"this folder on the control node has no {names}", "Use a folder that contains such files"
             )
-        return found
+        return parsed
 
     return parse
 
@@ -129,17 +129,17 @@ def parse_file_patterns(value: Any) -> list[str]:
     return values.parse_elements(value, parse, "patterns", '["/srv/rules/*.yml"]')
 
 
-def parse_settings(value: Any) -> dict[str, Any]:
+def parse_settings(value: Any) -> dict[str, dict[str, str | float | bool | None]]:
     """Return sections of settings, each a mapping of strings and numbers, as in an ini file."""
-    found = values.parse_mapping(value, secret=True)
-    for section, inside in found.items():
+    sections = values.parse_mapping(value, secret=True)
+    for section, inside in sections.items():
         wrong = not isinstance(inside, dict) or any(isinstance(setting, (list, dict)) for setting in inside.values())
         if wrong:
             fix = "Use the form {smtp: {enabled: true, host: 'mail:25'}}"
             raise values.BadValueError(f"section {section} is not a mapping of strings and numbers", fix, secret=True)
         for key, item in inside.items():
             _check_setting(section, str(key), item)
-    return found
+    return sections
 
 
 def _check_setting(section: str, key: str, item: Any) -> None:

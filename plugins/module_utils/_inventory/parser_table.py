@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from itertools import chain
 
 from .._base import program_dirs, values
 from . import consumer_variables as _consumers
@@ -20,10 +21,12 @@ from . import value_parsers as _parsers
 from .components import COMPONENTS
 from .value_parsers import Parse
 
+_PORTS = tuple(chain.from_iterable(component.all_ports for component in COMPONENTS))
+_DIRECTORIES = tuple(chain.from_iterable(component.directories for component in COMPONENTS))
 # The model is built from these variables, so a play must not give them other values than the inventory does.
 MODEL_VARIABLES: Mapping[str, Parse] = {
-    **{name: values.parse_port for item in COMPONENTS for name in item.all_ports},
-    **{name: values.parse_service_directory for item in COMPONENTS for name in item.directories},
+    **dict.fromkeys(_PORTS, values.parse_port),
+    **dict.fromkeys(_DIRECTORIES, values.parse_service_directory),
     **{item.switch: values.yes_or_no for item in COMPONENTS if item.switch},
     "alertmanager_urls": values.parse_urls,
     "ansible_host": values.parse_address,

@@ -16,6 +16,7 @@ from .._base.problems import Findings
 from .._base.program_dirs import PROGRAM_DIRS, USUAL
 from .._files.directories import is_within
 from .._model.model import Model, Node
+from .._model.settings import Plugin
 
 VARIABLE, DIRECTORIES = "kafka_plugins", "kafka_plugin_dirs"
 # Each file gets a folder of its own, so that installing it does not affect what a running node would load.
@@ -24,16 +25,15 @@ REQUIRED, OPTIONAL = ("file", "digest"), ("source", "tiered_storage")
 ARCHIVES = (".zip", ".tar", ".tar.gz", ".tgz")
 EXAMPLE = '[{"file": "reporter-1.2.jar", "digest": "sha256:…", "source": "/srv/plugins"}]'
 _FILE = re.compile(r"[A-Za-z0-9][A-Za-z0-9._+-]*")
-Plugin = dict[str, Any]
 
 
 def parse_plugins(value: Any) -> list[Plugin]:
     """Return the plug-ins, each with its `folder` on the host, and the `version` and `catalogue` with which it is installed."""
-    found: list[Plugin] = values.parse_elements(value, _parse_plugin, "plug-ins", EXAMPLE)
-    names = [plugin["file"] for plugin in found]
+    plugins: list[Plugin] = values.parse_elements(value, _parse_plugin, "plug-ins", EXAMPLE)
+    names = [plugin["file"] for plugin in plugins]
     if twice := sorted({name for name in names if names.count(name) > 1}):
         raise values.BadValueError(f"{', '.join(twice)} is listed twice", "Remove one of them")
-    return found
+    return plugins
 
 
 def _parse_plugin(value: Any) -> Plugin:
@@ -69,8 +69,8 @@ def place_plugins(plugins: list[Plugin], roles: list[str], program_dir: str) -> 
 
 def parse_directories(value: Any) -> list[str]:
     """Return the directories that plug-ins may write to."""
-    found = values.parse_elements(value, values.parse_service_directory, "directories", '["/srv/tiered-cache"]')
-    return list(dict.fromkeys(found))
+    directories = values.parse_elements(value, values.parse_service_directory, "directories", '["/srv/tiered-cache"]')
+    return list(dict.fromkeys(directories))
 
 
 def check_plugins(model: Model, sources: Mapping[str, str], findings: Findings) -> None:
@@ -80,10 +80,10 @@ def check_plugins(model: Model, sources: Mapping[str, str], findings: Findings) 
         _check_directories(node, findings)
         for plugin in node.plugins:
             source = plugin["source"] or sources[node.name]
-            asked = json.dumps([plugin, source])
-            if asked not in known:
-                known[asked] = _find_refusal(plugin, source)
-            if error := known[asked]:
+            cache_key = json.dumps([plugin, source])
+            if cache_key not in known:
+                known[cache_key] = _find_refusal(plugin, source)
+            if error := known[cache_key]:
                 findings.problem((node.name, VARIABLE), plugin["file"], error.why, error.fix)
 
 

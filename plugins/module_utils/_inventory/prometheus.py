@@ -48,13 +48,10 @@ def check_prometheus(
 
 def _find_taken(reader: HostReader, added: Additions, targets: str) -> Taken:
     own = read_own_rules(str(reader.given(CONTENT) or "")) if added.rules or added.files else []
-    groups = [
-        str(group.get("name"))
-        for file in own
-        if isinstance(file.document, dict)
-        for group in file.document.get("groups") or []
-        if isinstance(group, dict)
-    ]
+    groups = []
+    for file in own:
+        if isinstance(file.document, dict):
+            groups += [str(group.get("name")) for group in file.document.get("groups") or [] if isinstance(group, dict)]
     jobs = {component.job for component in COMPONENTS if component.job}
     return Taken(jobs, groups, [os.path.basename(file.path) for file in own], targets)
 

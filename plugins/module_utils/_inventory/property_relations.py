@@ -17,16 +17,18 @@ from .._config.synonyms import FAMILIES, find_default, head_of, stated_value
 from .._config.tiered_storage import ENABLED as TIERED
 
 _KINDS = ("consumer", "share", "streams")
-_GROUPS = tuple(
-    pair
-    for kind in _KINDS
-    for what in ("assignment.interval.ms", "heartbeat.interval.ms", "session.timeout.ms")
-    for pair in (
-        (f"group.{kind}.min.{what}", f"group.{kind}.{what}"),
-        (f"group.{kind}.{what}", f"group.{kind}.max.{what}"),
-        (f"group.{kind}.min.{what}", f"group.{kind}.max.{what}"),
-    )
-)
+
+
+def _list_group_limits() -> list[tuple[str, str]]:
+    """Return the ordered pairs among the minimum, the value and the maximum of each timing of a group."""
+    pairs = []
+    for kind in _KINDS:
+        for timing in ("assignment.interval.ms", "heartbeat.interval.ms", "session.timeout.ms"):
+            low, value, high = f"group.{kind}.min.{timing}", f"group.{kind}.{timing}", f"group.{kind}.max.{timing}"
+            pairs += [(low, value), (value, high), (low, high)]
+    return pairs
+
+
 # The first must not be greater than the second.
 ORDERED = (
     ("replica.fetch.wait.max.ms", "replica.socket.timeout.ms"),
@@ -38,7 +40,7 @@ ORDERED = (
     ("group.streams.num.standby.replicas", "group.streams.max.standby.replicas"),
     ("group.streams.num.warmup.replicas", "group.streams.max.warmup.replicas"),
     ("group.streams.min.task.offset.interval.ms", "group.streams.task.offset.interval.ms"),
-    *_GROUPS,
+    *_list_group_limits(),
 )
 # The first must be less than the second.
 IDLE = "connections.max.idle.ms"
@@ -117,8 +119,8 @@ def _places(properties: Mapping[str, str], log_dirs: Sequence[str]) -> Iterator[
 
 def _number(name: str, properties: Mapping[str, str], version: str) -> Optional[int]:
     """Return a property's value, or None if the version lacks it or only the node can resolve it."""
-    found = find_definition(name, version)
-    return whole_number(properties.get(name, found.default)) if found else None
+    definition = find_definition(name, version)
+    return whole_number(properties.get(name, definition.default)) if definition else None
 
 
 def _said(name: str, properties: Mapping[str, str], version: str) -> str:

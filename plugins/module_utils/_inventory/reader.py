@@ -85,8 +85,8 @@ class HostReader:
         return self._read[name]
 
     def _get(self, name: str) -> Any:
-        found, value = self._raw(name)
-        if found:
+        has_value, value = self._raw(name)
+        if has_value:
             try:
                 _check_ends(name, value)
                 return PARSERS[name](value)
@@ -100,10 +100,10 @@ class HostReader:
         """Return the address that other hosts use for this one: kafka_address, else ansible_host, else its inventory name."""
         for name in ("kafka_address", "ansible_host"):
             if self.has(name):
-                found = str(self.get(name))
+                address = str(self.get(name))
                 if self._findings.is_hidden(self.host, name):
                     self._findings.hide(self.host, "kafka_address")
-                return found or self.host
+                return address or self.host
         return self._own_name()
 
     def _own_name(self) -> str:
@@ -168,7 +168,9 @@ class HostReader:
     def properties(self, name: str, version: str) -> dict[str, str]:
         """Return a variable's Kafka properties in Kafka's own spelling, without invalid ones."""
         checked: dict[str, str] = {}
-        declared = {key: value for variable in PROPERTY_VARIABLES for key, value in self.get(variable).items()}
+        declared = {}
+        for variable in PROPERTY_VARIABLES:
+            declared.update(self.get(variable))
         beyond = rules.allowed_beyond(self.get("kafka_extra_properties_allowed"), declared, self._name_listeners())
         beyond = replace(beyond, is_found=self.get("kafka_security") == FOUND)
         for key, value in self.get(name).items():
@@ -186,8 +188,11 @@ class HostReader:
     def _name_listeners(self) -> tuple[str, ...]:
         """Return the listeners for which the host may have properties."""
         if self.get("kafka_security") == FOUND:
-            texts = [str(self.get(variable).get(key, "")) for variable in PROPERTY_VARIABLES for key in NAMING]
-            names = (item.partition(":")[0].upper() for text in texts for item in split_list(text))
+            names = []
+            for variable in PROPERTY_VARIABLES:
+                for key in NAMING:
+                    text = str(self.get(variable).get(key, ""))
+                    names += [item.partition(":")[0].upper() for item in split_list(text)]
             return tuple(dict.fromkeys(names)) or ("PLAINTEXT",)
         if self.get("kafka_security") != "plaintext":
             return (*rules.TLS_LISTENERS, *self.get("kafka_listeners"))
@@ -201,8 +206,8 @@ class HostReader:
         """
         self._findings = findings
         for name in sorted(name for name in self.names() if name in readable and name not in self._read):
-            found, value = self._raw(name, needed(name))
-            if found:
+            has_value, value = self._raw(name, needed(name))
+            if has_value:
                 self._check_type(name, value, readable[name][0])
 
     def _check_type(self, name: str, value: Any, parse: Callable[[Any], Any]) -> None:
@@ -217,7 +222,10 @@ class HostReader:
     def used_in_templates(self) -> set[str]:
         """Return the words in the templates of the host's variables: a variable named there is in use."""
         raw = getattr(self._own, "_vars", self._own)
-        return {word for name in raw for word in self.shared.find_words(raw.get(name))}
+        words: set[str] = set()
+        for name in raw:
+            words.update(self.shared.find_words(raw.get(name)))
+        return words
 
     def _raw(self, name: str, needed: bool = True) -> tuple[bool, Any]:
         """Return whether there is a readable value, and the value; report one that is needed but unreadable."""

@@ -176,15 +176,15 @@ def accept_property(key: str, given: Any, version: str, beyond: Beyond) -> str:
     if key in definitions_of(DYNAMIC_ONLY):
         why = "not read from the file: Kafka accepts it only as a dynamic value, while partitions move"
         raise BadValueError(why, "Remove it: tools that move partitions set it")
-    found = find_definition(base_name(key), version)
-    if found is None:
+    definition = find_definition(base_name(key), version)
+    if definition is None:
         _known_otherwise(key, version, beyond)
         return text
-    if beyond.references and REFERENCE.search(text) and found.name not in TLS_LIMITS:
+    if beyond.references and REFERENCE.search(text) and definition.name not in TLS_LIMITS:
         return text.strip()
-    written = check_value(found, given, text)
-    _beyond_the_table(found, written, minor, beyond.listeners)
-    check_security_value(found.name, written)
+    written = check_value(definition, given, text)
+    _beyond_the_table(definition, written, minor, beyond.listeners)
+    check_security_value(definition.name, written)
     return written
 
 
@@ -245,10 +245,10 @@ def _near(name: str, version: str) -> list[str]:
 
 def _of_topics(name: str) -> list[str]:
     """Return the broker property that corresponds to a topic property: log.roll.ms for segment.ms, and also for log.segment.ms."""
-    found = newest_definition(name, TOPIC) or newest_definition(
+    definition = newest_definition(name, TOPIC) or newest_definition(
         name[len("log.") :] if name.startswith("log.") else name, TOPIC
     )
-    return [found.change] if found is not None and found.change != "-" else []
+    return [definition.change] if definition is not None and definition.change != "-" else []
 
 
 def _in_place(key: str, name: str, close: str) -> str:

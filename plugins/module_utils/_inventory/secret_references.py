@@ -83,20 +83,20 @@ def with_secrets(properties: Mapping[str, str], host: str, variables: Mapping[st
 
 
 def _secret(key: str, value: str, host: str, variables: Mapping[str, Any]) -> str:
-    found = reference_of(value)
-    if found is None:
+    reference = reference_of(value)
+    if reference is None:
         return value
     candidates = [given for _name, given in _entries(key, variables)]
-    if found.variable == "kafka_users":
+    if reference.variable == "kafka_users":
         candidates = [format_plain_logins(list_passwords(untag_value(variables.get("kafka_users"))))]
     for given in candidates:
         try:
             secret = property_value(untag_value(given))
         except BadValueError:
             continue
-        if digest_secret(key, secret) == found.digest:
+        if digest_secret(key, secret) == reference.digest:
             return secret
     raise SecretError(
-        f"{host}: {found.variable}[{found.key}] has changed since the inventory was checked, "
+        f"{host}: {reference.variable}[{reference.key}] has changed since the inventory was checked, "
         "so the value to write is unknown. Use a value that does not change during a run, and run again."
     )

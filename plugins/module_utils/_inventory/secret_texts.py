@@ -19,20 +19,20 @@ RECEIVER_KEY = re.compile(r"url$|_key$")
 
 def list_secret_texts(hostvars: Mapping[str, Any], hosts: Iterable[str], names: Collection[str]) -> set[str]:
     """Return the texts of the variables and keys that are named like a secret."""
-    found: set[str] = set()
+    texts: set[str] = set()
     for host in hosts:
         variables = hostvars[host]
         # Ansible cannot evaluate alert rules: they may have Prometheus' templates.
         for name in (name for name in names if name in variables and name != RULES):
             if name in (JOBS, REMOTE_WRITE):
-                found.update(list_secrets(untag_value(variables[name])))
+                texts.update(list_secrets(untag_value(variables[name])))
                 continue
-            found.update(
+            texts.update(
                 _find_texts(
                     name, variables[name], name.startswith("alertmanager_") and name != "alertmanager_external_url"
                 )
             )
-    return found
+    return texts
 
 
 def find_line_breaks(name: str, value: Any) -> list[str]:

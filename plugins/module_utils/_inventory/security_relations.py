@@ -69,11 +69,9 @@ def _check_links(model: Model, cluster: Cluster, findings: Findings) -> None:
     for first, second in combinations(hosts, 2):
         if handshake.is_mismatch(first, second, handshake.list_key_types(cluster)):
             client, server = (first, second) if first.is_client else (second, first)
-            names = {
-                key
-                for host in hosts[first] + hosts[second]
-                for key in handshake.select_limits(model.nodes[host].properties)
-            }
+            names: set[str] = set()
+            for host in hosts[first] + hosts[second]:
+                names.update(handshake.select_limits(model.nodes[host].properties))
             why = (
                 f"{list_hosts(hosts[client])} could not connect to the listener {server.listener} of {list_hosts(hosts[server])}, "
                 "because they share no TLS version and cipher suite"
@@ -96,7 +94,9 @@ def _read_number(node: Node, listener: Listener, name: str) -> Optional[int]:
 
 
 def _warn_unused(broker: Node, listeners: list[Listener], findings: Findings) -> None:
-    logins = [(listener.name, mechanism) for listener in listeners for mechanism in listener.mechanisms]
+    logins = []
+    for listener in listeners:
+        logins += [(listener.name, mechanism) for mechanism in listener.mechanisms]
     for key in broker.properties:
         name = base_name(key)
         if name in handshake.KEYS and not listeners:

@@ -42,23 +42,21 @@ class SharedValues:
             secret = is_secret(value) or any(is_secret(raw[word]) for word, _id in sources)
             return untag_value(value, templated=not templar and _is_unresolved(raw[name], value)), secret
 
-        found: tuple[Any, bool] = self.remember(key, raw[name], resolve)
-        return found
+        resolved: tuple[Any, bool] = self.remember(key, raw[name], resolve)
+        return resolved
 
     def find_words(self, value: Any) -> list[str]:
         """Return the words of the strings with templates in a raw value."""
-        words: list[str] = self.remember(
-            "words", value, lambda raw: sorted({word for text in _find_templates(raw) for word in WORD.findall(text)})
-        )
+        words: list[str] = self.remember("words", value, _list_words)
         return words
 
     def _find_behind(self, name: str, raw: Mapping[str, Any]) -> list[str]:
-        found, seen = [name], {name}
-        for word in found:  # grows
+        names, seen = [name], {name}
+        for word in names:  # grows
             new = [other for other in self.find_words(raw.get(word)) if other not in seen]
-            found += new
+            names += new
             seen.update(new)
-        return found
+        return names
 
 
 def _find_templates(value: Any) -> Iterator[str]:
@@ -70,6 +68,13 @@ def _find_templates(value: Any) -> Iterator[str]:
             yield from _find_templates(item)
     elif isinstance(value, str) and ("{{" in value or "{%" in value) and not hasattr(value, "__UNSAFE__"):
         yield value
+
+
+def _list_words(raw: Any) -> list[str]:
+    words: set[str] = set()
+    for text in _find_templates(raw):
+        words.update(WORD.findall(text))
+    return sorted(words)
 
 
 def _find_engine(own: Mapping[str, Any]) -> Any:

@@ -27,30 +27,30 @@ def parse_like(value: Any) -> str:
 
 def parse_packages(value: Any) -> dict[str, list[str]]:
     """Return the packages to install for each name."""
-    found = {name: own if isinstance(own, list) else [own] for name, own in parse_mapping(value).items()}
+    packages = {name: own if isinstance(own, list) else [own] for name, own in parse_mapping(value).items()}
     bad = [
         name
-        for name, own in found.items()
+        for name, own in packages.items()
         if not all(isinstance(item, str) and PACKAGE.fullmatch(item) for item in own)
     ]
     if bad:
         raise BadValueError(f"{', '.join(bad)}: not a package", "Use its name, a list of names, or [] for none")
-    return found
+    return packages
 
 
 def parse_programs(value: Any) -> dict[str, str]:
     """Return the path of each program."""
-    found = parse_mapping(value)
-    if unknown := [name for name in found if name not in PROGRAMS]:
+    programs = parse_mapping(value)
+    if unknown := [name for name in programs if name not in PROGRAMS]:
         raise BadValueError(f"unknown: {', '.join(unknown)}", f"Valid keys are {', '.join(PROGRAMS)}")
-    paths = {name: path for name, path in found.items() if (name, path) != ("sudo_tools", "")}
+    paths = {name: path for name, path in programs.items() if (name, path) != ("sudo_tools", "")}
     if bad := [name for name, path in paths.items() if not (isinstance(path, str) and PATH.fullmatch(path))]:
         raise BadValueError(f"{', '.join(bad)}: not an absolute path", "Use letters, digits and / . _ + -")
-    if found.get("sudo_tools") == TOOLS:
+    if programs.get("sudo_tools") == TOOLS:
         raise BadValueError(
             f"sudo_tools: the tools are in {TOOLS} already", """Use "" if sudo's PATH includes that directory"""
         )
-    return found
+    return programs
 
 
 # The variables, by the key that choose_system takes.

@@ -47,10 +47,10 @@ _LOGIN = re.compile(r"://[^/]*@")
 def explain_unreadable(error: Exception, name: str, raw: Mapping[str, Any]) -> tuple[str, str]:
     """Return why a variable is unreadable, and what to do. `raw` has the host's variables with their templates unresolved."""
     message = str(error)
-    found = re.search(r"'([A-Za-z_][A-Za-z0-9_]*)' is undefined", message)
-    undefined = found[1] if found else ""
+    name_match = re.search(r"'([A-Za-z_][A-Za-z0-9_]*)' is undefined", message)
+    undefined = name_match[1] if name_match else ""
     # An undefined variable may well be called vault_something.
-    if not found and re.search(r"decrypt|vault (secret|password|format|id|exception)", message, re.IGNORECASE):
+    if not name_match and re.search(r"decrypt|vault (secret|password|format|id|exception)", message, re.IGNORECASE):
         why = "encrypted, but no matching vault password was given"
         return why, "Provide it with --ask-vault-pass or --vault-password-file"
     if places := [place for place, text in find_secret_templates(name, raw) if undefined in text]:
@@ -60,12 +60,12 @@ def explain_unreadable(error: Exception, name: str, raw: Mapping[str, Any]) -> t
     advice = FOR_PROMETHEUS if name == ALERT_RULES else ""
     if "recursi" in message.lower():
         return "its template refers to itself", CORRECT + advice
-    if not found and _is_bad_template(error):
+    if not name_match and _is_bad_template(error):
         return "invalid template: check its brackets, quotes, and the names of filters and tests", CORRECT + advice
     if "ansible_facts" in words_behind(name, raw) or _is_fact(undefined):
         why = "needs host facts, which are not available: the inventory is checked before any host is contacted"
         return why, "Set the value directly, or use inventory variables only"
-    why, fix = (f"refers to {undefined}, which is undefined", DEFINE) if found else _explain_failure(message, name)
+    why, fix = (f"refers to {undefined}, which is undefined", DEFINE) if name_match else _explain_failure(message, name)
     return why, fix + advice
 
 

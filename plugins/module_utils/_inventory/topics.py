@@ -47,41 +47,41 @@ def count_partitions(model: Model, readers: Mapping[str, HostReader]) -> int:
     return total
 
 
-def _problems(given: list[Mapping[str, object]], cluster: Cluster | None, untiered: list[str]) -> list[str]:
+def _problems(given: list[_topics.TopicEntry], cluster: Cluster | None, untiered: list[str]) -> list[str]:
     try:
         topics = _topics.parse_topics(given)
     except InputError as bad:
         return [str(bad)]
-    found = [*_topics.name_problems(topics, frozenset()), *_topics.value_problems(topics)]
-    found += [
+    problems = [*_topics.name_problems(topics, frozenset()), *_topics.value_problems(topics)]
+    problems += [
         f"{topic.name}: {REMOTE} is true, but tiered storage is not enabled on {list_hosts(untiered)}. "
         "Set it up first (docs/plugins.md), or remove that setting"
         for topic in topics
         if untiered and (topic.configs.get(REMOTE) or "").strip().lower() == "true"
     ]
     if cluster and cluster.version:
-        found += _topics.unknown_problems(topics, cluster.version)
-    return found + [
-        problem for topic in topics for problem in _count_problems(topic, len(cluster.brokers) if cluster else 0)
-    ]
+        problems += _topics.unknown_problems(topics, cluster.version)
+    for topic in topics:
+        problems += _count_problems(topic, len(cluster.brokers) if cluster else 0)
+    return problems
 
 
 def _count_problems(topic: _topics.Declared, brokers: int) -> list[str]:
     """Return problems with a topic's numbers, regardless of its state in the cluster."""
-    found = [
+    problems = [
         f"{topic.name}: {name} is 0. Use 1 or more, or omit it"
         for name, count in (("partitions", topic.partitions), ("replication_factor", topic.factor))
         if count is not None and int(count) == 0
     ]
     factor = int(topic.factor or 0)
     if brokers and factor > brokers:
-        found.append(
+        problems.append(
             f"{topic.name}: {factor} replicas need {factor} brokers, but the cluster has {brokers}. Lower replication_factor"
         )
     least = whole_number(topic.configs.get(_topics.MIN_ISR)) or 0
     if factor and (least > factor or least == factor > 1):
-        found.append(
+        problems.append(
             f"{topic.name}: {_topics.MIN_ISR} {least} of {factor} replicas: with one broker down, acks=all writes would fail. "
             f"Set it to {max(factor - 1, 1)}"
         )
-    return found
+    return problems

@@ -9,6 +9,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import fields
 from functools import partial
+from itertools import chain
 from typing import Any
 
 from .._base.endpoint import ANY_IPV4, ANY_IPV6, Endpoint
@@ -24,6 +25,7 @@ from .._config.synonyms import head_of
 from .._host.java_options import select_options
 from .._model.external import ExternalNode
 from .._model.model import UNKNOWN_ID, WHOLE_RACK, Cluster, Model, MonitoringNode, Node
+from .._model.settings import ConsumerPolicy
 from . import conflicts, consumer_variables, external, firewall_variables, found_clusters, system_variables
 from .components import BROKERS, COMPONENTS, CONTROLLERS, EXTERNAL, FOUND_LISTENERS, KAFKA, Settings, find_services
 from .exporter_ports import VARIABLE as EXPORTER_PORT
@@ -53,9 +55,8 @@ CLUSTER_WIDE = (
     "kafka_oauth",
     "kafka_roll_batch_size",
 )
-GROUPS = tuple(
-    dict.fromkeys([KAFKA, CONTROLLERS, BROKERS, *(group for component in COMPONENTS for group in component.groups)])
-)
+_COMPONENT_GROUPS = [component.groups for component in COMPONENTS]
+GROUPS = tuple(dict.fromkeys(chain((KAFKA, CONTROLLERS, BROKERS), *_COMPONENT_GROUPS)))
 JAVA_OPTIONS, ONLY_IPV4 = "kafka_java_options", "-Djava.net.preferIPv4Stack=true"
 Readers = dict[str, HostReader]
 
@@ -65,7 +66,10 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
     findings, defaults = Findings(), untag_value(defaults)
     members = {name: [str(host) for host in untag_value(groups.get(name) or [])] for name in GROUPS}
     _check_groups(members, findings)
-    hosts = dict.fromkeys(host for group in GROUPS if group != KAFKA for host in members[group])
+    hosts: dict[str, None] = {}
+    for group in GROUPS:
+        if group != KAFKA:
+            hosts.update(dict.fromkeys(members[group]))
     shared = SharedValues()
     readers = {host: HostReader(host, hostvars[host], defaults, findings, shared) for host in hosts}
     nodes = _nodes(readers, members, findings)
@@ -74,15 +78,17 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
     _numeric_racks(readers, nodes, findings)
     _padded_ids(readers, nodes, findings)
     clusters, numbered = _clusters(nodes, readers, members, findings)
-    outside = {host: external.read_node(readers[host]) for host in members[EXTERNAL] if host not in nodes}
+    external_nodes = {host: external.read_node(readers[host]) for host in members[EXTERNAL] if host not in nodes}
     agree = partial(_agreed, readers=readers, findings=findings)
-    watched = external.read_clusters(outside, readers, list(monitoring), agree)
+    external_clusters = external.read_clusters(external_nodes, readers, list(monitoring), agree)
     addresses = _addresses(clusters, nodes, members, readers)
     exporters = found_clusters.read_exporters(clusters, nodes, readers, agree, findings)
     with_exporter = {name: item for name, item in clusters.items() if not item.is_found or name in exporters}
-    services = find_services(members, {**watched, **with_exporter}, addresses, _settings(readers, nodes, outside))
+    services = find_services(
+        members, {**external_clusters, **with_exporter}, addresses, _settings(readers, nodes, external_nodes)
+    )
     tls = read_monitoring_tls(readers, findings)
-    for host in (*nodes, *outside):
+    for host in (*nodes, *external_nodes):
         check_jmx_proxy(readers[host], findings)
     existing = _existing_alertmanagers(readers)
     model = _connect(
@@ -96,13 +102,15 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
             monitoring_tls=tls,
             alertmanager_tls=bool(tls) and not existing,
             lag_exporter_local=bool(tls) and _is_lag_exporter_local(monitoring, readers),
-            external_clusters=watched,
-            external_nodes=outside,
+            external_clusters=external_clusters,
+            external_nodes=external_nodes,
             found_exporters=exporters,
             numbered_exporters=numbered,
             firewalls=_read_declared(readers, firewall_variables.VARIABLES),
             systems=_read_declared(readers, system_variables.VARIABLES),
-            consumer_policies=_read_policies([*nodes.values(), *outside.values()], list(monitoring), readers, findings),
+            consumer_policies=_read_policies(
+                [*nodes.values(), *external_nodes.values()], list(monitoring), readers, findings
+            ),
         )
     )
     external.check_clusters(model, readers, findings)
@@ -113,25 +121,28 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
 
 def _read_policies(
     nodes: Sequence[Node | ExternalNode], monitors: list[str], readers: Readers, findings: Findings
-) -> dict[str, list[dict[str, Any]]]:
+) -> dict[str, list[ConsumerPolicy]]:
     """Return the consumer policies of the clusters that have any: those of their nodes, then those of the monitoring hosts."""
     variable = consumer_variables.VARIABLE
-    common = [policy for host in monitors for policy in readers[host].get(variable)]
-    found = {}
+    common: list[ConsumerPolicy] = []
+    for host in monitors:
+        common += readers[host].get(variable)
+    by_cluster = {}
     for name in sorted({node.cluster for node in nodes}):
         declaring = [node for node in nodes if node.cluster == name and readers[node.name].has(variable)]
         listed = [*(_agreed(variable, declaring, readers, findings) if declaring else []), *common]
-        found[name] = [policy for number, policy in enumerate(listed) if policy not in listed[:number]]
-    return {name: policies for name, policies in found.items() if policies}
+        by_cluster[name] = [policy for number, policy in enumerate(listed) if policy not in listed[:number]]
+    return {name: policies for name, policies in by_cluster.items() if policies}
 
 
-def _read_declared(readers: Readers, variables: Mapping[str, str]) -> dict[str, dict[str, Any]]:
+def _read_declared(readers: Readers, variables: Mapping[str, str]) -> dict[str, Any]:
     """Return the values of the variables that are set, by host and key. Hosts that set none are left out."""
-    found = {
-        host: {key: reader.get(name) for key, name in variables.items() if reader.has(name)}
-        for host, reader in readers.items()
-    }
-    return {host: values for host, values in found.items() if values}
+    declared = {}
+    for host, reader in readers.items():
+        values = {key: reader.get(name) for key, name in variables.items() if reader.has(name)}
+        if values:
+            declared[host] = values
+    return declared
 
 
 def _connect(model: Model) -> Model:
@@ -146,36 +157,41 @@ def _addresses(
     clusters: dict[str, Cluster], nodes: dict[str, Node], members: dict[str, list[str]], readers: Readers
 ) -> dict[str, str]:
     """Return the address of every host that runs anything, cluster by cluster, then the others by name."""
-    inside = [name for cluster in clusters.values() for name in cluster.nodes]
-    others = sorted(host for group in GROUPS for host in members[group] if host in readers and host not in nodes)
-    return {host: nodes[host].address if host in nodes else readers[host].address() for host in (*inside, *others)}
+    addresses = {}
+    for cluster in clusters.values():
+        for host in cluster.nodes:
+            addresses[host] = nodes[host].address
+    for host in sorted(chain.from_iterable(members.values())):
+        if host in readers and host not in nodes:
+            addresses[host] = readers[host].address()
+    return addresses
 
 
-def _settings(readers: Readers, nodes: dict[str, Node], outside: dict[str, ExternalNode]) -> Settings:
+def _settings(readers: Readers, nodes: dict[str, Node], external_nodes: dict[str, ExternalNode]) -> Settings:
     def read(host: str, variable: str) -> Any:
         if variable == FOUND_LISTENERS:
             return {name: {"port": port} for name, port in read_ports(nodes[host].found_properties).items()}
-        if variable == "mtail_enabled" and host in outside:
-            return bool(outside[host].log_files)
+        if variable == "mtail_enabled" and host in external_nodes:
+            return bool(external_nodes[host].log_files)
         return readers[host].get(variable)
 
     return read
 
 
 def _check_groups(members: dict[str, list[str]], findings: Findings) -> None:
-    here, below = set(members["kafka"]), {*members["kafka_controllers"], *members["kafka_brokers"]}
-    if not here and not below and not members[EXTERNAL]:
+    in_kafka, with_role = set(members["kafka"]), {*members["kafka_controllers"], *members["kafka_brokers"]}
+    if not in_kafka and not with_role and not members[EXTERNAL]:
         fix = "Add hosts to kafka_controllers and kafka_brokers, both children of kafka"
         findings.problem(("", "groups"), None, "no hosts in group kafka", fix)
-    for host in (host for host in members[EXTERNAL] if host in here | below):
+    for host in (host for host in members[EXTERNAL] if host in in_kafka | with_role):
         why = f"in both {EXTERNAL}, where Kafka is only monitored, and kafka, where the collection installs and restarts Kafka"
         findings.problem((host, "groups"), None, why, f"Keep it in only one group; {EXTERNAL} is not a child of kafka")
     for host in members["kafka"]:
-        if host not in below and host not in members[EXTERNAL]:
+        if host not in with_role and host not in members[EXTERNAL]:
             why = "in group kafka, but neither in kafka_controllers nor in kafka_brokers"
             findings.problem((host, "groups"), None, why, "Add it to one of them, or to both for a combined node")
     for host in dict.fromkeys([*members["kafka_controllers"], *members["kafka_brokers"]]):
-        if host not in here:
+        if host not in in_kafka:
             why = "in kafka_controllers or kafka_brokers, but not in group kafka"
             findings.problem((host, "groups"), None, why, "Make both groups children of kafka")
 
@@ -198,10 +214,10 @@ def _nodes(readers: Readers, members: dict[str, list[str]], findings: Findings) 
 
 def _check_ip_stack(readers: Readers, nodes: dict[str, Node], findings: Findings) -> None:
     """Report the JVM option that disables IPv6 in a cluster with IPv6 addresses (Java's networking properties)."""
-    six = {node.cluster for node in nodes.values() if ":" in node.address}
+    ipv6_clusters = {node.cluster for node in nodes.values() if ":" in node.address}
     for host, node in nodes.items():
         options = readers[host].given(JAVA_OPTIONS)
-        if node.cluster in six and isinstance(options, list) and ONLY_IPV4 in options:
+        if node.cluster in ipv6_clusters and isinstance(options, list) and ONLY_IPV4 in options:
             why = f"{ONLY_IPV4} disables IPv6, but the cluster has IPv6 addresses"
             findings.problem((host, JAVA_OPTIONS), options, why, "Remove that option, or use IPv4 addresses")
 
@@ -242,7 +258,7 @@ def _node(reader: HostReader, roles: list[str]) -> Node:
         roles=roles,
         role="combined" if len(roles) > 1 else roles[0],
         address=reader.address(),
-        ports={listener: reader.get(name) for role in roles for listener, name in PORTS[role].items()},
+        ports=_read_role_ports(reader, roles),
         listeners=reader.get("kafka_listeners") if "broker" in roles else {},
         jmx_exporter_port=reader.get("jmx_exporter_port"),
         log_dirs=reader.get("kafka_log_dirs") if "broker" in roles else [],
@@ -272,6 +288,14 @@ def _node(reader: HostReader, roles: list[str]) -> Node:
     )
 
 
+def _read_role_ports(reader: HostReader, roles: list[str]) -> dict[str, int]:
+    ports = {}
+    for role in roles:
+        for listener, variable in PORTS[role].items():
+            ports[listener] = reader.get(variable)
+    return ports
+
+
 def _find_names(reader: HostReader) -> list[str]:
     """Return the names and addresses that a node's certificate must cover; its own address first."""
     named = (item["address"] for item in reader.get("kafka_listeners").values() if not item.get("certificate"))
@@ -283,7 +307,9 @@ def _properties(reader: HostReader, roles: list[str]) -> dict[str, str]:
     merged = reader.properties("kafka_properties", version)
     for_role = {role: reader.properties(f"kafka_{role}_properties", version) for role in roles}
     _check_both(reader, for_role, "properties")
-    of_roles = {key: value for values in for_role.values() for key, value in values.items()}
+    of_roles: dict[str, str] = {}
+    for properties in for_role.values():
+        of_roles.update(properties)
     for nearer in (of_roles, reader.properties("kafka_host_properties", version)):
         # If a role sets log.retention.hours, drop the log.retention.ms that is set for all nodes, because Kafka would prefer it.
         replaced = {head_of(key) for key in nearer}
@@ -318,7 +344,10 @@ def _monitoring_node(reader: HostReader) -> MonitoringNode:
 
 def _existing_alertmanagers(readers: Readers) -> list[str]:
     """Return the addresses that the inventory sets."""
-    return list(dict.fromkeys(url for reader in readers.values() for url in reader.get("alertmanager_urls")))
+    urls: list[str] = []
+    for reader in readers.values():
+        urls += reader.get("alertmanager_urls")
+    return list(dict.fromkeys(urls))
 
 
 def _own_alertmanagers(monitoring: dict[str, MonitoringNode], scheme: str) -> list[str]:
@@ -338,52 +367,52 @@ def _is_lag_exporter_local(monitoring: dict[str, MonitoringNode], readers: Reade
 def _clusters(
     nodes: dict[str, Node], readers: Readers, members: dict[str, list[str]], findings: Findings
 ) -> tuple[dict[str, Cluster], list[str]]:
-    inside = {
+    nodes_by_cluster = {
         name: sorted((node for node in nodes.values() if node.cluster == name), key=_by_id)
         for name in sorted({node.cluster for node in nodes.values()})
     }
-    ports, numbered = _exporter_ports(inside, readers, sorted(members["monitoring"]), findings)
-    return {name: _cluster(own, readers, ports[name], findings) for name, own in inside.items()}, numbered
+    ports, numbered = _exporter_ports(nodes_by_cluster, readers, sorted(members["monitoring"]), findings)
+    return {name: _cluster(own, readers, ports[name], findings) for name, own in nodes_by_cluster.items()}, numbered
 
 
 def _exporter_ports(
     clusters: dict[str, list[Node]], readers: Readers, monitors: list[str], findings: Findings
 ) -> tuple[dict[str, int], list[str]]:
     """Return each cluster's exporter port, and the clusters whose port was assigned by counting up from the monitoring host's value."""
-    asked = readers[monitors[0]] if monitors else next(iter(readers.values()), None)
-    base = asked.get(EXPORTER_PORT) if asked else 0
-    declared = {
-        name: _agreed(
-            EXPORTER_PORT, [node for node in inside if readers[node.name].has(EXPORTER_PORT)], readers, findings
-        )
-        for name, inside in clusters.items()
-        if any(readers[node.name].has(EXPORTER_PORT) for node in inside)
-    }
-    inherited = [name for name, port in declared.items() if port == base and asked and asked.has(EXPORTER_PORT)]
+    base_reader = readers[monitors[0]] if monitors else next(iter(readers.values()), None)
+    base = base_reader.get(EXPORTER_PORT) if base_reader else 0
+    declared = {}
+    for name, nodes in clusters.items():
+        declaring = [node for node in nodes if readers[node.name].has(EXPORTER_PORT)]
+        if declaring:
+            declared[name] = _agreed(EXPORTER_PORT, declaring, readers, findings)
+    inherited = [
+        name for name, port in declared.items() if port == base and base_reader and base_reader.has(EXPORTER_PORT)
+    ]
     if len(inherited) > 1:  # set for the group all, which names the first port
         declared = {name: port for name, port in declared.items() if name not in inherited}
-    silent = [name for name in clusters if name not in declared]
-    if len(silent) < 2 or not monitors:
-        return {**number_clusters(silent, base, ()), **declared}, []
-    ports = number_clusters(silent, base, set(declared.values()))
-    why = f"not set for clusters {list_hosts(silent)}: each cluster keeps its current port on {monitors[0]}"
+    without_port = [name for name in clusters if name not in declared]
+    if len(without_port) < 2 or not monitors:
+        return {**number_clusters(without_port, base, ()), **declared}, []
+    ports = number_clusters(without_port, base, set(declared.values()))
+    why = f"not set for clusters {list_hosts(without_port)}: each cluster keeps its current port on {monitors[0]}"
     fix = f"A new cluster gets the first free port from {base}. To choose a port, set this variable for the hosts of the cluster"
     findings.warning(("", EXPORTER_PORT), None, why, fix)
-    return {**ports, **declared}, silent
+    return {**ports, **declared}, without_port
 
 
 def _by_id(node: Node) -> tuple[bool, int, str]:
     return node.node_id == UNKNOWN_ID, node.node_id, node.name
 
 
-def _cluster(inside: list[Node], readers: Readers, exporter_port: int, findings: Findings) -> Cluster:
-    name = inside[0].cluster
-    common = {variable: _agreed(variable, inside, readers, findings) for variable in CLUSTER_WIDE}
+def _cluster(nodes: list[Node], readers: Readers, exporter_port: int, findings: Findings) -> Cluster:
+    name = nodes[0].cluster
+    common = {variable: _agreed(variable, nodes, readers, findings) for variable in CLUSTER_WIDE}
     if common["kafka_version"] in AVOID:
         why, fix = AVOID[common["kafka_version"]]
         findings.warning((name, "kafka_version"), common["kafka_version"], why, fix)
-    controllers = [node for node in inside if node.is_controller]
-    brokers = [node for node in inside if node.is_broker]
+    controllers = [node for node in nodes if node.is_controller]
+    brokers = [node for node in nodes if node.is_broker]
     if common["kafka_roll_batch_size"] == WHOLE_RACK and (unplaced := [node.name for node in brokers if not node.rack]):
         why, fix = f"brokers without a rack: {list_hosts(unplaced)}", "Set kafka_rack for them, or use a number"
         findings.problem((name, "kafka_roll_batch_size"), WHOLE_RACK, why, fix)
@@ -399,7 +428,7 @@ def _cluster(inside: list[Node], readers: Readers, exporter_port: int, findings:
         brokers=[node.name for node in brokers],
         nodes=[node.name for node in [*controllers, *(broker for broker in brokers if not broker.is_controller)]],
         kafka_exporter_port=exporter_port,
-        tls_dir=common["kafka_tls_dir"] or _find_folder(name, readers[inside[0].name]),
+        tls_dir=common["kafka_tls_dir"] or _find_folder(name, readers[nodes[0].name]),
         tls_mode=common["kafka_tls_mode"],
         tls_days=common["kafka_tls_days"],
         super_users=common["kafka_super_users"],
@@ -411,7 +440,7 @@ def _cluster(inside: list[Node], readers: Readers, exporter_port: int, findings:
         oauth=common["kafka_oauth"],
         batch_size=common["kafka_roll_batch_size"],
     )
-    return found_clusters.complete_cluster(cluster, inside, readers)
+    return found_clusters.complete_cluster(cluster, nodes, readers)
 
 
 def _find_folder(cluster: str, reader: HostReader) -> str:
@@ -419,14 +448,14 @@ def _find_folder(cluster: str, reader: HostReader) -> str:
     return f"{reader.given('inventory_dir') or '.'}/.kafka_tls/{cluster}"
 
 
-def _agreed(variable: str, inside: Sequence[Node | ExternalNode], readers: Readers, findings: Findings) -> Any:
+def _agreed(variable: str, nodes: Sequence[Node | ExternalNode], readers: Readers, findings: Findings) -> Any:
     """Return the value that most nodes have; report if they differ."""
     hosts_by_value: dict[str, list[str]] = {}
-    for node in inside:
+    for node in nodes:
         hosts_by_value.setdefault(json.dumps(readers[node.name].get(variable)), []).append(node.name)
     if len(hosts_by_value) > 1:
         values = "; ".join(f"{json.loads(value)} on {list_hosts(hosts)}" for value, hosts in hosts_by_value.items())
-        why = f"differs between nodes of cluster {inside[0].cluster}: {values}"
+        why = f"differs between nodes of cluster {nodes[0].cluster}: {values}"
         findings.problem(("", variable), None, why, "Set it once for the whole cluster")
     votes = Counter({value: len(hosts) for value, hosts in hosts_by_value.items()})
     return json.loads(votes.most_common(1)[0][0])

@@ -99,7 +99,16 @@ OTHER_NAMES: Mapping[str, str] = {
     "the group kafka_controllers": "amq_streams_kraft_controller_quorum_voters kafka_controller_quorum_voters",
     "the groups kafka_controllers and kafka_brokers": "kafka_process_roles kafka_role",
 }
-ELSEWHERE = {name: ours for ours, names in OTHER_NAMES.items() for name in names.split()}
+
+
+def _index_other_names() -> dict[str, str]:
+    hints: dict[str, str] = {}
+    for ours, names in OTHER_NAMES.items():
+        hints.update(dict.fromkeys(names.split(), ours))
+    return hints
+
+
+ELSEWHERE = _index_other_names()
 ROLE_PREFIX = re.compile(r"^(kafka|amq_streams)_(broker|controller|kraft)_")
 # The words that other projects use in place of ours, as in node_exporter_args.
 WORDS: Mapping[str, str] = {
@@ -149,10 +158,11 @@ def find_hint(name: str, known: Collection[str]) -> str:
             return spelling
         if spelling in ELSEWHERE:
             return ELSEWHERE[spelling]
-    hints = (
-        find(spelling, known) for find in (_find_misspelt, _find_in_our_words, _find_property) for spelling in spellings
-    )
-    return next(filter(None, hints), "")
+    for find in (_find_misspelt, _find_in_our_words, _find_property):
+        for spelling in spellings:
+            if hint := find(spelling, known):
+                return hint
+    return ""
 
 
 def _find_misspelt(name: str, known: Collection[str]) -> str:
@@ -214,15 +224,24 @@ def refuse_cluster_choice(clusters: Mapping[str, str], readers: Mapping[str, Hos
             return
 
 
+def _find_unknown(readers: Collection[HostReader], known: Collection[str]) -> set[str]:
+    """Return the unknown variables of all hosts. If there are many, leave out those that templates use."""
+    unknown: set[str] = set()
+    for reader in readers:
+        unknown.update(name for name in reader.names() if name not in known)
+    if len(unknown) <= MANY:
+        return unknown
+    unused: set[str] = set()
+    for reader in readers:
+        unused |= set(reader.names()) - reader.used_in_templates()
+    return unknown & unused
+
+
 def warn_unread(readers: Mapping[str, HostReader], known: Collection[str], findings: Findings) -> None:
     """Warn about each unused variable that has one of our prefixes, or for which there is a hint."""
     hosts: dict[str, list[str]] = {}
     # Look for each hint only once: most variables are set for a whole group, and a search compares all known names.
-    unknown_names = {name for reader in readers.values() for name in reader.names() if name not in known}
-    if len(unknown_names) > MANY:
-        unknown_names &= {
-            name for reader in readers.values() for name in {*reader.names()} - reader.used_in_templates()
-        }
+    unknown_names = _find_unknown(readers.values(), known)
     hints = {name: find_hint(name, known) for name in unknown_names if not name.startswith(("__", "ansible_"))}
     reported = {name for name, hint in hints.items() if hint or prefix_of(name) not in SHARED}
     for host, reader in readers.items():

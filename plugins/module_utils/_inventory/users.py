@@ -196,7 +196,9 @@ def _locate_plain_passwords(broker: Node, listener: str) -> str:
 def _check_listeners(cluster: Cluster, broker: Node, declaration: Declaration, findings: Findings) -> None:
     """Check that a broker has a listener on which each kind of user can log in, under the declared name."""
     listeners = list_for_clients(cluster, broker)
-    mechanisms = {mechanism for listener in listeners for mechanism in listener.mechanisms}
+    mechanisms: set[str] = set()
+    for listener in listeners:
+        mechanisms.update(listener.mechanisms)
     accepted = {
         CERTIFICATES: (any(listener.protocol == "SSL" for listener in listeners), "protocol: SSL"),
         # In a found cluster, the passwords of PLAIN are in the nodes' own JAAS settings.

@@ -31,10 +31,10 @@ def number_between(low: float, high: float) -> Parse:
     """Return a parser of numbers from low to high."""
 
     def parse(value: Any) -> float:
-        found = parse_number(value)
-        if not low <= found <= high:
+        number = parse_number(value)
+        if not low <= number <= high:
             raise values.BadValueError("out of range", f"Use a number from {low:g} to {high:g}")
-        return found
+        return number
 
     return parse
 
@@ -48,33 +48,33 @@ def text_matching(pattern: re.Pattern[str], what: str, example: str) -> Parse:
     """Return a parser of strings in the format of another program."""
 
     def parse(value: Any) -> str:
-        found = values.parse_text(value)
-        if not found or not pattern.fullmatch(found):
+        text = values.parse_text(value)
+        if not text or not pattern.fullmatch(text):
             raise values.BadValueError(f"not a {what}", f"Use a value such as {example}")
-        return found
+        return text
 
     return parse
 
 
-def parse_scalars(value: Any) -> dict[str, Any]:
+def parse_scalars(value: Any) -> dict[str, str | float | bool]:
     """Return a mapping of strings, numbers and booleans; a nested list or mapping would be written in Python notation."""
-    found = values.parse_mapping(value)
-    wrong = [name for name, item in found.items() if item is None or isinstance(item, (list, dict))]
+    scalars = values.parse_mapping(value)
+    wrong = [name for name, item in scalars.items() if item is None or isinstance(item, (list, dict))]
     if wrong:
         raise values.BadValueError(f"not a string or number: {', '.join(wrong)}", "Set a single value for each name")
-    return found
+    return scalars
 
 
-def parse_sysctl(value: Any) -> dict[str, Any]:
+def parse_sysctl(value: Any) -> dict[str, str | float | bool]:
     """Return settings of the kernel by name, each a line of sysctl.d(5)."""
-    found = parse_scalars(value)
-    wrong = [name for name, item in found.items() if not _SYSCTL.fullmatch(name) or "\n" in str(item).strip()]
+    settings = parse_scalars(value)
+    wrong = [name for name, item in settings.items() if not _SYSCTL.fullmatch(name) or "\n" in str(item).strip()]
     if wrong:
         raise values.BadValueError(f"not a kernel setting: {', '.join(wrong)}", "Write it as {vm.swappiness: 1}")
-    truths = [name for name, item in found.items() if isinstance(item, bool)]
+    truths = [name for name, item in settings.items() if isinstance(item, bool)]
     if truths:
         raise values.BadValueError(f"a boolean for {', '.join(truths)}, but the kernel expects numbers", "Use 1 or 0")
-    return found
+    return settings
 
 
 def parse_names(value: Any) -> list[str]:
@@ -113,20 +113,20 @@ def parse_throttle(value: Any) -> int:
 
 def parse_speeds(value: Any) -> dict[str, float]:
     """Return Mbit/s by network device."""
-    found = values.parse_mapping(value)
-    wrong = [name for name, speed in found.items() if not re.fullmatch(r"0*[1-9][0-9]*(\.[0-9]+)?", str(speed))]
+    speeds = values.parse_mapping(value)
+    wrong = [name for name, speed in speeds.items() if not re.fullmatch(r"0*[1-9][0-9]*(\.[0-9]+)?", str(speed))]
     if wrong:
         raise values.BadValueError(
             f"invalid speed for {', '.join(wrong)}", "Use a number of Mbit/s, as in {eth0: 10000}"
         )
-    return {name: float(speed) for name, speed in found.items()}
+    return {name: float(speed) for name, speed in speeds.items()}
 
 
 def parse_memory(value: Any) -> str:
     """Return a memory limit for systemd, where a plain number means bytes."""
-    found: str = text_matching(_SYSTEMD_SIZE, "systemd size", "256M")(value)
-    if found.isdecimal() and int(found) < LEAST_MEMORY:
+    limit: str = text_matching(_SYSTEMD_SIZE, "systemd size", "256M")(value)
+    if limit.isdecimal() and int(limit) < LEAST_MEMORY:
         raise values.BadValueError(
-            "read as bytes, which is too little for a program to start", f"Use {found}M if you mean MiB"
+            "read as bytes, which is too little for a program to start", f"Use {limit}M if you mean MiB"
         )
-    return found
+    return limit

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from functools import partial
-from typing import Any
+from typing import Any, TypedDict
 
 from .._base import values
 from .._base.untag import untag_value
@@ -32,6 +32,17 @@ PREFIXES = sorted(GROUPS_BY_PREFIX, key=len, reverse=True)
 EVERYWHERE = ("log_shipper_", "kafka_artifacts", "monitoring_tls", "host_download_proxy")
 
 
+class OptionSpec(TypedDict, total=False):
+    """What the check reads of an option in meta/argument_specs.yml."""
+
+    type: str
+    elements: str
+    choices: list[str]
+    required: bool
+    default: object
+    options: dict[str, OptionSpec]
+
+
 def prefix_of(name: str) -> str:
     """Return which of our prefixes a name has, or an empty string."""
     return next(prefix for prefix in PREFIXES if name.startswith(prefix))
@@ -43,17 +54,17 @@ def is_used(name: str, on_kafka: bool, on_monitoring: bool) -> bool:
     return name.startswith(EVERYWHERE) or (on_kafka and KAFKA in groups) or (on_monitoring and MONITORING in groups)
 
 
-def options_of(specs: Any) -> dict[str, dict[str, Any]]:
+def options_of(specs: Any) -> dict[str, OptionSpec]:
     """Return all options of all entry points by name, from the parsed meta/argument_specs.yml of all roles."""
-    found: dict[str, dict[str, Any]] = {}
+    options: dict[str, OptionSpec] = {}
     for role in untag_value(specs or [], templated=False):
         for entry in role["argument_specs"].values():
             for name, option in entry.get("options", {}).items():
-                found.setdefault(name, option)
-    return found
+                options.setdefault(name, option)
+    return options
 
 
-def readers_of(options: Mapping[str, Mapping[str, Any]]) -> Readable:
+def readers_of(options: Mapping[str, OptionSpec]) -> Readable:
     """Return the parser of each variable, from PARSERS or else by its type.
 
     The log shipper's settings need only have the right type here; check_shipper applies their parsers where it is enabled.
@@ -65,7 +76,7 @@ def readers_of(options: Mapping[str, Mapping[str, Any]]) -> Readable:
     return {name: (strict.get(name) or _reader(option), option.get("default")) for name, option in options.items()}
 
 
-def _reader(option: Mapping[str, Any]) -> Parse:
+def _reader(option: OptionSpec) -> Parse:
     if "choices" in option:
         return values.one_of(*option["choices"])
     if option["type"] == "list":
@@ -81,29 +92,29 @@ def _list_of(kind: str) -> Parse:
     return lambda value: values.parse_elements(value, parse, what, example, secret=kind == "dict")
 
 
-def _list_of_entries(options: Mapping[str, Any]) -> Parse:
+def _list_of_entries(options: Mapping[str, OptionSpec]) -> Parse:
     """Return a parser of mappings whose keys argument_specs defines; Ansible would check them only in the middle of a run."""
-    inside = {key: _reader(option) for key, option in options.items()}
+    parsers = {key: _reader(option) for key, option in options.items()}
     required = [key for key, option in options.items() if option.get("required")]
 
     def entry(value: Any) -> dict[str, Any]:
         if not isinstance(value, dict):
             raise values.BadValueError("not a mapping", 'Use a list such as [{"name": "a"}]')
-        found = values.parse_mapping(value)
-        missing = [key for key in required if found.get(key) is None]
+        given = values.parse_mapping(value)
+        missing = [key for key in required if given.get(key) is None]
         if missing:
             raise values.BadValueError(f"missing {', '.join(missing)}", f"Set {' and '.join(missing)}")
-        unknown = [key for key in found if key not in inside]
+        unknown = [key for key in given if key not in parsers]
         if unknown:
-            raise values.BadValueError(f"unknown: {', '.join(unknown)}", f"Valid keys are {', '.join(inside)}")
-        for key, item in found.items():
+            raise values.BadValueError(f"unknown: {', '.join(unknown)}", f"Valid keys are {', '.join(parsers)}")
+        for key, item in given.items():
             if item is None:
                 continue
             try:
-                inside[key](item)
+                parsers[key](item)
             except values.BadValueError as bad:
                 raise values.BadValueError(f"{key} is {bad.why}", bad.fix, bad.secret) from bad
-        return found
+        return given
 
     return lambda value: values.parse_elements(value, entry, "mappings", '[{"name": "a"}]')
 

@@ -12,8 +12,11 @@ from typing import Any
 
 from .._base.mechanisms import SCRAM_512
 from .._base.program_dirs import USUAL
+from .._results.host_report import DeclaredSystem
+from .._results.inventory import PlainModel
 from .external import ExternalCluster, ExternalNode
 from .service import Service
+from .settings import ConsumerPolicy, FirewallSettings, ListenerSettings, LocalLogin, OAuthSettings, Plugin
 
 UNKNOWN_ID = -1
 # The value of kafka_security for a cluster that keeps the listeners and the security of another installation.
@@ -35,7 +38,7 @@ class Node:
     address: str
     ports: dict[str, int]
     """The port of each listener that the node may open, by the listener's name."""
-    listeners: dict[str, dict[str, Any]]
+    listeners: dict[str, ListenerSettings]
     """The entries of kafka_listeners by their name in Kafka; _config/listeners.py turns them into records."""
     jmx_exporter_port: int
     log_dirs: list[str]
@@ -67,7 +70,7 @@ class Node:
     """Names and addresses in its certificate; its own address is the first."""
     has_own_address: bool = True
     """Whether `address` is its kafka_address, and not just the one by which Ansible reaches it."""
-    logins: list[dict[str, Any]] = field(default_factory=list)
+    logins: list[LocalLogin] = field(default_factory=list)
     """Where this broker's own host can try the SCRAM passwords that `login_servers` do not cover: `mechanism`, `address` and `tls`."""
     plain_logins: dict[str, str] = field(default_factory=dict)
     """The JAAS property of each listener with the mechanism PLAIN, with a reference in place of its value."""
@@ -75,7 +78,7 @@ class Node:
     """In a found cluster, those of its properties that are about listeners and security, without any secret."""
     jaas_file: str = ""
     """In a found cluster, the JAAS file that its JVM options name."""
-    plugins: list[dict[str, Any]] = field(default_factory=list)
+    plugins: list[Plugin] = field(default_factory=list)
     """The entries of kafka_plugins, as _inventory/plugin_variables.py completes them."""
     program_dir: str = USUAL
     plugin_dirs: list[str] = field(default_factory=list)
@@ -146,7 +149,7 @@ class Cluster:
     """Whether the canary probes it, from the first monitoring host."""
     mechanisms: list[str] = field(default_factory=lambda: [SCRAM_512])
     """The SASL mechanisms of the listener CLIENT_TLS."""
-    oauth: dict[str, Any] = field(default_factory=dict)
+    oauth: OAuthSettings = field(default_factory=OAuthSettings)
     """The settings of OAUTHBEARER for listeners that have none of their own."""
     has_users: bool = False
     """Whether users, ACLs and quotas are managed."""
@@ -219,11 +222,11 @@ class Model:
     external_nodes: dict[str, ExternalNode] = field(default_factory=dict)
     numbered_exporters: list[str] = field(default_factory=list)
     """If several clusters set no port for their lag exporter, their names. A port on the monitoring host counts before the model's."""
-    systems: dict[str, dict[str, Any]] = field(default_factory=dict)
+    systems: dict[str, DeclaredSystem] = field(default_factory=dict)
     """By host, what the inventory adds to the table of systems; only for hosts where it adds something."""
-    firewalls: dict[str, dict[str, Any]] = field(default_factory=dict)
+    firewalls: dict[str, FirewallSettings] = field(default_factory=dict)
     """By host, whether its ports are to be opened (`enabled`), and the declared networks; only what the inventory sets."""
-    consumer_policies: dict[str, list[dict[str, Any]]] = field(default_factory=dict)
+    consumer_policies: dict[str, list[ConsumerPolicy]] = field(default_factory=dict)
     """By cluster, the entries of kafka_consumer_policies; only for clusters that have any."""
     found_exporters: dict[str, ExternalCluster] = field(default_factory=dict)
     """How the lag exporter connects to each found cluster that has one."""
@@ -287,7 +290,7 @@ def to_plain(model: Model) -> dict[str, Any]:
     return {**others, "nodes": nodes, "clusters": clusters, "text": _OPENING.sub(r"\\u007b", json.dumps(whole))}
 
 
-def read_plain(data: Mapping[str, Any]) -> dict[str, Any]:
+def read_plain(data: PlainModel) -> dict[str, Any]:
     """Return the whole tree of a model that to_plain has written."""
     tree: dict[str, Any] = json.loads(str(data["text"]))
     return tree
@@ -301,20 +304,16 @@ def from_plain(data: Mapping[str, Any]) -> Model:
 @lru_cache(maxsize=1)
 def _parse_model(text: str) -> Model:
     """Parse once for all filters of a task: each host has many calls, and the text grows with the number of hosts."""
-    return read_tree(json.loads(text))
-
-
-def read_tree(tree: Mapping[str, Any]) -> Model:
-    """Return the model of a whole tree."""
+    tree = json.loads(text)
     tls = tree["monitoring_tls"]
     typed = {
-        "clusters": {name: Cluster(**found) for name, found in tree["clusters"].items()},
-        "nodes": {name: Node(**found) for name, found in tree["nodes"].items()},
-        "monitoring_nodes": {name: MonitoringNode(**found) for name, found in tree["monitoring_nodes"].items()},
-        "services": {host: [Service(**found) for found in listed] for host, listed in tree["services"].items()},
-        "external_clusters": {name: ExternalCluster(**found) for name, found in tree["external_clusters"].items()},
-        "found_exporters": {name: ExternalCluster(**found) for name, found in tree["found_exporters"].items()},
-        "external_nodes": {name: ExternalNode(**found) for name, found in tree["external_nodes"].items()},
+        "clusters": {name: Cluster(**fields) for name, fields in tree["clusters"].items()},
+        "nodes": {name: Node(**fields) for name, fields in tree["nodes"].items()},
+        "monitoring_nodes": {name: MonitoringNode(**fields) for name, fields in tree["monitoring_nodes"].items()},
+        "services": {host: [Service(**fields) for fields in listed] for host, listed in tree["services"].items()},
+        "external_clusters": {name: ExternalCluster(**fields) for name, fields in tree["external_clusters"].items()},
+        "found_exporters": {name: ExternalCluster(**fields) for name, fields in tree["found_exporters"].items()},
+        "external_nodes": {name: ExternalNode(**fields) for name, fields in tree["external_nodes"].items()},
         "monitoring_tls": MonitoringTls(**tls) if tls else None,
     }
     return Model(**{**tree, **typed})

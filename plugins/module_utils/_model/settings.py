@@ -54,6 +54,16 @@ class Plugin(TypedDict):
     catalogue: dict[str, Any]
 
 
+class FirewallSettings(TypedDict, total=False):
+    """The variables kafka_firewall_<key> that a host sets; each list has networks."""
+
+    enabled: bool
+    clients: list[str]
+    viewers: list[str]
+    scrapers: list[str]
+    nodes: list[str]
+
+
 class ConsumerPolicy(TypedDict, total=False):
     """An entry of kafka_consumer_policies, with its pause in seconds."""
 

@@ -4,11 +4,12 @@
 
 from __future__ import annotations
 
-from typing import Any, TypedDict
+from typing import TypedDict
 
 from .directories import Manifest
 from .installations import OtherProcess
 from .next_steps import PlainNextStep
+from .stored_logs import VoterEndpoint
 
 
 class GuardedNode(TypedDict):
@@ -94,7 +95,7 @@ class VoterListeners(TypedDict):
     """The current endpoints of a controller."""
 
     node_id: int
-    listeners: list[dict[str, Any]]
+    listeners: list[VoterEndpoint]
 
 
 class SecurityProgress(TypedDict):

@@ -9,7 +9,7 @@ from typing import Optional, TypedDict
 from .task import TaskResult
 
 CountChange = TypedDict("CountChange", {"from": int, "to": int})
-ConfigChange = TypedDict("ConfigChange", {"from": Optional[str], "to": Optional[str]})
+TopicConfigChange = TypedDict("TopicConfigChange", {"from": Optional[str], "to": Optional[str]})
 
 
 class TopicsResult(TaskResult, total=False):
@@ -17,7 +17,7 @@ class TopicsResult(TaskResult, total=False):
 
     created: list[str]
     grown: dict[str, CountChange]
-    configured: dict[str, dict[str, ConfigChange]]
+    configured: dict[str, dict[str, TopicConfigChange]]
     deleted: list[str]
     factors: dict[str, CountChange]
     undeclared: dict[str, dict[str, Optional[str]]]

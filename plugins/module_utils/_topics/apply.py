@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import Any
+from typing import Optional
 
 from .._admin.configs import live_configs
 from .._admin.moves import MovesNode, Stored
@@ -48,8 +48,10 @@ def read_topics(node: ResourcesNode, topics: list[Declared]) -> Seen:
 def _defaults(metadata: Metadata) -> tuple[int, ...]:
     """Return the defaults for new topics; they are the same on every broker, so only one is asked."""
     node_id, broker = min(metadata.brokers.items())
-    found = live_configs(broker.endpoint, node_id, DEFAULTS)
-    return tuple(int(found[key]["value"] or default) if key in found else default for key, default in DEFAULTS.items())
+    configs = live_configs(broker.endpoint, node_id, DEFAULTS)
+    return tuple(
+        int(configs[key]["value"] or default) if key in configs else default for key, default in DEFAULTS.items()
+    )
 
 
 def add_sizes(node: ResourcesNode, topics: list[Declared], seen: Seen) -> Seen:
@@ -92,15 +94,17 @@ def find_objections(node: ResourcesNode, plan: TopicPlan) -> list[str]:
     refused = {problem.split(":", 1)[0] for problem in plan.problems}
     refused_now = node.create([topic for topic in new_topics(plan) if topic.name not in refused], validate_only=True)
     refused_now.update(node.grow(_counts(plan, refused), validate_only=True))
-    found = node.alter(TOPIC, _after(plan, refused), validate_only=True)
-    return [f"{name}: refused by Kafka: {why}" for name, why in sorted([*refused_now.items(), *found.items()])]
+    refused_configs = node.alter(TOPIC, _after(plan, refused), validate_only=True)
+    return [
+        f"{name}: refused by Kafka: {why}" for name, why in sorted([*refused_now.items(), *refused_configs.items()])
+    ]
 
 
 def _counts(plan: TopicPlan, without: set[str]) -> dict[str, int]:
     return {name: count for name, (_before, count) in plan.grow.items() if name not in without}
 
 
-def _after(plan: TopicPlan, without: set[str]) -> dict[str, dict[str, Any]]:
+def _after(plan: TopicPlan, without: set[str]) -> dict[str, dict[str, Optional[str]]]:
     return {
         name: {key: value for key, (_before, value) in changes.items()}
         for name, changes in plan.configs.items()

@@ -40,12 +40,12 @@ problems: {description: Why keys cannot be loaded., returned: failure, type: lis
 import json
 import ssl
 from pathlib import Path
-from typing import Any
 from urllib.parse import unquote, urlsplit
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ...module_utils._base.local_http import send_request
+from ...module_utils._results.oauth import KeySource
 
 TIMEOUT = 10
 OK = 200
@@ -57,7 +57,7 @@ SOURCE = {
 }
 
 
-def load_text(source: dict[str, Any]) -> str:
+def load_text(source: KeySource) -> str:
     """Return the document at a source; raise OSError."""
     if source["url"].startswith("file:"):
         return Path(unquote(urlsplit(source["url"]).path)).read_text(encoding="utf-8", errors="replace")
@@ -75,7 +75,7 @@ def load_text(source: dict[str, Any]) -> str:
     return answer.text
 
 
-def find_problem(source: dict[str, Any]) -> str:
+def find_problem(source: KeySource) -> str:
     """Return why a source has no keys, or an empty string."""
     try:
         has_keys = any("kty" in key for key in json.loads(load_text(source))["keys"])

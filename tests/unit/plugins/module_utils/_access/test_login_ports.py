@@ -19,5 +19,7 @@ def test_a_host_without_certificates_is_sent_to_site(monkeypatch, tmp_path):
         params={"clients": ["broker-1:9094"], "logins": []},
         parse_endpoint=lambda _option, text: Endpoint.parse(text),
     )
-    with pytest.raises(AdminError, match=r"cannot be tried with this host's certificates: .*No such file.*Run site"):
+    with pytest.raises(
+        AdminError, match=r"cannot be tried with this host's certificates: .*No such file.*Run kraftops\.kafka\.site"
+    ):
         find_login_ports(module, Endpoint.parse("SSL://broker-1:9096"))
