@@ -1,6 +1,6 @@
 ---
 # Which roles and plugins are public, and which are internal. Deprecated modules are listed in runtime.yml.
-# Public names keep working, and so do the internal names of version 0.1.0. Internal names that were added later may change in any release.
+# Every name that a release has offered keeps working, including the internal ones.
 # `python -m tools.generate.role_docs` writes the two lists of roles from the roles' descriptions; list plugins by hand.
 
 # For a user's own plays.

@@ -18,5 +18,4 @@ notes:
 options: {}
 notes:
   - Internal. The playbooks of this collection call it and prepare its input; run those instead.
-  - An internal plugin that was added after version 0.1.0 is not an interface, and may change or disappear in any release.
 """

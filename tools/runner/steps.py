@@ -27,6 +27,7 @@ LINT_DOCS = (
     'PATH="$(tools/venv)/bin:$PATH" exec antsibull-docs lint-collection-docs'
     " --plugin-docs --skip-rstcheck --validate-collection-refs=self ."
 )
+SHELLCHECK = 'folder=$("$(tools/venv)/bin/python" -m tools.install.programs shellcheck); exec "$folder/shellcheck" "$@"'
 
 PYTHON_SCRIPTS = ("tools/containers", "tools/demo", "tools/promtool-check")
 BASH_SCRIPTS = (
@@ -102,7 +103,7 @@ def _cheap_steps() -> list[Step]:
         Step("mypy plugins", "lint", mypy_command("plugins", "-p", "ansible_collections.kraftops.kafka.plugins")),
         Step("mypy", "lint", mypy_command("tools", "packaging", "tools")),
         *(Step(f"mypy {script}", "lint", mypy_command(script, script)) for script in PYTHON_SCRIPTS),
-        Step("shellcheck", "lint", venv_command("shellcheck", *BASH_SCRIPTS)),
+        Step("shellcheck", "lint", ["bash", "-ec", SHELLCHECK, "bash", *BASH_SCRIPTS]),
         Step("yamllint", "lint", venv_command("yamllint", "--strict", ".")),
         _pytest_step("unit tests", "unit", "tests/unit", f"--ignore={PLAYBOOK_TESTS}"),
         _pytest_step("playbook tests", PLAYBOOKS, PLAYBOOK_TESTS),

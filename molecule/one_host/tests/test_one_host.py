@@ -22,6 +22,12 @@ def find_loggers(live: Live, word: str) -> set[str]:
     return {event["log.logger"] for event in events if word in event["message"]}
 
 
+def test_python_runs_without_the_bytecode_cache_of_the_test_images(live: Live) -> None:
+    modules = live.run(HOST, "python3 -c 'import sys; print(*sys.modules)'").split()
+    assert "site" in modules
+    assert "zip_cache" not in modules
+
+
 def test_the_user_sends_and_reads_a_message(live: Live) -> None:
     message = uuid.uuid4().hex
     live.run(HOST, f"echo {message} | timeout 300 {live.kcat} -P -t orders")

@@ -16,7 +16,7 @@ def test_old_calls_work_and_name_their_successors(live, tmp_path):
         "molecule/release/old_calls.yml", "-e", f"folder={tmp_path} planted={SECRET} kafka_logs_file={tmp_path}/all.log"
     )
     assert done.code == 0, done.output
-    warnings = [route["deprecation"]["warning_text"] for route in ROUTES.values()]
+    warnings = [route["deprecation"]["warning_text"] for route in ROUTES.values() if "deprecation" in route]
     warnings += [f"Use the playbook kraftops.kafka.{name}." for name in ("balance", "logs", "topics")]
     warnings += ["Use nodes and operations.", "Use kraftops.kafka.cluster_nodes."]
     assert [text for text in warnings if text not in words(done.output)] == []

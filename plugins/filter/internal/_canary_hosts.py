@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: _canary_hosts
 short_description: Return the hosts that set the canary up, or remove it
-version_added: 0.1.0
+version_added: 0.2.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:

@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: _doctor_readers
 short_description: Choose the host that reads each cluster for the doctor
-version_added: 0.1.0
+version_added: 0.2.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description: Prefers a broker that follows the active controller, by the results of M(kraftops.kafka.kafka_symptom_info).

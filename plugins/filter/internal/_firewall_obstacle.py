@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: _firewall_obstacle
 short_description: Say why no firewall rule of a node may be removed
-version_added: 0.1.0
+version_added: 0.2.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:

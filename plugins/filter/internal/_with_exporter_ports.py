@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: _with_exporter_ports
 short_description: Keep the ports that the lag exporters have on the monitoring host
-version_added: 0.1.0
+version_added: 0.2.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:

@@ -21,7 +21,7 @@ _QUOTED_ENTRY = re.compile(r"^Value '.*' (?=in the sub parameter field)", re.DOT
 class UnloggedOptionModule(AnsibleModule):
     """A module that takes one option out of its arguments before Ansible sees them. Its checked value is `unlogged`."""
 
-    params: dict[str, Any]
+    params: Any  # as in AnsibleModule: each module has its own type of options
 
     def __init__(self, *arguments: Any, unlogged: str, **rules: Any) -> None:
         """Read the arguments; `unlogged` is the name of the option, which must not be required."""

@@ -8,9 +8,44 @@ with the tasks.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, Literal, Optional, TypeVar, overload
 
 from .._base.untag import untag_value
+from .._results.certificate_requests import RequestLoop
+from .._results.components import ComponentInfoResult, ComponentResult
+from .._results.config_files import ConfigFilesResult
+from .._results.doctor import BundleFetchResult, StateInfoResult, SymptomInfoResult
+from .._results.gates import GateResult
+from .._results.health import (
+    ClientInfoLoop,
+    ClusterInfoResult,
+    FeatureInfoResult,
+    ReplicationInfoResult,
+    RetentionInfoResult,
+)
+from .._results.host_report import HostInfoResult, OtherReports
+from .._results.installations import InstallationInfoResult
+from .._results.inventory import InventoryCheck
+from .._results.log_levels import LogLevelsResult
+from .._results.logs import LogFetchResult
+from .._results.node_status import MetadataInfoResult, NodeInfoResult, NodeReadyResult
+from .._results.plan import ConfigsResult, RunPlan
+from .._results.preflight import PreflightResult
+from .._results.process_info import ProcessInfoResult
+from .._results.starts import GuardResult, HoldResult, OfflineInfoLoop, OfflineInfoResult, ReplicaInfoLoop, StartVerdict
+from .._results.stored_logs import ReplicaInfoResult
+from .._results.task import TaskResult
+from .._results.topics import TopicsResult
+from .._results.turns import (
+    BatchProgress,
+    DrainResult,
+    LeaderElectionResult,
+    RebootResult,
+    RestartResult,
+    RollTurns,
+    StartInfoResult,
+)
+from .._results.users import UsersResult
 
 Result = TypeVar("Result")
 PREFIX = "__kafka_"
@@ -44,76 +79,76 @@ class Registered(Generic[Result]):
 class HostResults:
     """The results of one host."""
 
-    check = Registered[dict[str, Any]]()
+    check = Registered[InventoryCheck]()
     # Preflight and plan: what the host and its process report.
-    report = Registered[dict[str, Any]]()
-    other_reports = Registered[dict[str, Any]]()
-    monitoring_report = Registered[dict[str, Any]]()
-    components_report = Registered[dict[str, Any]]()
-    requested = Registered[dict[str, Any]]()
-    loaded = Registered[dict[str, Any]]()
-    compared = Registered[dict[str, Any]]()
-    compared_again = Registered[dict[str, Any]]()
-    data = Registered[dict[str, Any]]()
-    health = Registered[dict[str, Any]]()
-    guard = Registered[dict[str, Any]]()
+    report = Registered[HostInfoResult]()
+    other_reports = Registered[OtherReports]()
+    monitoring_report = Registered[HostInfoResult]()
+    components_report = Registered[HostInfoResult]()
+    requested = Registered[RequestLoop]()
+    loaded = Registered[ProcessInfoResult]()
+    compared = Registered[ComponentInfoResult]()
+    compared_again = Registered[ComponentInfoResult]()
+    data = Registered[RetentionInfoResult]()
+    health = Registered[ClusterInfoResult]()
+    guard = Registered[GuardResult]()
     # The starts of brokers.
-    exposed = Registered[dict[str, Any]]()
-    recorded = Registered[dict[str, Any]]()
-    copies = Registered[dict[str, Any]]()
-    starts = Registered[dict[str, Any]]()
-    hold = Registered[dict[str, Any]]()
-    features = Registered[dict[str, Any]]()
-    clients = Registered[dict[str, Any]]()
-    replication = Registered[dict[str, Any]]()
+    exposed = Registered[OfflineInfoResult]()
+    recorded = Registered[OfflineInfoLoop]()
+    copies = Registered[ReplicaInfoLoop]()
+    starts = Registered[StartVerdict]()
+    hold = Registered[HoldResult]()
+    features = Registered[FeatureInfoResult]()
+    clients = Registered[ClientInfoLoop]()
+    replication = Registered[ReplicationInfoResult]()
     # Decisions, the same on all hosts.
-    preflight = Registered[dict[str, Any]]()
-    plan = Registered[dict[str, Any]]()
-    turns = Registered[dict[str, Any]]()
+    preflight = Registered[PreflightResult]()
+    plan = Registered[RunPlan]()
+    turns = Registered[RollTurns]()
     # Set-up and live changes.
-    exporters_started = Registered[dict[str, Any]]()
-    configured = Registered[dict[str, Any]]()
-    started = Registered[dict[str, Any]]()
-    ready = Registered[dict[str, Any]]()
+    exporters_started = Registered[ComponentResult]()
+    configured = Registered[ComponentResult]()
+    started = Registered[TaskResult]()
+    ready = Registered[NodeReadyResult]()
     live_claimed = Registered[dict[str, Any]]()
-    live_set = Registered[dict[str, Any]]()
+    live_set = Registered[ConfigsResult]()
     live_noted = Registered[dict[str, Any]]()
-    live_written = Registered[dict[str, Any]]()
-    users_done = Registered[dict[str, Any]]()
+    live_written = Registered[ConfigFilesResult]()
+    users_done = Registered[UsersResult]()
     users_loaded = Registered[dict[str, Any]]()
-    topics_created = Registered[dict[str, Any]]()
+    topics_created = Registered[TopicsResult]()
     # A node's turn.
-    progress = Registered[dict[str, Any]]()
-    drained = Registered[dict[str, Any]]()
-    gate_before = Registered[dict[str, Any]]()
-    start_files = Registered[dict[str, Any]]()
-    turn = Registered[dict[str, Any]]()
-    restart = Registered[dict[str, Any]]()
-    rebooted = Registered[dict[str, Any]]()
-    turn_ready = Registered[dict[str, Any]]()
-    gate_after = Registered[dict[str, Any]]()
-    leaders = Registered[dict[str, Any]]()
-    turn_failed = Registered[dict[str, Any]]()
+    progress = Registered[BatchProgress]()
+    drained = Registered[DrainResult]()
+    gate_before = Registered[GateResult]()
+    start_files = Registered[StartInfoResult]()
+    turn = Registered[ConfigFilesResult]()
+    restart = Registered[RestartResult]()
+    rebooted = Registered[RebootResult]()
+    turn_ready = Registered[NodeReadyResult]()
+    gate_after = Registered[GateResult]()
+    leaders = Registered[LeaderElectionResult]()
+    turn_failed = Registered[ConfigFilesResult]()
     # Recovery of the quorum, and of partitions.
-    metadata = Registered[dict[str, Any]]()
-    offline = Registered[dict[str, Any]]()
-    replicas = Registered[dict[str, Any]]()
+    metadata = Registered[MetadataInfoResult]()
+    offline = Registered[OfflineInfoResult]()
+    replicas = Registered[ReplicaInfoResult]()
     # Adoption of a running cluster.
-    installations = Registered[dict[str, Any]]()
+    installations = Registered[InstallationInfoResult]()
     # Log levels, logs and status.
-    levels_read = Registered[dict[str, Any]]()
-    levels = Registered[dict[str, Any]]()
-    levels_verified = Registered[dict[str, Any]]()
-    logs_fetched = Registered[dict[str, Any]]()
-    status_node = Registered[dict[str, Any]]()
-    status_cluster = Registered[dict[str, Any]]()
-    status_waiting = Registered[dict[str, Any]]()
+    levels_read = Registered[LogLevelsResult]()
+    levels = Registered[LogLevelsResult]()
+    levels_verified = Registered[LogLevelsResult]()
+    logs_fetched = Registered[LogFetchResult]()
+    status_node = Registered[NodeInfoResult]()
+    status_cluster = Registered[ClusterInfoResult]()
+    status_waiting = Registered[dict[str, list[str]]]()
     # The doctor, and what-if.
-    symptoms = Registered[dict[str, Any]]()
-    state = Registered[dict[str, Any]]()
-    waiting = Registered[dict[str, Any]]()
-    waiting_copies = Registered[dict[str, Any]]()
-    bundle = Registered[dict[str, Any]]()
+    symptoms = Registered[SymptomInfoResult]()
+    state = Registered[StateInfoResult]()
+    waiting = Registered[OfflineInfoResult]()
+    waiting_copies = Registered[ReplicaInfoResult]()
+    bundle = Registered[BundleFetchResult]()
 
     def __init__(self, variables: Mapping[str, Any]) -> None:
         """Remember where to look; nothing is copied yet."""
@@ -149,9 +184,12 @@ class HostResults:
         return dict(self.loaded.get("live", {}))
 
     @property
-    def status(self) -> dict[str, Any]:
+    def status(self) -> NodeInfoResult:
         """What kafka_node_info has returned, or the preflight in its place; without `status` if the host has not answered."""
-        return self.status_node or self.read_part("report", "node") or {}
+        if self.status_node:
+            return self.status_node
+        from_preflight: Optional[NodeInfoResult] = self.read_part("report", "node")
+        return from_preflight or {}
 
     @property
     def version(self) -> str:
@@ -192,12 +230,26 @@ def read_results(hostvars: Mapping[str, Any], hosts: Iterable[Any]) -> dict[str,
     return {str(host): HostResults(hostvars[host]) for host in untag_value(hosts) if host in hostvars}
 
 
-def find_health(results: RunResults, hosts: Iterable[str]) -> dict[str, Any]:
+def find_health(results: RunResults, hosts: Iterable[str]) -> ClusterInfoResult:
     """Return what one of these hosts was told about its cluster; empty if none was, as before the first start."""
-    asked = (results[host].health for host in hosts if host in results)
-    return next((health for health in asked if health.get("summary")), {})
+    for host in hosts:
+        if host in results and results[host].health.get("summary"):
+            return results[host].health
+    return {}
 
 
-def find_decision(results: RunResults, name: str) -> dict[str, Any]:
+@overload
+def find_decision(results: RunResults, name: Literal["check"]) -> InventoryCheck: ...
+@overload
+def find_decision(results: RunResults, name: Literal["preflight"]) -> PreflightResult: ...
+@overload
+def find_decision(results: RunResults, name: Literal["plan"]) -> RunPlan: ...
+@overload
+def find_decision(results: RunResults, name: Literal["turns"]) -> RollTurns: ...
+@overload
+def find_decision(results: RunResults, name: Literal["model"]) -> dict[str, Any]: ...
+
+
+def find_decision(results: RunResults, name: str) -> Mapping[str, object]:
     """Return a decision of the run, which is the same on every host that has it; empty before it is made."""
     return next((found for host in results.values() if (found := host.read(name))), {})

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: component
 short_description: Set a component up by the steps of its role
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Carries out the role's C(steps.yml) in order, and stops at the first step that fails.
   - M(kraftops.kafka.component_info) compares a host with the same steps.

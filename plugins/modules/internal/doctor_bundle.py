@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: doctor_bundle
 short_description: Pack the findings and the files of all hosts
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Writes one archive with mode 0600 from what M(kraftops.kafka.kafka_bundle_fetch) has fetched in this run, also in check mode.
   - Removes the secrets of the inventory, which the hosts do not know.

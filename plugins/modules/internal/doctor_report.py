@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: doctor_report
 short_description: Show what is wrong with the clusters
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Applies the rules of the doctor to what the run has read, prints the findings, and writes them as JSON, also in check mode.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: file_contexts
 short_description: Give directories the SELinux types that a confined service needs
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Adds a local rule for each directory and all that is in it with C(semanage), and applies it with C(restorecon).
   - A local rule for the same directory is left unchanged, unless it has the type in O(former_types).
@@ -19,7 +19,6 @@ options:
     description: For some directories, the type that an earlier version of the collection has set. A rule with that type is changed.
     type: dict
     default: {}
-    version_added: 0.2.0
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

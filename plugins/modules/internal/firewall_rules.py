@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: firewall_rules
 short_description: Open ports to some sources in a running firewalld or ufw
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Makes the collection's own rules those of O(ports). They are rich rules with the priority 19092 in firewalld, both in force and
     permanent, and rules with the comment C(kraftops.kafka) in ufw. Other rules are left unchanged. They come first, except for rich

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: kafka_canary
 short_description: Manage the topic, the user and the permissions of the canary
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Keeps a partition of the topic C(__kraftops_canary) for each broker that serves, with that broker as its preferred leader.
   - Lets the canary write and read this topic, and commit for the group of the same name.

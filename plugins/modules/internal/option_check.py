@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: option_check
 short_description: Check the options of a playbook that only reads
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Fails with all problems at once, before any host is contacted.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]

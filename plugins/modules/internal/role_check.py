@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: role_check
 short_description: Stop a role that a play of the user's own cannot run
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - The first task of a role. It checks nothing in the playbooks of this collection, and contacts no host.
   - A role for users fails on a host outside O(groups), if the inventory was not validated, and if the play sets a variable that others

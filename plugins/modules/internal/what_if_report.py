@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: what_if_report
 short_description: Show what the loss of hosts or racks would do
-version_added: 0.1.0
+version_added: 0.2.0
 description:
   - Answers from what M(kraftops.kafka.kafka_state_info) has read in this run. Without a question, tries every rack and host.
   - Fails if a cluster has no current metadata.

@@ -171,7 +171,7 @@ class Run:
             report = readers.report_host(self.world, host)
             self.register(host, report={"report": report})
             is_named = name in self.given("kafka_replace")
-            members.append(join_member(vars(self.model.nodes[name]), report, accepted, host in self.hosts, is_named))
+            members.append(join_member(self.model.nodes[name], report, accepted, host in self.hosts, is_named))
         decision = judge_cluster(readers.CLUSTER, members)
         if decision.problems:
             refuse(
