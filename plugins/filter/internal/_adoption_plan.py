@@ -40,13 +40,13 @@ from collections.abc import Mapping
 from dataclasses import asdict
 from typing import Any
 
-from ...module_utils._adoption.plan import plan_adoption
-from ...module_utils._base.untag import untag_value
-from ...module_utils._inventory.check import inventory_check
-from ...module_utils._model.results import read_results
-from ...module_utils._results.inventory import InventoryCheck
-from ...plugin_utils._artifact_components import components
-from ...plugin_utils._role_specs import read_role_defaults, read_role_specs
+from ansible_collections.kraftops.kafka.plugins.module_utils._adoption.plan import plan_adoption
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.check import inventory_check
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.inventory import InventoryCheck
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._artifact_components import components
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._role_specs import read_role_defaults, read_role_specs
 
 # Without a folder, nothing is written.
 UNNAMED = "kafka"

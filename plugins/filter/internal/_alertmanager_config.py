@@ -56,11 +56,11 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.problems import Findings, format_finding
-from ...module_utils._base.untag import untag_value
-from ...module_utils._files.marked_yaml import has_secrets, write_mapping
-from ...module_utils._monitoring.alertmanager import Wishes, build_configuration
-from ...module_utils._monitoring.config_secrets import is_secret
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import Findings, format_finding
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._files.marked_yaml import has_secrets, write_mapping
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.alertmanager import Wishes, build_configuration
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.config_secrets import is_secret
 
 
 def alertmanager_config(receivers: Any, **wishes: Any) -> dict[str, Any]:

@@ -35,10 +35,13 @@ _value:
 
 from typing import Any, TypedDict, Union
 
-from ...module_utils._model.model import WHOLE_RACK, from_plain
-from ...module_utils._model.results import find_decision, read_results
-from ...module_utils._monitoring.scrape_targets import find_exporters, scrape_targets
-from ...module_utils._preflight.answers import find_unchanged_exporters
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import WHOLE_RACK, from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import find_decision, read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.scrape_targets import (
+    find_exporters,
+    scrape_targets,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.answers import find_unchanged_exporters
 
 
 class BatchQuestion(TypedDict):

@@ -32,8 +32,8 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._rolling.batch_plan import read_batches
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.batch_plan import read_batches
 
 
 def batch_verdict(members: Any, answer: Any) -> dict[str, list[str]]:

@@ -32,8 +32,8 @@ _value:
 from dataclasses import asdict
 from typing import Any
 
-from ...module_utils._config.canary import find_settings
-from ...module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._config.canary import find_settings
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 
 
 def canary_settings(model: Any) -> list[dict[str, Any]]:

@@ -29,7 +29,7 @@ _value: {description: "The hosts, in their order.", type: list, elements: str}
 
 from typing import Any
 
-from ...module_utils._model.results import find_decision, read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import find_decision, read_results
 
 
 def changing_hosts(hosts: Any, hostvars: Any) -> list[str]:

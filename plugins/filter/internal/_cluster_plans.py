@@ -95,14 +95,14 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.secrets import use_key
-from ...module_utils._base.untag import untag_value
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
-from ...module_utils._planning.cluster_plan import merge_plans, plan_cluster
-from ...module_utils._planning.options import read_options
-from ...module_utils._results.plan import RunPlan
-from ...plugin_utils._deprecated_calls import accept_foreign
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets import use_key
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.cluster_plan import merge_plans, plan_cluster
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.options import read_options
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.plan import RunPlan
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._deprecated_calls import accept_foreign
 
 
 def cluster_plans(model: Any, hostvars: Any, hosts: Any, **given: Any) -> RunPlan:

@@ -38,10 +38,10 @@ _value:
 
 from typing import Any
 
-from ...module_utils._logging import config as _log_config
-from ...module_utils._model.model import Model, from_plain
-from ...module_utils._model.results import RunResults, read_results
-from ...module_utils._run import status as _status
+from ansible_collections.kraftops.kafka.plugins.module_utils._logging import config as _log_config
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import Model, from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import RunResults, read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._run import status as _status
 
 
 def seen(model: Model, name: str, results: RunResults, bound: float) -> _status.Seen:

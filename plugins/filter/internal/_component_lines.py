@@ -31,11 +31,14 @@ _value: {description: Lines for people; empty if nothing differs., type: list, e
 
 from typing import Any
 
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
-from ...module_utils._planning.components import compare_components, format_components
-from ...module_utils._planning.prometheus_size import describe_needs
-from ...module_utils._steps.prometheus_usage import Usage
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.components import (
+    compare_components,
+    format_components,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.prometheus_size import describe_needs
+from ansible_collections.kraftops.kafka.plugins.module_utils._steps.prometheus_usage import Usage
 
 
 def component_lines(hosts: Any, hostvars: Any, model: Any = None) -> list[str]:

@@ -36,11 +36,11 @@ _value:
 from dataclasses import asdict
 from typing import Any
 
-from ...module_utils._base.problems import format_finding
-from ...module_utils._base.untag import untag_value
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
-from ...module_utils._preflight.components import check_components
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.components import check_components
 
 
 def component_verdict(model: Any, hostvars: Any, host: str, roles: Any) -> dict[str, list[str]]:

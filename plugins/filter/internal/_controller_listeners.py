@@ -30,10 +30,10 @@ _value: {description: "C(name), C(host) and C(port) of each listener.", type: li
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._config.listeners import controller_endpoints
-from ...module_utils._model.model import from_plain
-from ...module_utils._results.stored_logs import VoterEndpoint
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._config.listeners import controller_endpoints
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.stored_logs import VoterEndpoint
 
 
 def controller_listeners(model: Any, host: Any) -> list[VoterEndpoint]:

@@ -38,13 +38,17 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._config.endpoints import set_client_protocols, set_steps
-from ...module_utils._logging.sizes import fit_log_sizes
-from ...module_utils._model.model import from_plain, to_plain
-from ...module_utils._model.results import read_results
-from ...module_utils._preflight.answers import find_reports, gather_answers, select_reports
-from ...module_utils._preflight.security import plan_course
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._config.endpoints import set_client_protocols, set_steps
+from ansible_collections.kraftops.kafka.plugins.module_utils._logging.sizes import fit_log_sizes
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain, to_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.answers import (
+    find_reports,
+    gather_answers,
+    select_reports,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.security import plan_course
 
 
 def current_model(model: Any, hostvars: Any, secure: Any = False) -> dict[str, Any]:

@@ -40,8 +40,11 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._planning.retention_args import RetentionQuestion, find_questions
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.retention_args import (
+    RetentionQuestion,
+    find_questions,
+)
 
 
 def data_questions(properties: Any, state: Any, configs: Any = None) -> RetentionQuestion:

@@ -30,7 +30,7 @@ _value: {description: "The components, in their order.", type: list, elements: s
 
 from typing import Any
 
-from ...module_utils._results.components import ComponentInfoResult
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.components import ComponentInfoResult
 
 
 def differing_components(names: Any, compared: ComponentInfoResult) -> list[str]:

@@ -31,7 +31,11 @@ _value: {description: "The hosts, in their order.", type: list, elements: str}
 
 from typing import Any
 
-from ...module_utils._model.results import HostResults, find_decision, read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import (
+    HostResults,
+    find_decision,
+    read_results,
+)
 
 
 def differing_hosts(hosts: Any, hostvars: Any, *components: str) -> list[str]:

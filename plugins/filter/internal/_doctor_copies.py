@@ -34,10 +34,15 @@ _value:
 
 from typing import Any, TypedDict
 
-from ...module_utils._doctor.case import Limits, open_cases
-from ...module_utils._doctor.copies import CopiesQuestion, PartitionsQuestion, ask_copies, ask_partitions
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case import Limits, open_cases
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.copies import (
+    CopiesQuestion,
+    PartitionsQuestion,
+    ask_copies,
+    ask_partitions,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 
 
 class QuestionsByHost(TypedDict):

@@ -31,9 +31,9 @@ _value:
 
 from typing import Any
 
-from ...module_utils._doctor.questions import list_questions
-from ...module_utils._model.model import from_plain
-from ...module_utils._results.doctor import HostQuestions
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.questions import list_questions
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.doctor import HostQuestions
 
 
 def doctor_questions(model: Any, host: str) -> HostQuestions:

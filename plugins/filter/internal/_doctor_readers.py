@@ -32,9 +32,9 @@ _value:
 
 from typing import Any
 
-from ...module_utils._doctor.case import Limits, choose_readers, open_cases
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case import Limits, choose_readers, open_cases
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 
 
 def doctor_readers(model: Any, hostvars: Any, hosts: Any) -> dict[str, list[str]]:

@@ -49,20 +49,25 @@ _value:
 from dataclasses import replace
 from typing import Any, TypedDict
 
-from ...module_utils._base.confirmations import select_confirmed, split_items
-from ...module_utils._base.next_step import NextStep, list_steps
-from ...module_utils._base.text import count_things
-from ...module_utils._base.untag import untag_value
-from ...module_utils._guard.actions import Known
-from ...module_utils._guard.known import parse_known
-from ...module_utils._guard.start_refusals import START, WITHOUT, advise_replacement, lead_to_replace
-from ...module_utils._host.replicas import parse_disks
-from ...module_utils._model.model import Model, from_plain
-from ...module_utils._model.results import RunResults, read_results
-from ...module_utils._planning.starts import is_held
-from ...module_utils._recovery.partitions import Election, plan_election
-from ...module_utils._results.next_steps import PlainNextStep
-from ...module_utils._results.starts import OfflineInfoResult
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import select_confirmed, split_items
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.next_step import NextStep, list_steps
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.text import count_things
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import Known
+from ansible_collections.kraftops.kafka.plugins.module_utils._guard.known import parse_known
+from ansible_collections.kraftops.kafka.plugins.module_utils._guard.start_refusals import (
+    START,
+    WITHOUT,
+    advise_replacement,
+    lead_to_replace,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._host.replicas import parse_disks
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import Model, from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import RunResults, read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.starts import is_held
+from ansible_collections.kraftops.kafka.plugins.module_utils._recovery.partitions import Election, plan_election
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.next_steps import PlainNextStep
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.starts import OfflineInfoResult
 
 
 class ElectionPlan(TypedDict):

@@ -32,7 +32,7 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
 
 HIDDEN = "failed (message hidden because it may contain secrets)"
 

@@ -37,10 +37,10 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
-from ...module_utils._planning.features import FeaturePlanResult, plan_features
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.features import FeaturePlanResult, plan_features
 
 
 def feature_plan(model: Any, hostvars: Any, cluster: Any, release: Any = "") -> FeaturePlanResult:

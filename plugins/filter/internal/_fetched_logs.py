@@ -31,8 +31,8 @@ _value:
 
 from typing import Any, TypedDict
 
-from ...module_utils._model.results import read_results
-from ...module_utils._results.logs import LogFetchResult
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.logs import LogFetchResult
 
 
 class FetchedLogs(TypedDict):

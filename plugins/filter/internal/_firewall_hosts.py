@@ -30,8 +30,8 @@ _value: {description: "The hosts, in their order.", type: list, elements: str}
 
 from typing import Any
 
-from ...module_utils._firewall.openings import ROLE
-from ...module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._firewall.openings import ROLE
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 
 
 def firewall_hosts(hosts: Any, hostvars: Any, detail: str) -> list[str]:

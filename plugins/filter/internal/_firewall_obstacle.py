@@ -32,9 +32,9 @@ _value: {description: The reason with what to do; empty if there is none., type:
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._firewall.openings import explain_strangers
-from ...module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._firewall.openings import explain_strangers
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 
 
 def firewall_obstacle(model: Any, host: str, summary: Any, leaving: Any = ()) -> str:

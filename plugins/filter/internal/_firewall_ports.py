@@ -31,12 +31,12 @@ _value: {description: C(ports) and C(users)., type: dict}
 
 from typing import TYPE_CHECKING, Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._firewall.openings import find_openings, list_services
-from ...module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._firewall.openings import find_openings, list_services
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 
 if TYPE_CHECKING:
-    from ...module_utils._steps.firewall_rules import WantedPorts
+    from ansible_collections.kraftops.kafka.plugins.module_utils._steps.firewall_rules import WantedPorts
 
 
 def firewall_ports(model: Any, host: str, leaving: Any = ()) -> WantedPorts:

@@ -7,7 +7,10 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ...module_utils._monitoring.grafana_access import GrafanaAccess, describe_access
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.grafana_access import (
+    GrafanaAccess,
+    describe_access,
+)
 
 DOCUMENTATION = r"""
 name: _grafana_access

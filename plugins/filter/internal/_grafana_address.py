@@ -32,9 +32,9 @@ _value: {description: The address without a trailing slash., type: str}
 
 from typing import Any
 
-from ...module_utils._base.endpoint import Endpoint
-from ...module_utils._base.untag import untag_value
-from ...module_utils._monitoring.web_addresses import resolve_root_url
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.web_addresses import resolve_root_url
 
 
 def grafana_address(node: Any, root_url: Any, server: Any) -> str:

@@ -7,8 +7,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._monitoring.data_sources import name_file, write_source
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.data_sources import name_file, write_source
 
 DOCUMENTATION = r"""
 name: _grafana_data_sources

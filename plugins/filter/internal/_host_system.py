@@ -37,9 +37,13 @@ _value:
 
 from typing import Any, TypedDict
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._host.operating_systems import JAVA, SYSTEMS, choose_system
-from ...module_utils._results.host_report import DeclaredSystem, Hardening, HostReport
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._host.operating_systems import JAVA, SYSTEMS, choose_system
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.host_report import (
+    DeclaredSystem,
+    Hardening,
+    HostReport,
+)
 
 
 class HostSystem(TypedDict):

@@ -30,8 +30,8 @@ _value: {description: "C(units), C(files), and C(programs), the folders of progr
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._planning.uninstall import find_installed
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.uninstall import find_installed
 
 
 def installed_items(components: Any, kept: Any = ()) -> dict[str, list[str]]:

@@ -38,8 +38,8 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...plugin_utils._deprecated_calls import accept_answered
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._deprecated_calls import accept_answered
 
 
 def lock_hosts(model: Any, hosts: Any) -> list[str]:

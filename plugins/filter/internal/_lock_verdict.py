@@ -53,10 +53,10 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.confirmations import select_confirmed
-from ...module_utils._base.next_step import list_steps
-from ...module_utils._base.untag import untag_value
-from ...module_utils._run.lock_majority import judge_answers, replaced_locks
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import select_confirmed
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.next_step import list_steps
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._run.lock_majority import judge_answers, replaced_locks
 
 
 def lock_verdict(

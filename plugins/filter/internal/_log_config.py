@@ -6,10 +6,10 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ...module_utils._logging import config as _log_config
-from ...module_utils._model.find_node import model_and_host
-from ...module_utils._model.results import read_results
-from ...module_utils._results.inventory import PlainFindings, PlainModel
+from ansible_collections.kraftops.kafka.plugins.module_utils._logging import config as _log_config
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.find_node import model_and_host
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.inventory import PlainFindings, PlainModel
 
 DOCUMENTATION = r"""
 name: _log_config

@@ -32,10 +32,13 @@ _value:
 
 from typing import Any
 
-from ...module_utils._logging import report
-from ...module_utils._logging.drift_report import DriftReport, build_drift_report
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._logging import report
+from ansible_collections.kraftops.kafka.plugins.module_utils._logging.drift_report import (
+    DriftReport,
+    build_drift_report,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 
 
 def log_drift(model: Any, hostvars: Any, hosts: Any) -> DriftReport:

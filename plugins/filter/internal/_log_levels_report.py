@@ -40,14 +40,14 @@ _value:
 
 from typing import Any, TypedDict
 
-from ...module_utils._base.next_step import list_steps
-from ...module_utils._base.untag import untag_value
-from ...module_utils._logging import report
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
-from ...module_utils._planning.resume import advise_rest, find_stopped
-from ...module_utils._results.next_steps import PlainNextStep
-from ...plugin_utils._deprecated_calls import accept_wish
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.next_step import list_steps
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._logging import report
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.resume import advise_rest, find_stopped
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.next_steps import PlainNextStep
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._deprecated_calls import accept_wish
 
 
 class LevelsReport(TypedDict):

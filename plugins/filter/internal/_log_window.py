@@ -35,9 +35,9 @@ _value:
 
 from typing import Any, Optional, TypedDict
 
-from ...module_utils._base.problems import Findings, format_finding
-from ...module_utils._base.untag import untag_value
-from ...module_utils._logs.events import format_time, parse_time
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import Findings, format_finding
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._logs.events import format_time, parse_time
 
 FIX = "Write it like 2026-11-27T17:28:42Z or 2026-11-27T19:28+02:00"
 

@@ -33,10 +33,10 @@ _value:
 
 from typing import Any
 
-from ...module_utils._access.loaded_logins import check_loaded_logins
-from ...module_utils._base.secrets import use_key
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._access.loaded_logins import check_loaded_logins
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets import use_key
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 
 
 def login_check(model: Any, hostvars: Any, digest_key: str = "") -> dict[str, list[str]]:

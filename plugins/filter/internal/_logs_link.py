@@ -7,8 +7,8 @@ import json
 from collections.abc import Callable
 from typing import Any
 
-from ...module_utils._monitoring.dashboard_links import link_logs
-from ...module_utils._monitoring.dashboards import write_dashboard
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.dashboard_links import link_logs
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.dashboards import write_dashboard
 
 DOCUMENTATION = r"""
 name: _logs_link

@@ -36,9 +36,9 @@ _value:
 
 from typing import Any
 
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
-from ...module_utils._planning.spare_replicas import find_lower_minimum
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.spare_replicas import find_lower_minimum
 
 
 def minimum_rises(model: Any, hostvars: Any, cluster: Any) -> bool:

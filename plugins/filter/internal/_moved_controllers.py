@@ -30,10 +30,10 @@ _value: {description: "The hosts, in their order.", type: list, elements: str}
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import find_decision, read_results
-from ...module_utils._planning.controller_addresses import find_arrived
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import find_decision, read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.controller_addresses import find_arrived
 
 
 def moved_controllers(hosts: Any, hostvars: Any) -> list[str]:

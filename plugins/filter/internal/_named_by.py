@@ -32,8 +32,8 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._preflight.named_nodes import split_limit
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.named_nodes import split_limit
 
 
 def named_by(host: Any, limit: Any) -> bool:

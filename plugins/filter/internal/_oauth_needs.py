@@ -36,11 +36,11 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._config.oauth import allow_urls
-from ...module_utils._config.oauth_sources import list_oauth_files, list_sources
-from ...module_utils._model.model import from_plain
-from ...module_utils._results.oauth import OAuthNeeds
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._config.oauth import allow_urls
+from ansible_collections.kraftops.kafka.plugins.module_utils._config.oauth_sources import list_oauth_files, list_sources
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.oauth import OAuthNeeds
 
 
 def oauth_needs(model: Any, host: str, java_options: Any = ()) -> OAuthNeeds:

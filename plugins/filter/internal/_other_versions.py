@@ -31,9 +31,9 @@ _value: {description: The names of the nodes., type: list, elements: str}
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 
 
 def other_versions(model: Any, hostvars: Any, cluster: Any) -> list[str]:

@@ -31,10 +31,10 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.identity import DAYS
-from ...module_utils._config.listeners import target_step
-from ...module_utils._model.model import from_plain
-from ...module_utils._results.preflight import AuthorityOptions
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.identity import DAYS
+from ansible_collections.kraftops.kafka.plugins.module_utils._config.listeners import target_step
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.preflight import AuthorityOptions
 
 
 def own_authorities(model: Any) -> list[AuthorityOptions]:

@@ -39,8 +39,8 @@ _value:
 import json
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._planning.summary import summary_lines, turn_seconds
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.summary import summary_lines, turn_seconds
 
 
 def plan_summary(plan: Any, turns: Any, report: Any = "", start_timeout: Any = 0, left_alone: Any = ()) -> list[str]:

@@ -88,45 +88,60 @@ import dataclasses
 from collections.abc import Collection, Iterable
 from typing import Any
 
-from ...module_utils._base.confirmations import select_confirmed, split_items
-from ...module_utils._base.next_step import list_steps
-from ...module_utils._base.problems import Problem, find_steps, format_finding, merge_findings
-from ...module_utils._base.untag import untag_value
-from ...module_utils._config.voter_addresses import advise_names
-from ...module_utils._host.installation import find_predecessor
-from ...module_utils._host.operating_systems import ARCHITECTURES
-from ...module_utils._logging.preflight import judge_logs
-from ...module_utils._model.model import Cluster, Model, from_plain
-from ...module_utils._model.results import read_results
-from ...module_utils._preflight import cluster_identity as _identity
-from ...module_utils._preflight.answers import find_causes, find_reports, gather_answers, select_done, select_reports
-from ...module_utils._preflight.authorities import judge_certificates
-from ...module_utils._preflight.empty_starts import plan_questions
-from ...module_utils._preflight.firewall import check_firewalls
-from ...module_utils._preflight.found import check_found, refuse_own_security
-from ...module_utils._preflight.listeners import check_renamed
-from ...module_utils._preflight.machines import check_machines
-from ...module_utils._preflight.maintenance import advise_maintenance, left_alone, refuse_skipped
-from ...module_utils._preflight.monitoring import check_monitors
-from ...module_utils._preflight.nodes import check_cluster
-from ...module_utils._preflight.roles import check_handover
-from ...module_utils._preflight.security import (
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import select_confirmed, split_items
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.next_step import list_steps
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import (
+    Problem,
+    find_steps,
+    format_finding,
+    merge_findings,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._config.voter_addresses import advise_names
+from ansible_collections.kraftops.kafka.plugins.module_utils._host.installation import find_predecessor
+from ansible_collections.kraftops.kafka.plugins.module_utils._host.operating_systems import ARCHITECTURES
+from ansible_collections.kraftops.kafka.plugins.module_utils._logging.preflight import judge_logs
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import Cluster, Model, from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight import cluster_identity as _identity
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.answers import (
+    find_causes,
+    find_reports,
+    gather_answers,
+    select_done,
+    select_reports,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.authorities import judge_certificates
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.empty_starts import plan_questions
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.firewall import check_firewalls
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.found import check_found, refuse_own_security
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.listeners import check_renamed
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.machines import check_machines
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.maintenance import (
+    advise_maintenance,
+    left_alone,
+    refuse_skipped,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.monitoring import check_monitors
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.nodes import check_cluster
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.roles import check_handover
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.security import (
     check_course,
     describe_course,
     describe_next,
     find_voter_endpoints,
     plan_course,
 )
-from ...module_utils._preflight.takeover import check_quorum, check_takeover
-from ...module_utils._preflight.users import check_tags
-from ...module_utils._results.preflight import (
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.takeover import check_quorum, check_takeover
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.users import check_tags
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.preflight import (
     ClusterCertificates,
     FormatQuestion,
     NodeDecision,
     PreflightResult,
     SecurityProgress,
 )
-from ...plugin_utils._deprecated_calls import accept_others
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._deprecated_calls import accept_others
 
 
 def confirmed(value: Any) -> frozenset[str]:

@@ -42,13 +42,17 @@ _value:
 from dataclasses import asdict
 from typing import Any
 
-from ...module_utils._config.certificate_owners import EXPORTER, find_owners, list_own_certificates
-from ...module_utils._config.listeners import CLIENT
-from ...module_utils._firewall.openings import list_sources
-from ...module_utils._model.model import from_plain
-from ...module_utils._preflight.cluster_identity import directories_of
-from ...module_utils._preflight.monitoring import monitor_names
-from ...module_utils._preflight.services import find_installed, port_owners
+from ansible_collections.kraftops.kafka.plugins.module_utils._config.certificate_owners import (
+    EXPORTER,
+    find_owners,
+    list_own_certificates,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._config.listeners import CLIENT
+from ansible_collections.kraftops.kafka.plugins.module_utils._firewall.openings import list_sources
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.cluster_identity import directories_of
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.monitoring import monitor_names
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.services import find_installed, port_owners
 
 
 def preflight_questions(model: Any, host: str, part: str = "kafka") -> dict[str, Any]:

@@ -7,14 +7,14 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any, Optional
 
-from ...module_utils._base.problems import Findings, format_finding
-from ...module_utils._base.untag import untag_value
-from ...module_utils._inventory.dashboard_files import read_runbooks
-from ...module_utils._model.model import from_plain
-from ...module_utils._monitoring import rule_settings as _rule_settings
-from ...module_utils._monitoring.rule_text import RECORD
-from ...module_utils._results.inventory import PlainModel
-from ...plugin_utils import _rule_files
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import Findings, format_finding
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.dashboard_files import read_runbooks
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring import rule_settings as _rule_settings
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.rule_text import RECORD
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.inventory import PlainModel
+from ansible_collections.kraftops.kafka.plugins.plugin_utils import _rule_files
 
 DOCUMENTATION = r"""
 name: _prometheus_rules

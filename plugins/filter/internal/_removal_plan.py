@@ -46,11 +46,11 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.confirmations import split_items
-from ...module_utils._base.untag import untag_value
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
-from ...module_utils._planning.removal import RemovalPlan, plan_removal
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import split_items
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.removal import RemovalPlan, plan_removal
 
 
 def removal_plan(model: Any, hostvars: Any, hosts: Any, nodes: Any) -> RemovalPlan:

@@ -28,7 +28,7 @@ _value: {description: "The nodes and monitoring hosts of clusters with kafka_tls
 
 from typing import Any
 
-from ...module_utils._model.results import HostResults, read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import HostResults, read_results
 
 
 def requesting_hosts(hosts: Any, hostvars: Any) -> list[str]:

@@ -39,11 +39,15 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._model.results import RunResults, find_decision, read_results
-from ...module_utils._results.turns import BatchChoice, RollTurns
-from ...module_utils._rolling.batch_plan import describe_turns, explain_singles
-from ...module_utils._rolling.turns import plan_turns
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import (
+    RunResults,
+    find_decision,
+    read_results,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.turns import BatchChoice, RollTurns
+from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.batch_plan import describe_turns, explain_singles
+from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.turns import plan_turns
 
 
 def roll_turns(model: Any, hostvars: Any, restart: Any, most: Any = 0, reboot: Any = False) -> RollTurns:

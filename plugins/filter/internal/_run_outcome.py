@@ -33,10 +33,10 @@ _value: {description: Lines for people., type: list, elements: str}
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
-from ...module_utils._run.closing import describe_run
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._run.closing import describe_run
 
 
 def run_outcome(model: Any, hostvars: Any, report: Any) -> list[str]:

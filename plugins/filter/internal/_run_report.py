@@ -46,13 +46,19 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.next_step import list_steps
-from ...module_utils._base.untag import untag_value
-from ...module_utils._model.results import find_decision, read_results
-from ...module_utils._planning.resume import advise_rest, advise_turn
-from ...module_utils._results.run_report import ClusterReport, NodeReport, ReportDocument, RunRemarks, RunReport
-from ...module_utils._run import change_report as reports
-from ...module_utils._run.report import (
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.next_step import list_steps
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import find_decision, read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.resume import advise_rest, advise_turn
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.run_report import (
+    ClusterReport,
+    NodeReport,
+    ReportDocument,
+    RunRemarks,
+    RunReport,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._run import change_report as reports
+from ansible_collections.kraftops.kafka.plugins.module_utils._run.report import (
     alone_lines,
     beside_lines,
     find_silent,

@@ -36,8 +36,8 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 
 
 def running_first(hosts: Any, hostvars: Any, among: Any = None) -> list[str]:

@@ -6,12 +6,12 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from ...module_utils._base.problems import Findings
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
-from ...module_utils._monitoring import scrape_targets as _scrape
-from ...module_utils._preflight.answers import find_unchanged_exporters
-from ...module_utils._results.inventory import PlainFindings, PlainModel
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import Findings
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring import scrape_targets as _scrape
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.answers import find_unchanged_exporters
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.inventory import PlainFindings, PlainModel
 
 DOCUMENTATION = r"""
 name: _scrape_targets

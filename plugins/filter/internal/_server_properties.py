@@ -6,14 +6,14 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, Optional
 
-from ...module_utils._base.secrets import reference_of
-from ...module_utils._base.untag import untag_value
-from ...module_utils._config.properties import complete_properties
-from ...module_utils._model.find_node import model_and_host
-from ...module_utils._planning.staged_files import apply_stage
-from ...module_utils._results.inventory import PlainFindings, PlainModel
-from ...module_utils._results.plan import StagedFile
-from ...plugin_utils._deprecated_calls import accept_interim
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets import reference_of
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._config.properties import complete_properties
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.find_node import model_and_host
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.staged_files import apply_stage
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.inventory import PlainFindings, PlainModel
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.plan import StagedFile
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._deprecated_calls import accept_interim
 
 DOCUMENTATION = r"""
 name: _server_properties

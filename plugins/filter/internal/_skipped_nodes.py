@@ -36,14 +36,18 @@ _value:
 
 from typing import Any, TypedDict
 
-from ...module_utils._base.confirmations import split_items
-from ...module_utils._base.next_step import list_steps
-from ...module_utils._base.untag import untag_value
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import find_decision, read_results
-from ...module_utils._planning.resume import find_stopped
-from ...module_utils._preflight.named_nodes import STOPPED, find_named, refuse_skipped
-from ...module_utils._results.next_steps import PlainNextStep
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import split_items
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.next_step import list_steps
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import find_decision, read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.resume import find_stopped
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.named_nodes import (
+    STOPPED,
+    find_named,
+    refuse_skipped,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.next_steps import PlainNextStep
 
 
 class SkippedNodes(TypedDict):

@@ -30,8 +30,8 @@ _value: {description: The JAAS properties that differ., type: list, elements: st
 
 from typing import Any
 
-from ...module_utils._access.loaded_logins import find_stale_passwords
-from ...module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._access.loaded_logins import find_stale_passwords
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
 
 
 def stale_logins(declared: Any, loaded: Any) -> list[str]:

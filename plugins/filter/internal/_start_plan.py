@@ -52,12 +52,16 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.confirmations import select_confirmed
-from ...module_utils._base.untag import untag_value
-from ...module_utils._model.model import from_plain
-from ...module_utils._model.results import read_results
-from ...module_utils._planning.starts import CopiesQuestion, PartitionsQuestion, Starts
-from ...module_utils._results.starts import StartVerdict
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import select_confirmed
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._planning.starts import (
+    CopiesQuestion,
+    PartitionsQuestion,
+    Starts,
+)
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.starts import StartVerdict
 
 
 def start_plan(

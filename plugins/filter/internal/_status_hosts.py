@@ -32,7 +32,7 @@ _value:
 
 from typing import Any
 
-from ...module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 
 
 def status_hosts(hosts: Any, hostvars: Any) -> dict[str, list[str]]:

@@ -34,7 +34,7 @@ _value: {description: "For a group, the roles in the order of a run. Otherwise t
 
 from typing import Any
 
-from ...module_utils._inventory.components import find_roles
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.components import find_roles
 
 EVERY = {"all", "tagged"}
 

@@ -35,9 +35,9 @@ _value:
 
 from typing import Any, TypedDict
 
-from ...module_utils._model.model import from_plain
-from ...module_utils._run.tool_connection import find_routes
-from ...module_utils._run.tools import FOLDER, MARK, relay_files, tool_files
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._run.tool_connection import find_routes
+from ansible_collections.kraftops.kafka.plugins.module_utils._run.tools import FOLDER, MARK, relay_files, tool_files
 
 
 class ToolScripts(TypedDict):

@@ -34,7 +34,7 @@ _value:
 
 from typing import Any
 
-from ...module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 
 
 def unfinished_hosts(hosts: Any, hostvars: Any, state: str) -> list[str]:

@@ -32,8 +32,8 @@ _value:
 from pathlib import Path
 from typing import Any, TypedDict
 
-from ...module_utils._base.text import count_things
-from ...module_utils._model.results import read_results
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.text import count_things
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 
 
 class UnsignedRequests(TypedDict):

@@ -30,7 +30,7 @@ _value: {description: The options to add to the arguments., type: list, elements
 
 from typing import Any
 
-from ...module_utils._monitoring.web_addresses import list_web_options
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.web_addresses import list_web_options
 
 
 def web_options(external_url: Any, arguments: Any) -> list[str]:

@@ -34,9 +34,14 @@ _value:
 
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._results.turns import BatchChoice, BatchesResult, RollTurns
-from ...module_utils._rolling.batch_plan import NO_PARTNER, describe_turns, read_batches, write_batch
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._results.turns import BatchChoice, BatchesResult, RollTurns
+from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.batch_plan import (
+    NO_PARTNER,
+    describe_turns,
+    read_batches,
+    write_batch,
+)
 
 
 def with_batches(turns: RollTurns, choice: BatchChoice, answer: BatchesResult, forks: Any = 0) -> RollTurns:

@@ -38,9 +38,9 @@ import base64
 import re
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._inventory.exporter_ports import keep_ports
-from ...module_utils._model.model import from_plain, to_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.exporter_ports import keep_ports
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain, to_plain
 
 # Every release writes it, whichever exporter runs; unlike a listener, it is there while the exporter is down.
 PORT = re.compile(rb"^http_port = (\d+)$", re.MULTILINE)

@@ -32,8 +32,8 @@ _value: {description: The cluster model., type: dict}
 from dataclasses import replace
 from typing import Any
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._model.model import from_plain, to_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain, to_plain
 
 
 def with_log_dirs(model: Any, host: Any, directories: Any) -> dict[str, Any]:

@@ -9,10 +9,10 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ...module_utils._base.secrets import use_key
-from ...module_utils._base.untag import untag_value
-from ...module_utils._inventory.secret_references import SecretError
-from ...module_utils._inventory.secret_references import with_secrets as resolve
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets import use_key
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.secret_references import SecretError
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.secret_references import with_secrets as resolve
 
 DOCUMENTATION = r"""
 name: _with_secrets

@@ -9,8 +9,8 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ...module_utils._base.untag import untag_value
-from ...module_utils._files.formats import WRITERS, FormatError
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
+from ansible_collections.kraftops.kafka.plugins.module_utils._files.formats import WRITERS, FormatError
 
 DOCUMENTATION = r"""
 name: _written_as

@@ -63,8 +63,14 @@ def test_no_import_cycle_in_a_package(package: str) -> None:
     assert [cycle for name in graph if (cycle := find_cycle(graph, name))] == []
 
 
-def test_our_own_imports_are_relative() -> None:
-    """So that tools can follow them, and lines are short."""
-    absolute = "from ansible_collections.kraftops.kafka"
-    plugins = UTILS.parent
-    assert [str(path) for path in plugins.rglob("*.py") if f"\n{absolute}" in path.read_text(encoding="utf-8")] == []
+def test_our_own_imports_are_relative_except_in_internal_filters() -> None:
+    """Relative imports are short, and tools can follow them.
+
+    But `ansible-doc -l` of ansible-core 2.16 loads a filter as if it were in no subfolder, and warns if its imports then fail.
+    """
+    wrong = []
+    for path in UTILS.parent.rglob("*.py"):
+        forbidden = "." if path.match("filter/internal/*") else "ansible_collections.kraftops.kafka"
+        if f"\nfrom {forbidden}" in path.read_text(encoding="utf-8"):
+            wrong.append(str(path))
+    assert wrong == []
