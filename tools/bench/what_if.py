@@ -39,7 +39,13 @@ def make_state(count: int, brokers: range) -> State:
     partitions = tuple(Partition(*name, replicas[0], replicas, replicas) for name, replicas in placed)
     return State(
         asked=brokers[0],
-        quorum={"leader_id": 1, "voters": [{"node_id": node_id, "caught_up": True} for node_id in (1, 2, 3)]},
+        quorum={
+            "leader_id": 1,
+            "voters": [
+                {"node_id": node_id, "directory_id": "", "lag": 0, "behind_ms": 0, "caught_up": True}
+                for node_id in (1, 2, 3)
+            ],
+        },
         serving=frozenset(brokers),
         partitions=partitions,
         min_isr={partition.topic: 2 for partition in partitions},

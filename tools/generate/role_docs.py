@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 import re
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -57,7 +57,7 @@ def write_text(text: str) -> str:
     return " ".join(plain.split()).replace("|", "\\|")
 
 
-def read_description(entry: dict[str, Any]) -> list[str]:
+def read_description(entry: Mapping[str, Any]) -> list[str]:
     """Return the paragraphs of a description, which may be a text or a list."""
     description = entry.get("description", [])
     return [description] if isinstance(description, str) else list(description)

@@ -5,9 +5,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Any
-
-import yaml
+from typing import Any, cast
 
 ROOT = Path(__file__).resolve().parents[2]
 RULES = ROOT / "templates" / "rules"
@@ -16,6 +14,8 @@ sys.path.insert(0, str(ROOT / ".collections"))
 
 from ansible_collections.kraftops.kafka.plugins.filter.internal._prometheus_rules import prometheus_rules
 from ansible_collections.kraftops.kafka.plugins.filter.inventory_check import inventory_check
+from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.rule_settings import RuleOptions
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._yaml import load_yaml
 
 # Cluster a: three controllers and three brokers. Cluster b: one combined node of 3.9.
 CLUSTERS = {
@@ -53,8 +53,7 @@ def model(policies: Sequence[Mapping[str, Any]] = ()) -> dict[str, Any]:
     wrong = [problem for problem in checked["problems"] if problem["variable"].startswith("kafka_consumer_policies")]
     if wrong:
         raise ValueError(wrong)
-    found: dict[str, Any] = checked["model"]
-    return found
+    return dict(checked["model"])
 
 
 def sources(folder: Path = RULES) -> dict[str, str]:
@@ -64,13 +63,13 @@ def sources(folder: Path = RULES) -> dict[str, str]:
 
 def defaults() -> dict[str, Any]:
     """Return the defaults of the role."""
-    data: dict[str, Any] = yaml.safe_load((ROLE / "defaults" / "main.yml").read_text(encoding="utf-8"))
+    data: dict[str, Any] = load_yaml((ROLE / "defaults" / "main.yml").read_text(encoding="utf-8"))
     return data
 
 
-def settings(**changes: Any) -> dict[str, Any]:
+def settings(**changes: Any) -> RuleOptions:
     """Return the settings as shipped, in the full profile, so that every alert is there."""
-    given = {
+    given: RuleOptions = {
         "profile": "full",
         "thresholds": {},
         "time_scale": 1,
@@ -81,14 +80,14 @@ def settings(**changes: Any) -> dict[str, Any]:
         "scrape_timeout": defaults()["prometheus_scrape_timeout"],
         "sample_limit": defaults()["prometheus_sample_limit"],
     }
-    return {**given, **changes}
+    return given | cast(RuleOptions, changes)  # tests pass invalid settings on purpose
 
 
 def render(
     files: dict[str, str] | None = None, policies: Sequence[Mapping[str, Any]] = (), **changes: Any
 ) -> dict[str, Any]:
     """Return what the filter makes of the sources."""
-    return prometheus_rules(files or sources(), model(policies), settings(**changes))
+    return prometheus_rules(files or sources(), {"text": model(policies)["text"]}, settings(**changes))
 
 
 def rules(rendered: dict[str, Any]) -> list[dict[str, Any]]:
@@ -96,7 +95,7 @@ def rules(rendered: dict[str, Any]) -> list[dict[str, Any]]:
     return [
         {**rule, "file": name}
         for name, text in rendered["files"].items()
-        for group in yaml.safe_load(text)["groups"]
+        for group in load_yaml(text)["groups"]
         for rule in group["rules"]
     ]
 
@@ -106,7 +105,7 @@ def declared() -> dict[str, dict[str, Any]]:
     return {
         rule["alert"]: {**rule, "file": name}
         for name, text in sources().items()
-        for group in yaml.safe_load(text)["groups"]
+        for group in load_yaml(text)["groups"]
         for rule in group["rules"]
         if "alert" in rule
     }
@@ -116,6 +115,6 @@ def thresholds() -> dict[str, dict[str, Any]]:
     """Return every threshold, with the name of its file as `file`."""
     found = {}
     for name, text in sources().items():
-        for key, entry in (yaml.safe_load(text).get("thresholds") or {}).items():
+        for key, entry in (load_yaml(text).get("thresholds") or {}).items():
             found[key] = {**entry, "file": name}
     return found

@@ -171,7 +171,8 @@ def describe_restart() -> list[str]:
     left = (read_loaded_expiry(NODE_FILE) or 0) - time.time()
     when = f"within {format_duration(left)}" if left > 0 else "now"
     return [
-        f"restart pending (certificate): the node still connects to the controllers with the previous certificate. Run kraftops.kafka.site {when}"
+        "restart pending (certificate): the node still connects to the controllers with the previous certificate. "
+        f"Run kraftops.kafka.site {when}"
     ]
 
 

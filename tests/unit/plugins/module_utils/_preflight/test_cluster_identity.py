@@ -366,7 +366,8 @@ def test_a_new_broker_that_sees_nobody_is_refused(running: Any) -> None:
 
 BLANK = (
     "{name}: kafka_metadata_log_dir = /var/lib/kafka/metadata: is a blank controller, but the cluster has started without it: "
-    "as a voter with an empty log it could lose committed metadata. Mount its disk. If the disk or the host was replaced, run kraftops.kafka.replace "
+    "as a voter with an empty log it could lose committed metadata. Mount its disk. "
+    "If the disk or the host was replaced, run kraftops.kafka.replace "
     "with kafka_replace={name}."
 )
 
@@ -459,7 +460,8 @@ def test_all_controllers_blank_is_refused_whatever_is_accepted(running: Any, man
             running.reports[name]["manifest"] = None
     assert running.problems() == [
         f"kafka_cluster_name = orders: the nodes belong to cluster {cluster_id}, but all of its controllers are blank: controller-1, "
-        "controller-2, controller-3. Mount the controllers' disks. If they are lost, run kraftops.kafka.recover_quorum. Only if you give up that "
+        "controller-2, controller-3. Mount the controllers' disks. "
+        "If they are lost, run kraftops.kafka.recover_quorum. Only if you give up that "
         "cluster and all its data: stop Kafka, remove /etc/kafka/manifest.json and empty Kafka's directories on every node, and run again."
     ]
 
