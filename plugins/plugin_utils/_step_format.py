@@ -12,6 +12,8 @@ from ..module_utils._steps.compare import KINDS
 
 # Allowed for an entry of any list: a step, a block, a file, a unit.
 KEYWORDS = ("when", "loop", "vars", "cache")
+# `apt` is only the former name of `packages` in calls of component_info; a step of that name would install nothing.
+STEP_KINDS = [kind for kind in KINDS if kind != "apt"]
 LABELS = ("name", "stage", "register")
 OMIT = re.compile(r"\{\{.*\bomit\b", re.DOTALL)
 
@@ -46,12 +48,12 @@ def _check_block(entry: Mapping[str, Any], labels: Collection[str]) -> Iterator[
 
 
 def _check_step(step: Mapping[str, Any], sources: Mapping[str, str]) -> Iterator[str]:
-    kinds = [key for key in step if key in KINDS]
+    kinds = [key for key in step if key in STEP_KINDS]
     yield from _check_keys([key for key in step if key not in kinds], (*LABELS, *KEYWORDS), "a step")
     if "name" not in step:
         yield "has no name."
     if len(kinds) != 1:
-        yield f"has {' and '.join(kinds) or 'no kind'}, but needs exactly one of these kinds: {', '.join(KINDS)}."
+        yield f"has {' and '.join(kinds) or 'no kind'}, but needs exactly one of these kinds: {', '.join(STEP_KINDS)}."
         return
     [kind] = kinds
     if not isinstance(step[kind], dict):

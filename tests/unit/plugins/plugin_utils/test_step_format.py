@@ -21,6 +21,7 @@ MISTAKES = {
     f"[{{{USER}, with_items: [a], loop_control: {{}}}}]": "does not support with_items, loop_control.",
     "[{name: Copy, ansible.builtin.copy: {}}]": "Step 1 (Copy): has no kind, but needs exactly one of these kinds: account,",
     f"[{{{USER}, group: {{name: shop}}}}]": "has account and group, but needs exactly one",
+    "[{name: Install, apt: {name: [mtail]}}]": "Step 1 (Install): has no kind",
     "[{account: {name: shop}}]": "Step 1: has no name.",
     "[{name: User, account: name=shop}]": "account must be a mapping of options.",
     "[{name: User, account: {name: shop, when: 'false'}}]": "account does not support when.",
