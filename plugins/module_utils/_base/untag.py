@@ -25,6 +25,11 @@ def untag_value(value: Any, templated: bool = False) -> Any:
     """
     if value is None or type(value) in (bool, int, float):
         return value
+    # Most values are plain already, and need no look at their base classes.
+    if type(value) is str:
+        return _text(value, templated) if templated else value
+    if type(value) in (dict, list):
+        return _container(value, templated)
     kinds = {kind.__name__ for kind in type(value).__mro__}
     if "Undefined" in kinds:
         raise UnreadableError(str(getattr(value, "_undefined_message", None) or ""))
