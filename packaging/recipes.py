@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import gzip
 import json
+import os
 import shutil
 import tarfile
 from dataclasses import dataclass
@@ -34,6 +35,8 @@ _QUICK_CARGO = {
 }
 # The compiler collects garbage less often, within a bound.
 _QUICK_GO = {"GOGC": "400", "GOMEMLIMIT": "2GiB"}
+# Maven ends before Java's optimizing compiler pays off, which takes the processors from the other builds.
+_QUICK_JAVA = "-XX:TieredStopAtLevel=1"
 _NO_DEBUG = "-gcflags=all=-dwarf=false"  # the linker would drop it anyway
 _EXECUTABLE = 0o755
 _PLAIN = 0o644
@@ -68,7 +71,8 @@ def _maven(wanted: Wanted, work: Path, tools: Tools) -> Made:
     libs = work / "libs"
     (work / "pom.xml").write_text(_POM.format(dependencies="".join(map(_dependency, coordinates))), encoding="utf-8")
     copy = ["dependency:copy-dependencies", "-DincludeScope=runtime", f"-DoutputDirectory={libs}"]
-    tools.run(["mvn", "-B", "-ntp", "-f", str(work / "pom.xml"), *copy], work)
+    env = {"MAVEN_OPTS": f"{_QUICK_JAVA} {os.environ.get('MAVEN_OPTS', '')}"}
+    tools.run(["mvn", "-B", "-ntp", "-f", str(work / "pom.xml"), *copy], work, env)
     origin = "Maven: " + ", ".join(coordinates)
     if wanted.entry["kind"] == "file":
         jar = libs / wanted.entry["file"]
