@@ -5,6 +5,7 @@ Tests call modules and filters in their own process. In production, each of them
 
 from __future__ import annotations
 
+import gc
 import hashlib
 import json
 import locale
@@ -17,6 +18,7 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
+import yaml
 from ansible.module_utils import basic
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin import tls
@@ -33,6 +35,19 @@ CACHES = (tls.make_context, model._parse_model)
 def pytest_configure():
     """Choose the seed before pytest-xdist starts its workers, which inherit it and must all collect the same order."""
     os.environ.setdefault(SEED, str(secrets.randbelow(1_000_000)))
+
+
+def pytest_sessionstart():
+    """Spend less time on garbage, here and in Go programs, and let yaml.safe_load parse with libyaml, as Ansible does."""
+    gc.set_threshold(50_000)
+    os.environ.setdefault("GOGC", "400")
+    yaml.SafeLoader = yaml.CSafeLoader
+
+
+def pytest_collection_finish():
+    """Hide the collected tests and their modules from the garbage collector: they live until the end."""
+    gc.collect()
+    gc.freeze()
 
 
 def pytest_collection_modifyitems(items):

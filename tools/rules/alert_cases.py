@@ -11,6 +11,7 @@ least one of them must be red.
 
 from __future__ import annotations
 
+import os
 import subprocess
 import tempfile
 from collections.abc import Iterator
@@ -22,6 +23,7 @@ from xml.etree import ElementTree
 import yaml
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring import rule_text as text
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._yaml import load_yaml
 from tools.rules import rule_render
 
 CASES = rule_render.ROOT / "tests" / "unit" / "rules" / "cases"
@@ -43,7 +45,7 @@ def cases() -> dict[str, dict[str, Any]]:
     """Return the cases of every alert."""
     found: dict[str, dict[str, Any]] = {}
     for path in sorted(CASES.glob("*.yml")):
-        found |= yaml.safe_load(path.read_text(encoding="utf-8"))
+        found |= load_yaml(path.read_text(encoding="utf-8"))
     return found
 
 
@@ -140,9 +142,9 @@ def mutants(rules: list[Rule]) -> Iterator[Job]:
     for key, entry in rule_render.thresholds().items():
         for factor in FACTORS:
             content = rule_render.sources()[entry["file"]]
-            data = yaml.safe_load(content)
+            data = load_yaml(content)
             data["thresholds"][key]["default"] = entry["default"] * factor
-            changed = rule_render.rules(rule_render.render({entry["file"]: yaml.safe_dump(data)}))
+            changed = rule_render.rules(rule_render.render({entry["file"]: yaml.dump(data, Dumper=yaml.CSafeDumper)}))
             differing = [rule for rule in changed if rule not in rules]
             names = {rule.get("alert") or rule["record"] for rule in differing}
             for job in jobs.values():
@@ -168,13 +170,16 @@ def run(program: str, jobs: list[Job]) -> tuple[set[str], str]:
         for number, job in enumerate(jobs):
             rules = [{key: value for key, value in rule.items() if key != "file"} for rule in job.rules]
             data = {"groups": [{"name": "all", "rules": rules}]}
-            (folder / f"{number}.rules.yml").write_text(yaml.safe_dump(data, allow_unicode=True), encoding="utf-8")
+            (folder / f"{number}.rules.yml").write_text(
+                yaml.dump(data, Dumper=yaml.CSafeDumper, allow_unicode=True), encoding="utf-8"
+            )
             test = {"rule_files": [f"{number}.rules.yml"], "evaluation_interval": "1m", "tests": job.tests}
             test["evaluation_interval"] = job.tests[0]["interval"]
-            (folder / f"{number}.test.yml").write_text(yaml.safe_dump(test), encoding="utf-8")
+            (folder / f"{number}.test.yml").write_text(yaml.dump(test, Dumper=yaml.CSafeDumper), encoding="utf-8")
         files = [f"{number}.test.yml" for number in range(len(jobs))]
         command = [program, "test", "rules", "--junit=result.xml", *files]
-        subprocess.run(command, cwd=folder, check=False, capture_output=True)
+        # By default, promtool spends a fifth of its time collecting garbage.
+        subprocess.run(command, cwd=folder, env={"GOGC": "400", **os.environ}, check=False, capture_output=True)
         result = ElementTree.parse(folder / "result.xml")  # noqa: S314 promtool wrote it
     return read(result.getroot(), jobs)
 

@@ -34,6 +34,7 @@ class Clock:
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, *modules: object) -> None:
         self.now = 0.0
+        self.shortest_sleep = 0.0
         for module in (waiting, *modules):
             monkeypatch.setattr(module, "time", self)
 
@@ -41,4 +42,4 @@ class Clock:
         return self.now
 
     def sleep(self, seconds: float) -> None:
-        self.now += seconds
+        self.now += max(seconds, self.shortest_sleep)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -42,11 +43,13 @@ CHECKS = ("textfile", "textfile-tls", "kafka-log-check", "kafka-log-shipper", "k
 EITHER_EXPORTER = ("kafka_exporter-1.9.0", "klag-exporter-0.1.29")
 
 
+@cache
 def recorded(*names: str) -> set[str]:
     """Return what the named recordings have."""
     return set().union(*(metrics.recorded(metrics.RECORDED / f"{name}.txt") for name in names))
 
 
+@cache
 def known() -> set[str]:
     """Return every metric that something really gives."""
     written = host_metrics.render_metrics({}, {"eth0": 10000.0})

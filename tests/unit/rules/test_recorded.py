@@ -60,7 +60,7 @@ def test_a_graph_stays_right_while_brokers_are_away(graph):
         wrong = f"sum({shown}) > {too_high} or sum({shown}) < {too_low}"
         checks.append((f"({wrong}) unless on () ({SCRAPING})", second, []))
         checks.append((f"group(last_over_time({shown}[90s])) and on () last_over_time({true})", second, ["{}"]))
-    replay(recording, render_rules(), checks)
+    replay(recording, alert_cases.needed(shown.partition("{")[0], render_rules()), checks)
 
 
 def test_applications_page_when_they_stop_and_not_before():

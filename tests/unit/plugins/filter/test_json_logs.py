@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import json
 import subprocess
-import tarfile
 from datetime import datetime
-from pathlib import Path
 
 import pytest
 
@@ -17,8 +15,8 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._logging.volume imp
     read_rolled_logs,
     remove_leftovers,
 )
-from tests.lab.java_properties import JAVA, SOURCE
-from tests.unit.plugins.staged import CACHE
+from tests.lab.java_properties import SOURCE
+from tests.unit.plugins.java import find_jars, java_command
 
 # Only jars that the official release has too.
 LOG4J = ("log4j-api", "log4j-core", "log4j-slf4j-impl", "slf4j-api")
@@ -35,15 +33,8 @@ LOGGERS = {
 
 
 @pytest.fixture(scope="module")
-def jars(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("jars")
-    archives = sorted(CACHE.glob("artifacts/**/kafka_2.13-4.*.tgz"))
-    assert archives, "there is no staged Kafka: make artifacts"
-    with tarfile.open(archives[0]) as archive:
-        for member in archive:
-            if Path(member.name).name.startswith(LOG4J + YAML):
-                (folder / Path(member.name).name).write_bytes(archive.extractfile(member).read())
-    return folder
+def jars():
+    return find_jars(LOG4J + YAML)
 
 
 def configure(inventory, folder, **variables):
@@ -56,8 +47,8 @@ def write_events(jars, folder, loggers):
     (folder / "text").write_bytes(TEXT.encode())
     options = [f"-Dlog4j2.configurationFile={folder}/log4j2.yaml", f"-Dkafka.logs.dir={folder}/logs"]
     # That is the encoding of Java 17 in a service without a locale.
-    options += ["-Dfile.encoding=US-ASCII", "-cp", f"{jars}/*"]
-    command = [*JAVA, *options, SOURCE.with_name("LogEvents.java"), folder / "text", *loggers]
+    options += ["-Dfile.encoding=US-ASCII"]
+    command = [*java_command(SOURCE.with_name("LogEvents.java"), jars, *options), folder / "text", *loggers]
     done = subprocess.run(command, capture_output=True, check=False)
     assert (done.returncode, done.stderr) == (0, b"")
     return folder / "logs"

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 from datetime import datetime, timezone
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +19,13 @@ from tests.unit.plugins.staged import alertmanager, free_address
 
 NODE = {"cluster": "orders", "instance": "broker-1"}
 ALERTS = ["KafkaNodeDown", "KafkaNodeRestarted"]
+make_context_once = cache(_silences.make_context)
+
+
+@pytest.fixture(autouse=True)
+def one_tls_context(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Loading the system's certificate authorities takes much longer than a request, and these requests use plain HTTP."""
+    monkeypatch.setattr(_silences, "make_context", make_context_once)
 
 
 @pytest.fixture(scope="module")

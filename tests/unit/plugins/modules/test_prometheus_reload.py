@@ -200,7 +200,10 @@ def test_a_refusal_without_a_journal_is_told_by_the_metrics(
         ),
     ],
 )
-def test_a_reload_that_did_not_take(reload: Reload, program: Program, web: Any, takes: str, message: str) -> None:
+def test_a_reload_that_did_not_take(
+    reload: Reload, program: Program, web: Any, takes: str, message: str, clock: Clock
+) -> None:
+    clock.shortest_sleep = 10  # or the wait makes thousands of requests
     program.takes = takes
     result = reload()
     assert result["failed"]

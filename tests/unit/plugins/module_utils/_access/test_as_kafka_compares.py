@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import subprocess
-import tarfile
 from collections.abc import Callable
 from pathlib import Path
 
@@ -13,25 +12,18 @@ from cryptography import x509
 from ansible_collections.kraftops.kafka.plugins.module_utils._access.declared import find_problems, parse_acl
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.mapping_rules import map_subject
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._chain import format_subject
-from tests.lab.java_properties import JAVA, SOURCE
-from tests.unit.plugins.staged import CACHE
+from tests.lab.java_properties import SOURCE
+from tests.unit.plugins.java import find_jars, java_command
 
 Ask = Callable[[list[tuple[str, ...]]], list[str]]
 LIBRARIES = ("kafka-clients", "kafka-metadata", "kafka-server-common", "slf4j-api", "pcollections")
 
 
 @pytest.fixture(scope="module")
-def ask(tmp_path_factory: pytest.TempPathFactory) -> Ask:
-    folder = tmp_path_factory.mktemp("kafka")
-    archives = sorted(CACHE.glob("artifacts/**/kafka_2.13-4.*.tgz"))
-    assert archives, "there is no staged Kafka: make artifacts"
-    with tarfile.open(archives[0]) as archive:
-        for member in archive:
-            if Path(member.name).name.startswith(LIBRARIES) and (content := archive.extractfile(member)):
-                (folder / Path(member.name).name).write_bytes(content.read())
+def ask() -> Ask:
+    command = java_command(SOURCE.with_name("KafkaNames.java"), find_jars(LIBRARIES))
 
     def run(questions: list[tuple[str, ...]]) -> list[str]:
-        command = [*JAVA, "-cp", f"{folder}/*", str(SOURCE.with_name("KafkaNames.java"))]
         text = "".join("\t".join(question) + "\n" for question in questions)
         done = subprocess.run(command, input=text, capture_output=True, encoding="utf-8", check=False)
         assert done.returncode == 0, done.stderr

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import cache
+
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.filter.internal._adoption_plan import check_inventory
@@ -10,6 +12,7 @@ from ansible_collections.kraftops.kafka.plugins.filter.internal._prometheus_rule
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.found import MARK
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.oauth import add_validators
+from ansible_collections.kraftops.kafka.plugins.module_utils._host import key_stores
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.found import check_found
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.tools import tool_files
@@ -206,7 +209,9 @@ def test_what_stays_refused_has_its_reason(more, expected):
         (9, {"ssl.principal.mapping.rules": "RULE:^CN=([^,]+).*$/$1/U", "super.users": "User:BUS"}, ""),
     ],
 )
-def test_a_key_store_is_read_for_its_dates_and_its_user(tmp_path, days, more, expected):
+def test_a_key_store_is_read_for_its_dates_and_its_user(tmp_path, monkeypatch, days, more, expected):
+    # All nodes and listeners have the same store, so keytool needs to list it only once.
+    monkeypatch.setattr(key_stores, "_list_entries", cache(key_stores._list_entries))
     (tmp_path / "node.p12").write_bytes(
         Identity("CN=bus,O=Example", Identity("CN=CA"), days=days).format_pkcs12(SECRET)
     )

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import subprocess
-import tarfile
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -25,9 +24,9 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.reserved
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from tests.unit.plugins.filter.conftest import Inventory
+from tests.unit.plugins.java import java_command, unpack_jars
 from tests.unit.plugins.staged import CACHE
 from tools.generate import property_table
-from tools.install.cache_folder import fill_once
 
 ARCHIVES = {
     path.name[len("kafka_2.13-") : -len(".tgz")]: path for path in CACHE.glob("artifacts/*/kafka-*/kafka_2.13-*.tgz")
@@ -37,19 +36,7 @@ STAGED = sorted(set(ARCHIVES) & set(table.VERSIONS))
 
 @pytest.fixture(scope="module", params=STAGED)
 def libs(request: pytest.FixtureRequest) -> Path:
-    """Unpack a version's jars beside its archive, once."""
-    archive = ARCHIVES[request.param]
-
-    def unpack(folder: Path) -> None:
-        folder.mkdir()
-        with tarfile.open(archive) as opened:
-            for member in opened:
-                source = opened.extractfile(member) if member.name.endswith(".jar") else None
-                if source:
-                    (folder / Path(member.name).name).write_bytes(source.read())
-        (folder / "version").write_text(request.param)
-
-    return fill_once(CACHE / "libs" / archive.parent.name, unpack)
+    return unpack_jars(ARCHIVES[request.param])
 
 
 def version_of(libs: Path) -> str:
@@ -89,7 +76,7 @@ def samples() -> list[str]:
 
 def judged(libs: Path, rows: list[tuple[types.Definition, str, str]]) -> Iterator[tuple[str, str]]:
     """Return Kafka's word for each value, and the value as it reads it."""
-    command = [*property_table.JAVA, "-cp", f"{libs}/*", str(property_table.SOURCE), "judge"]
+    command = [*java_command(property_table.SOURCE, libs.glob("*.jar")), "judge"]
     lines = "".join(f"{whose}\t{one.name}\t{text}\n" for one, whose, text in rows)
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.DEVNULL}
     output = subprocess.run(command, input=lines, check=True, text=True, **pipes).stdout  # type: ignore[call-overload]
@@ -170,8 +157,7 @@ def starts(libs: Path, host: str, given: dict[str, str], changes: list[dict[str,
     """Return Kafka's word for a node's properties with each of the changes, empty where it would start."""
     file = libs / f"{host}.{os.getpid()}.properties"
     file.write_text(write_properties(given))
-    quick = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
-    command = ["java", *quick, "-cp", f"{libs}/*", str(property_table.SOURCE), "start", str(file)]
+    command = [*java_command(property_table.SOURCE, libs.glob("*.jar")), "start", str(file)]
     lines = "".join("\t".join(word for pair in one.items() for word in pair) + "\n" for one in changes)
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.DEVNULL}
     output = subprocess.run(command, input=lines, check=True, text=True, **pipes).stdout  # type: ignore[call-overload]
