@@ -5,4 +5,5 @@ minor_changes:
   - Messages name a playbook as you type it, such as ``kraftops.kafka.site``.
   - In a clone, ``make docs`` builds the manual as a site with search.
 bugfixes:
-  - The filter ``adoption_plan`` again accepts the description of an installation without the key ``security``.
+  - The filters ``adoption_plan`` and ``preflight`` again accept the results of modules of earlier releases.
+  - The check of a host in ``kafka_external`` no longer fails on a ``meta.properties`` without a node id.

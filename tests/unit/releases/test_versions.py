@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tools.record.releases import ROOT, VERSIONS, has_release
+from tools.record.releases import RELEASES, ROOT, VERSIONS, has_release
 
 
 def read_yaml(name):
@@ -27,10 +27,11 @@ def test_every_earlier_version_in_the_changelog_is_recorded():
 
 
 def test_version_added_names_the_first_version_with_the_plugin():
-    if not all(map(has_release, VERSIONS.values())):
+    if not all(map(has_release, RELEASES)):
         pytest.skip("This clone lacks the history.")
     first_versions = {}
-    for version, commit in VERSIONS.items():
+    # Some deprecated plugins are older than 0.1.0, although its commit lacks them.
+    for version, commit in [("0.1.0", RELEASES[0]), *VERSIONS.items()]:
         command = ["git", "ls-tree", "-r", "--name-only", commit, "plugins"]
         for name in subprocess.check_output(command, cwd=ROOT, text=True).splitlines():
             first_versions.setdefault(identify_plugin(Path(name)), version)
