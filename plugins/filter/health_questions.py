@@ -7,7 +7,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 name: health_questions
 short_description: (Deprecated) Compute the options of cluster_health
-version_added: 0.2.0
+version_added: 0.1.0
 author: The kraftops.kafka maintainers (@kraftops)
 deprecated:
   removed_in: 2.0.0

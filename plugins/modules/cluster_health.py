@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: cluster_health
 short_description: (Deprecated) Report whether Kafka nodes can be restarted, or are back after a restart
-version_added: 0.2.0
+version_added: 0.1.0
 deprecated:
   removed_in: 2.0.0
   why: Its successor fails at a closed gate, so that no play goes on by mistake.

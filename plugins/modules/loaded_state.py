@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: loaded_state
 short_description: (Deprecated) Report what the running Kafka process has loaded
-version_added: 0.2.0
+version_added: 0.1.0
 deprecated:
   removed_in: 2.0.0
   why: Its successor never returns a secret.
