@@ -106,7 +106,7 @@ def test_hosts_that_were_never_set_up_are_skipped_step_by_step(validate: Any) ->
     assert f"{len(NODES)} node(s) were skipped, listed above. All other nodes have the requested levels." in done.output
     if not Path("/etc/kafka").exists():
         why = "skipped, /etc/kafka/log4j2.yaml does not exist; run kraftops.kafka.site to set up this host"
-        assert [name for name in NODES if f"{name}: {why}" not in done.output] == [], done.output
+        assert [name for name in NODES if f"{name}: {why}" not in " ".join(done.output.split())] == [], done.output
 
 
 def test_a_restart_is_wished_on_the_command_line_or_said_not_to_have_happened(validate: Any, tmp_path: Path) -> None:

@@ -157,5 +157,5 @@ def test_the_generated_pages_list_it(collection: Path, tmp_path: Path) -> None:
     reference = (collection / "docs/reference.md").read_text()
     assert "| 9633 | TCP | `disk_exporter_port` | `kafka` | monitoring hosts |" in reference
     assert "| `disk_exporter_version` | str | `1.0.0` |" in reference
-    assert "`disk_exporter`" in reference.partition("\n| role |")[2].partition("\n")[0].split(" | ")[1]
-    assert "may change in any release" in (collection / "roles/disk_exporter/README.md").read_text()
+    assert "`disk_exporter`" in (collection / "roles/README.md").read_text().partition("## Internal roles")[2]
+    assert "\nInternal." in (collection / "roles/disk_exporter/README.md").read_text()
