@@ -55,7 +55,7 @@ claims:
   smoke:
     cluster: K33
     main: [test_smoke]
-    main_minutes: 4.5
+    main_minutes: 4
     minutes: 0
     limit: 20
     affected_by: []

@@ -7,3 +7,5 @@ minor_changes:
 bugfixes:
   - The filters ``adoption_plan`` and ``preflight`` again accept the results of modules of earlier releases.
   - The check of a host in ``kafka_external`` no longer fails on a ``meta.properties`` without a node id.
+  - A catalogue entry of the kind ``file`` without ``install_as`` is rejected with a message. It could never be installed.
+  - A move of the metadata log stops with a message, and keeps the old directory, if the new one cannot be read back.

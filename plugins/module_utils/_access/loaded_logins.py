@@ -44,13 +44,13 @@ def check_loaded_logins(model: Model, results: RunResults) -> LoginCheck:
         if not cluster.has_users or not any(results[host].report for host in cluster.brokers):
             continue
         for host in cluster.brokers:
-            state = results[host].users_loaded.get("state", {})
-            if not state.get("known"):
+            state = results[host].users_loaded.get("state")
+            if not state or not state.get("known"):
                 unchecked.setdefault(_explain_unknown(results[host]), []).append(host)
                 continue
             # Among the properties, the super users are only a digest.
             super_users = results[host].read_part("report", "report", "super_users") or ()
-            loaded = {**state["properties"], SUPER_USERS: ";".join(super_users)}
+            loaded = {**(state["properties"] or {}), SUPER_USERS: ";".join(super_users)}
             declared = complete_properties(model, host)[0]
             if cluster.is_found:
                 declared[SUPER_USERS] = model.nodes[host].found_properties.get(SUPER_USERS, "")
