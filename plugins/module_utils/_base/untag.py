@@ -23,14 +23,15 @@ def untag_value(value: Any, templated: bool = False) -> Any:
 
     `templated`: braces in a string are an unresolved template. Otherwise they are just text.
     """
-    if value is None or type(value) in (bool, int, float):
+    exact_type = type(value)
+    if value is None or exact_type in (bool, int, float):
         return value
     # Most values are plain already, and need no look at their base classes.
-    if type(value) is str:
+    if exact_type is str:
         return _text(value, templated) if templated else value
-    if type(value) in (dict, list):
+    if exact_type in (dict, list):
         return _container(value, templated)
-    kinds = {kind.__name__ for kind in type(value).__mro__}
+    kinds = {kind.__name__ for kind in exact_type.__mro__}
     if "Undefined" in kinds:
         raise UnreadableError(str(getattr(value, "_undefined_message", None) or ""))
     if "AnsibleVaultEncryptedUnicode" in kinds:

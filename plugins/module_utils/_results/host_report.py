@@ -242,7 +242,7 @@ class RareFacts(TypedDict, total=False):
     hardening: Hardening
 
 
-class LaterFacts(TypedDict, total=False):
+class LaterFacts(RareFacts, total=False):
     """The parts of a report that the first release did not have."""
 
     identity: MachineIdentity
@@ -257,9 +257,11 @@ class LaterFacts(TypedDict, total=False):
     super_users: list[str]
 
 
-class HostFacts(UnitFlags, RareFacts, LaterFacts):
+class HostFacts(LaterFacts):
     """What the action passes on from the module."""
 
+    kafka_active: bool
+    kafka_masked: bool
     os: OsRelease
     machine: str
     cpus: int

@@ -51,9 +51,11 @@ class SpecialCases(TypedDict, total=False):
     metadata_is_new: bool
 
 
-class StoragePlan(Formatting, SpecialCases):
+class StoragePlan(SpecialCases):
     """What a node may do with its directories."""
 
+    format: str
+    directories: list[str]
     cluster_id: str
     added: Formatting
     manifest: Manifest
