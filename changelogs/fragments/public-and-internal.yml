@@ -9,3 +9,4 @@ bugfixes:
   - The check of a host in ``kafka_external`` no longer fails on a ``meta.properties`` without a node id.
   - A catalogue entry of the kind ``file`` without ``install_as`` is rejected with a message. It could never be installed.
   - A move of the metadata log stops with a message, and keeps the old directory, if the new one cannot be read back.
+  - The built-in lag exporter starts when it is set up with an ansible-core older than 2.19.

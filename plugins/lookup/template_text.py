@@ -42,6 +42,10 @@ from typing import Any
 
 from ansible.plugins.loader import lookup_loader
 from ansible.plugins.lookup import LookupBase
+from ansible.release import __version__ as ansible_core
+
+# Before ansible-core 2.19, output such as JSON is turned into data unless this is set. Later versions warn about the option.
+AS_TEXT = {"convert_data": False} if tuple(map(int, ansible_core.split(".")[:2])) < (2, 19) else {}
 
 
 class SharedVariables(dict[str, Any]):
@@ -58,5 +62,5 @@ class LookupModule(LookupBase):
     def run(self, terms: list[Any], variables: Mapping[str, Any] | None = None, **_options: Any) -> list[str]:
         """Return the texts."""
         template = lookup_loader.get("ansible.builtin.template", loader=self._loader, templar=self._templar)
-        texts: list[str] = template.run(terms, SharedVariables(variables or {}))
+        texts: list[str] = template.run(terms, SharedVariables(variables or {}), **AS_TEXT)
         return texts
