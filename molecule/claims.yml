@@ -103,8 +103,8 @@ claims:
        plugins/module_utils/_planning/*, plugins/module_utils/_rolling/*, plugins/module_utils/_run/*]
     shows: >-
       a roll of 3 + 3 in order, under traffic, loses nothing and shows no secret; runs killed at three points are finished by the next;
-      a crashed broker recovers its logs; *long:* plan, check mode and report agree; a second run is refused, a lock that nobody renews
-      expires, a long turn renews it; a dynamic change touches no process; shortened retention is refused until confirmed; a node that
+      a crashed broker recovers its logs; *long:* plan, check mode and report agree; a second run is refused; an abandoned lock expires;
+      a long restart keeps its lock; a dynamic change touches no process; shortened retention is refused until confirmed; a node that
       cannot start gets its files back; maintenance, and a gate that refuses a restart; unhealthy nodes restart first
   monitoring:
     cluster: K1

@@ -42,10 +42,11 @@ from typing import Any
 
 from ansible.plugins.loader import lookup_loader
 from ansible.plugins.lookup import LookupBase
-from ansible.release import __version__ as ansible_core
+
+from ..plugin_utils._role_steps import HAS_TRUST
 
 # Before ansible-core 2.19, output such as JSON is turned into data unless this is set. Later versions warn about the option.
-AS_TEXT = {"convert_data": False} if tuple(map(int, ansible_core.split(".")[:2])) < (2, 19) else {}
+AS_TEXT = {} if HAS_TRUST else {"convert_data": False}
 
 
 class SharedVariables(dict[str, Any]):
