@@ -30,3 +30,12 @@ def traffic(live: Live) -> Iterator[Traffic]:
     traffic = Traffic(live)
     yield traffic
     traffic.remove()
+
+
+@pytest.fixture
+def replicated(live: Live) -> Iterator[None]:
+    """A topic with messages and replicas on every broker. A new cluster has none, so any of its brokers can be spared."""
+    with Traffic(live) as writer:
+        wait_until_whole(live)
+    yield
+    writer.remove()

@@ -215,6 +215,7 @@ def test_a_broker_that_cannot_start_gets_its_files_back_and_the_run_stops(live: 
 
 
 @pytest.mark.long
+@pytest.mark.usefixtures("replicated")
 def test_nodes_that_are_left_alone_are_named_and_counted_as_down(live: Live, tmp_path: Path) -> None:
     """One broker is in maintenance, and well; so its replicas do not count, and no other broker may go."""
     target, alone = live.brokers[0], live.brokers[-1]
@@ -304,9 +305,9 @@ def every_gate_says_no(live: Live, single: str, good: Node, stopped: Node) -> No
 
 @pytest.mark.long
 def test_a_run_beside_another_one_is_refused(live: Live) -> None:
-    """Restarting one broker is what goes on; it gets a second data directory."""
+    """The first run restarts one broker."""
     broker = live.brokers[1]
-    first = Background(*FURTHER, "-e", json.dumps({"kafka_log_dirs": [DATA, ADDED]}), "--limit", broker.name)
+    first = Background(*FURTHER, "-e", "kafka_restart_all=true", "--limit", broker.name)
     try:
         first.until(STARTED)
         # Or it could end before the second one is there.
@@ -323,15 +324,18 @@ def test_a_run_beside_another_one_is_refused(live: Live) -> None:
         assert first.end() == 0, first.output
     finally:
         first.process.kill()
-    assert f"{ADDED} is formatted before the restart" in words(first.output), first.output
-    assert f"node.id={broker.node_id}\n" in live.run(broker.name, f"cat {ADDED}/meta.properties")
     assert not any(locks(live).values())
 
 
 @pytest.mark.long
+@pytest.mark.usefixtures("replicated")
 def test_a_directory_that_holds_replicas_is_emptied_before_it_leaves(live: Live) -> None:
-    """The broker has its second directory from the test before. Kafka puts new replicas where there are least."""
+    """Kafka puts new replicas into the directory that has the fewest."""
     topic, broker = f"kept-{int(time.time())}", live.brokers[1]
+    grown = playbook(*SITE, *FURTHER, "-e", json.dumps({"kafka_log_dirs": [DATA, ADDED]}), "--limit", broker.name)
+    assert grown.code == 0, grown.output
+    assert f"{ADDED} is formatted before the restart" in words(grown.output), grown.output
+    assert f"node.id={broker.node_id}\n" in live.run(broker.name, f"cat {ADDED}/meta.properties")
     with Wire(live.brokers[0].endpoint) as wire, BrokerNode(broker.endpoint, library()) as node:
         wire.create_topic(topic, 3)
         wait_for("replicas in it", 60, lambda: node.replicas()[ADDED] == 3)
@@ -350,6 +354,7 @@ def test_a_directory_that_holds_replicas_is_emptied_before_it_leaves(live: Live)
         assert list(node.replicas()) == [DATA]
         assert len(live.run(broker.name, f"ls -d {DATA}/{topic}-?").split()) == 3
         wire.delete_topic(topic)
+    live.run(broker.name, f"rm -rf {ADDED}")
 
 
 @pytest.mark.long

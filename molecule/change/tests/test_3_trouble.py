@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode
 from tests.lab.change import (
     READ_ONLY,
     RESTART,
@@ -24,7 +23,7 @@ from tests.lab.change import (
 from tests.lab.documents import PLAN, SITE, agree, told
 from tests.lab.live import Live, figure, playbook, wait_for
 from tests.lab.traffic import Traffic
-from tests.lab.wire import Wire, library
+from tests.lab.wire import Wire
 
 ONE = ("-e", "kafka_roll_max_nodes=1")
 
@@ -60,6 +59,7 @@ def test_a_process_that_answers_nobody_goes_first_and_the_others_stay_pending(li
 
 
 @pytest.mark.long
+@pytest.mark.usefixtures("replicated")
 def test_a_broker_out_of_every_isr_goes_first_and_the_quorum_survives_its_leader(live: Live) -> None:
     """It serves and reaches the controllers, but no other broker. At its turn the active controller is killed."""
     lost = live.brokers[1]
@@ -82,10 +82,6 @@ def test_a_broker_out_of_every_isr_goes_first_and_the_quorum_survives_its_leader
     restarted = before.restarted(Processes(live))
     assert set(restarted) == {lost.name, active}
     assert restarted[lost.name] == 1
-    # With this restart it has lost the directory that it had been given.
-    with BrokerNode(lost.endpoint, library()) as node:
-        assert len(node.replicas()) == 1
-    live.run(lost.name, "rm -rf /var/lib/kafka/data-2")
 
 
 def serves(live: Live, node_id: int) -> bool:
