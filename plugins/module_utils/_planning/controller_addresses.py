@@ -18,6 +18,7 @@ from .._base.text import shorten_names
 from .._config.listeners import controller_endpoints
 from .._model.model import Cluster, Model, Node
 from .._model.results import RunResults, find_health
+from .._rolling.summary import list_voters
 from .bootstrap_servers import THEN_AGAIN, advise_restart, find_stranded
 from .difference import FORBIDDEN, Difference
 
@@ -43,9 +44,8 @@ def find_moved(model: Model, name: str, results: RunResults) -> dict[str, str]:
 
 def _read_recorded(cluster: Cluster, results: RunResults) -> dict[int, Listeners]:
     """Return the listeners that the metadata log has for each voter."""
-    quorum = find_health(results, cluster.nodes).get("summary", {}).get("quorum") or {}
     recorded: dict[int, Listeners] = {}
-    for voter in quorum.get("voters", []):
+    for voter in list_voters(find_health(results, cluster.nodes).get("summary", {})):
         listeners = voter.get("listeners", {})
         recorded[voter["node_id"]] = {name: (host, port) for name, (host, port) in listeners.items()}
     return recorded

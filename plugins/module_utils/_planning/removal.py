@@ -163,8 +163,9 @@ def plan_removal(model: Model, results: RunResults, names: Sequence[str]) -> Rem
     cluster, preflight = model.clusters[clusters[0]], find_decision(results, "preflight")
     health = find_health(results, cluster.nodes)
     summary = health.get("summary", {})
-    if not summary:
-        why = "no broker answered, so it is unknown which nodes can be removed safely"
+    if not list_voters(summary):
+        silence = "the quorum did not answer" if summary else "no broker answered"
+        why = f"{silence}, so it is unknown which nodes can be removed safely"
         # The preflight reads no node of a cluster that the limit leaves out.
         is_read = set(cluster.nodes) & {*results, *preflight.get("nodes", {})}
         step = DIAGNOSE if is_read else NextStep(WIDEN.text, AGAIN, limit=",".join(cluster.nodes))

@@ -142,6 +142,13 @@ def test_a_cluster_that_does_not_answer(five: Any) -> None:
     assert plan.problems == ["orders: no broker answered, so it is unknown which nodes can be removed safely"]
 
 
+def test_a_controller_is_not_stopped_while_the_voters_are_unknown(five):
+    summary = {"brokers": [], "quorum": None, "partitions": {"most_replicas": 3, "holders": []}}
+    hostvars = {name: {"__kafka_health": {"summary": summary}} for name in five.model["nodes"]}
+    plan = plan_removal(from_plain(five.whole_model()), read_results(hostvars, hostvars), ["controller-4"])
+    assert plan.problems == ["orders: the quorum did not answer, so it is unknown which nodes can be removed safely"]
+
+
 def test_a_broker_that_is_down_still_has_replicas(five: Any) -> None:
     """Before Kafka 4.0 it is listed nowhere else."""
     summary = {
