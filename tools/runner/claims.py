@@ -150,7 +150,9 @@ def render_list(plan: Plan) -> str:
         shared = " (shared)" if claim.cluster.shared else ""
         facts = f"Hosts{shared}: {claim.cluster.hosts}. Minutes: {_describe_minutes(claim)}."
         lines += ["", f"### `{claim.name}`", "", facts, ""]
-        lines += [f"- {statement}" for statement in claim.shows.split("; ")]
+        usual, _label, long = claim.shows.partition("; *long:* ")
+        lines += [f"- {statement}" for statement in usual.split("; ")]
+        lines += [f"- *long:* {statement}" for statement in long.split("; ") if statement]
     return HEADING + "\n".join(lines) + "\n"
 
 

@@ -66,6 +66,11 @@ def test_only_the_list_of_a_page_is_replaced() -> None:
     assert replace_list(page, table) == f"before\n\n{table}\nafter\n"
 
 
+def test_every_item_of_the_long_part_is_labelled():
+    claim = replace(MIXED, shows="a; *long:* b; c")
+    assert render_list(replace(PLAN, claims=(claim,))).endswith("- a\n- *long:* b\n- *long:* c\n")
+
+
 def test_a_run_fits_its_time():
     """CI kills a run at 90 minutes, and any part must fit after the tests that always run."""
     assert PLAN.shared.minutes + sum(part.minutes for part in PLAN.find_parts(MAIN) if part.claim.cluster.shared) <= 15
