@@ -163,7 +163,7 @@ def plan_removal(model: Model, results: RunResults, names: Sequence[str]) -> Rem
     cluster, preflight = model.clusters[clusters[0]], find_decision(results, "preflight")
     health = find_health(results, cluster.nodes)
     summary = health.get("summary", {})
-    if not list_voters(summary):
+    if not summary.get("quorum"):
         silence = "the quorum did not answer" if summary else "no broker answered"
         why = f"{silence}, so it is unknown which nodes can be removed safely"
         # The preflight reads no node of a cluster that the limit leaves out.
