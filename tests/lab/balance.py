@@ -82,9 +82,9 @@ def skew(live: Live, topic: str, where: tuple[int, ...]) -> None:
         node.elect_preferred([partition for partition in node.metadata().partitions if partition.topic == topic])
 
 
-def fill(live: Live, topic: str, megabytes: int) -> None:
-    """Put messages of 1 kB into a topic."""
-    command = f"{live.kcat} -P -t {topic} -X acks=all"
+def fill(live: Live, topic: str, megabytes: int, partition: int = -1) -> None:
+    """Put messages of 1 kB into a topic, or into one of its partitions."""
+    command = f"{live.kcat} -P -t {topic} -p {partition} -X acks=all"
     text = f'import sys; [sys.stdout.write("x" * 1023 + "\\n") for _ in range({megabytes * 1000})]'
     live.run(live.controllers[0].name, f"python3 -c '{text}' | {command}")
 

@@ -153,6 +153,7 @@ def test_partitions_elsewhere_that_fall_behind_stop_it(live: Live) -> None:
 
 
 def test_a_killed_execution_is_named_and_put_back(live: Live) -> None:
+    load_fourth_broker(live)
     with Execution(*DRAIN, *SLOW) as run:
         run.until_it_moves(live, "balance-skewed")
         run.kill()
@@ -165,7 +166,8 @@ def test_a_killed_execution_is_named_and_put_back(live: Live) -> None:
     assert throttles(live) != []
     play = balance("-e", "kafka_balance_cancel=true")
     assert play.code == 0, play.output
-    assert re.search(r"cancelled the move of [1-9]\d* partitions and removed all throttles", words(play.output))
+    cancelled = r"cancelled the move of [1-9]\d* partitions and removed all throttles"
+    assert re.search(cancelled, words(play.output)), play.output
     assert throttles(live) == []
     with moves(live) as node:
         assert node.moving() == {}
@@ -181,8 +183,16 @@ def take_over(live: Live, name: tuple[str, int]) -> None:
         wait_for("one partition that moves", 120, lambda: not node.moving())
 
 
+def load_fourth_broker(live: Live) -> None:
+    """Give it two replicas that take minutes to move. A producer that chooses the partitions may leave some nearly empty."""
+    for number in (0, 1):
+        take_over(live, ("balance-skewed", number))
+        fill(live, "balance-skewed", 20, partition=number)
+
+
 def test_a_killed_drain_is_seen_through_to_zero_replicas(live: Live) -> None:
-    take_over(live, ("__consumer_offsets", 0))
+    load_fourth_broker(live)
+    take_over(live, ("__transaction_state", 0))
     assert any(topic.startswith("__") for topic, _number in held(live, "broker-4"))
     with Execution(*DRAIN, *SLOW) as run:
         run.until_it_moves(live, "balance-skewed")
