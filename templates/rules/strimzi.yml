@@ -17,7 +17,10 @@ groups:
         expr: kafka_server_brokertopicmetrics_totalproducerequests_total{topic=""}
       - record: kafka_server_brokertopicmetrics_failedproducerequests_total
         labels: {topic: all topics}
-        expr: kafka_server_brokertopicmetrics_failedproducerequests_total{topic=""}
+        # A topic has its own series from its first failure on, which must not be counted twice.
+        expr: >-
+          kafka_server_brokertopicmetrics_failedproducerequests_total{topic=""}
+          unless ignoring (topic) kafka_server_brokertopicmetrics_failedproducerequests_total{topic!~"|all topics"}
       - record: kafka_server_brokertopicmetrics_totalfetchrequests_total
         labels: {topic: all topics}
         expr: kafka_server_brokertopicmetrics_totalfetchrequests_total{topic=""}

@@ -90,6 +90,8 @@ def test_there_are_recordings_of_old_and_new_versions() -> None:
 def test_the_engine_of_this_test_does_as_the_exporter_does(node: str) -> None:
     """Names and types from the beans are those that the real exporter served on another run of the same version."""
     text = (METRICS / f"jmx-{node}.txt").read_text(encoding="utf-8")
+    if node.startswith("broker"):
+        text += (METRICS / "request-times-4.3.2.txt").read_text(encoding="utf-8")
     real = {
         name: kind.upper().replace("UNKNOWN", "UNTYPED")
         for name, kind in re.findall(r"^# TYPE (kafka_\S+) (\w+)$", text, re.MULTILINE)
@@ -205,3 +207,27 @@ def test_what_there_is_most_of_is_found_soon(profile: str) -> None:
         for topics in (5, 25)
     )
     assert (sum(large) - sum(small)) / (len(large) - len(small)) <= 2
+
+
+@pytest.mark.parametrize("profile", PROFILES)
+@pytest.mark.parametrize("node", NODES)
+def test_brokers_export_the_mean_time_of_each_phase(node: str, profile: str) -> None:
+    phases = ("total", "requestqueue", "local", "remote", "throttle", "responsequeue", "responsesend")
+    requests = ("Produce", "FetchConsumer", "FetchFollower") if node.startswith("broker") else ()
+    assert {series for series in made(node, profile) if series.name.endswith("_mean")} == {
+        Series(f"kafka_network_requestmetrics_{phase}timems_mean", "GAUGE", (("request", request),))
+        for phase in phases
+        for request in requests
+    }
+
+
+@pytest.mark.parametrize("profile", PROFILES)
+def test_failed_writes_are_the_only_requests_counted_by_topic(profile: str) -> None:
+    counters = [
+        bean._replace(properties=(*bean.properties, ("topic", "orders")))
+        for bean in beans("broker-4.3.1")
+        if re.fullmatch(r"kafka\.server:type=BrokerTopicMetrics,name=\w+RequestsPerSec", bean.name)
+    ]
+    assert series_of(rules(("broker",), profile), counters) == [
+        Series("kafka_server_brokertopicmetrics_failedproducerequests_total", "COUNTER", (("topic", "orders"),))
+    ]
