@@ -46,6 +46,14 @@
   equal: [cluster]
   hides: [KafkaUnderReplicatedPartitions, KafkaAtMinIsrPartitions, KafkaFailedProduceRequests]
 
+# The same failures, without the topic or the reason.
+- source: KafkaTopicWritesRejected
+  equal: [cluster]
+  hides: [KafkaFailedProduceRequests]
+- source: KafkaTopicWritesRejected
+  equal: [cluster, request]
+  hides: [KafkaRequestErrors]
+
 # The lag of a stalled group grows. Policies lower all alerts of a group in a topic alike, so this one never hides a more severe one there.
 - source: KafkaConsumerStalled
   equal: [cluster, consumergroup, topic]

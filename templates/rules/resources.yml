@@ -24,10 +24,19 @@ groups:
           (rate(kafka_server_kafkarequesthandlerpool_requesthandleravgidle_nanoseconds_total[5m])) / 1e9, 1)
       - record: kafka:node:gc_time:ratio5m
         expr: sum by (cluster, instance, role, node_id) (rate(jvm_gc_collection_seconds_sum{job="kafka"}[5m]))
+      # Of other requests, only the denials are exported, so their share is not known.
       - record: kafka:request:error:ratio5m
         expr: >-
-          sum by (cluster, request) (rate(kafka_network_requestmetrics_errors_total{error!="NONE"}[5m]))
+          sum by (cluster, request) (rate(kafka_network_requestmetrics_errors_total{request=~"Produce|Fetch.*", error!="NONE"}[5m]))
           / sum by (cluster, request) (rate(kafka_network_requestmetrics_errors_total[5m]))
+      # The agent reads mean and count a moment apart, so the sum can fall slightly: use delta(), because rate() would see a reset.
+      - record: kafka:request_phase:milliseconds
+        expr: >-
+          label_replace({__name__=~".+_requestmetrics_[a-z]+timems_mean"}, "phase", "$1", "__name__", ".+_([a-z]+)timems_mean")
+          * ignoring (phase) group_left () kafka_network_requestmetrics_totaltimems_count
+      # Recorded too, so that its samples have the same timestamps as those of the sum.
+      - record: kafka:request:answered
+        expr: kafka_network_requestmetrics_totaltimems_count and kafka_network_requestmetrics_totaltimems_mean
 
       - alert: KafkaRequestHandlersSaturated
         profile: core
@@ -110,7 +119,8 @@ groups:
         since: "3.9"
         dashboard: kafka-brokers
         expr: sum by (cluster, instance) (rate(kafka_server_brokertopicmetrics_failedproducerequests_total{topic=""}[5m])) > 0
-        for: 10m
+        # Longer than KafkaTopicWritesRejected, which names the topic and hides this alert.
+        for: 20m
         summary: "Produce requests are failing on {{ $labels.instance }}"
         description: >-
           {{ $value | humanize }} produce requests per second fail on {{ $labels.instance }}.

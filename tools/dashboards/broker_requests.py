@@ -1,4 +1,4 @@
-"""Brokers: the panels for requests (rates, where they spend their time, saturation, connections)."""
+"""Brokers: the panels for requests (rates, errors, latency, saturation, connections)."""
 
 from __future__ import annotations
 
@@ -8,26 +8,12 @@ from tools.dashboards.panels import CLUSTER, RATE, Panel, Query, at_width, graph
 
 BROKER = f'{CLUSTER}, role=~"broker|combined", instance=~"$broker"'
 NET = "kafka_network_requestmetrics"
-PHASES = (
-    ("requestqueue", "wait for a thread"),
-    ("local", "work on the broker"),
-    ("remote", "wait for others"),
-    ("throttle", "throttled by a quota"),
-    ("responsequeue", "wait for the network"),
-    ("responsesend", "send"),
-)
 
 
 def each(expr: str, by: str = "instance", function: str = "max") -> Query:
     """Query one series per broker."""
     names = " · ".join(f"{{{{{label}}}}}" for label in by.split(", "))
     return Query(f"{function} by ({by}) ({expr})", names)
-
-
-def _phases(request: str, advice: str) -> Panel:
-    """Stack the phases of a request; each is the 99th percentile of the slowest broker, so the sum is slightly too high."""
-    queries = [Query(f'max({NET}_{phase}timems{{{BROKER}, request="{request}"}})', words) for phase, words in PHASES]
-    return replace(graph(f"{request}: where the time goes", advice, *queries, unit="ms"), stack=True)
 
 
 def _latency(request: str, advice: str) -> Panel:
@@ -39,7 +25,8 @@ def _latency(request: str, advice: str) -> Panel:
     return graph(f"{request}: total time by quantile", advice, query, unit="ms")
 
 
-REQUESTS = (
+REQUESTS = at_width(
+    8,
     graph(
         "Requests",
         "Requests per second, by type. Many small requests cost more than a few large ones: check linger.ms and "
@@ -60,22 +47,7 @@ REQUESTS = (
     _latency(
         "Produce",
         "The time that the slowest broker takes to answer. Normal: tens of milliseconds with acks=all. If it grows, "
-        "the graph next to it shows where the time goes.",
-    ),
-    _phases(
-        "Produce",
-        "99th percentile of the slowest broker. If 'work on the broker' grows, check its disk. If 'wait for others' "
-        "grows, check the followers' disks and network. If 'wait for a thread' grows, the broker is saturated.",
-    ),
-    _phases(
-        "FetchConsumer",
-        "99th percentile of the slowest broker. 'Wait for others' is mostly the long poll of idle consumers "
-        "(fetch.max.wait.ms, 500 ms), which is normal. If 'work on the broker' grows, reads miss the page cache.",
-    ),
-    _phases(
-        "FetchFollower",
-        "99th percentile of the slowest broker. 'Wait for others' is the long poll of followers that have caught up, "
-        "which is normal.",
+        "the row above shows where the time goes.",
     ),
 )
 

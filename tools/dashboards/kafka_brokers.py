@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from tools.dashboards.broker_requests import BROKER, CONNECTIONS, REQUESTS, SATURATION, each
 from tools.dashboards.broker_security import SECURITY
+from tools.dashboards.broker_slowness import SLOWNESS
 from tools.dashboards.broker_tiered_storage import TIERED_STORAGE
 from tools.dashboards.panels import (
     BROKERS,
@@ -106,13 +107,7 @@ REPLICATION = (
         unit="cpm",
     ),
     *at_width(
-        6,
-        graph(
-            "Lag of followers",
-            "How many messages the slowest follower on this broker is behind its leader. Normal: below a few "
-            "thousand. If it grows, this broker cannot keep up.",
-            each(f"kafka_server_replicafetchermanager_maxlag{{{BROKER}}}"),
-        ),
+        8,
         graph(
             "Dead fetchers",
             "Replication threads that have died, and partitions whose replication has failed. Normal: 0. They do not "
@@ -202,6 +197,7 @@ DASHBOARD = Dashboard(
     rows=(
         Row("", STATE),
         Row("Traffic", TRAFFIC),
+        Row("Which broker, which phase, which resource", SLOWNESS),
         Row("Requests", REQUESTS),
         Row("Saturation", SATURATION),
         Row("Connections", CONNECTIONS),

@@ -24,7 +24,7 @@ def _list_labels(query: Query) -> list[str]:
 def is_limited(panel: Panel) -> bool:
     """Return whether a panel could have too many lines or bars."""
     labels = {label for query in panel.queries for label in _list_labels(query)}
-    return panel.kind in ("timeseries", "bargauge") and bool(labels & NUMEROUS)
+    return panel.kind in ("timeseries", "bargauge") and (panel.limited or bool(labels & NUMEROUS))
 
 
 def _select(query: Query, shares: int, lowest: bool) -> str:

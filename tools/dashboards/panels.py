@@ -67,6 +67,7 @@ class Panel:
     sort: tuple[str, ...] = ()  # of a table: headings to sort by, ascending; default: the first value, descending
     details: str = ""  # uid of the dashboard with the details
     lowest: bool = False  # of a graph without thresholds: low values are bad
+    limited: bool = False  # of a graph: show only the largest lines, whatever its legend names
     axis: str = ""  # of a graph: the text along its axis
     points: int | None = None  # of a graph: about how many points a line has; default: one for each pixel
 

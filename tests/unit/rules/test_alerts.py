@@ -27,7 +27,7 @@ RENDERED = rule_render.rules(rule_render.render())
 RECORDS = {rule["record"]: rule for rule in RENDERED if "record" in rule}
 HEADINGS = ["## Meaning", "## Impact", "## Look at", "## Do"]
 SEVERITIES = {"critical", "warning", "info", "none"}
-MOST_CORE, MOST_CRITICAL = 42, 13
+MOST_CORE, MOST_CRITICAL = 43, 13
 # TLS adds these: each announces an outage that no other alert sees coming.
 CORE_WITH_TLS = {"KafkaCertificateExpiresSoon", "KafkaCertificateExpiresVerySoon", "KafkaControllerLoginFailing"}
 # Only those who switch the canary on get these.
