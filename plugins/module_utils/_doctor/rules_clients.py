@@ -12,7 +12,7 @@ from .._base.units import format_duration
 from .._canary.result import FAILED
 from .._logs.events import format_time
 from .case import Case
-from .rule import PLAYBOOK, Finding, Stage, make_rule
+from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
 from .rules_processes import START_SECONDS
 
 EXAMPLE = 120
@@ -31,6 +31,7 @@ def find_canary_failing(case: Case) -> Iterator[Finding]:
             [f"the canary reports {probe}"],
             advice,
             f"{PLAYBOOK}logs",
+            about=frozenset([Subject("canary", probe.broker)]),
         )
 
 

@@ -65,6 +65,24 @@ def find_reading_denied(case: Case) -> Iterator[Finding]:
                 )
 
 
+@make_rule(Stage.CLIENT, "KafkaAuthorizationDenials")
+def find_writing_denied(case: Case) -> Iterator[Finding]:
+    """Find producers that are being denied now."""
+    for host, _node in case.nodes:
+        for denial in host.rejections.get("denials", []):
+            advice = "Grant the permission in kafka_users, or remove the deny rule from kafka_acls"
+            if denial["operation"].upper() == "CREATE":
+                advice = "The topic does not exist. Declare it in kafka_topics, or correct the client"
+            yield Finding(
+                [host.name],
+                f"{denial['user']} may not {denial['operation']} {denial['kind'].lower()} {denial['name']}",
+                [f"{denial['count']} x denied by the ACLs from {denial['address']} in {host.rejections['seconds']} s"],
+                advice,
+                CHECK,
+                weight=denial["count"],
+            )
+
+
 @make_rule(Stage.RISK, "KafkaAuthorizationDenials")
 def find_requests_denied(case: Case) -> Iterator[Finding]:
     """Find the other clients that lack the permissions for their requests."""

@@ -18,7 +18,7 @@ from .recorded_partitions import REMOVE_TOPIC, TOPIC, read_recorded, read_type, 
 
 CONFIG, SCRAM, QUOTA, ACL, REMOVE_ACL, REMOVE_SCRAM = 4, 11, 14, 18, 19, 22
 # ConfigResource.Type
-OF_TOPIC = 2
+OF_TOPIC, OF_NODE = 2, 4
 ALL_RESOURCES = {**RESOURCES, "delegation_token": 6, "user": 7}
 ALL_OPERATIONS = {**OPERATIONS, "create_tokens": 13, "describe_tokens": 14}
 # The kind and the name of each part; the default entity has no name.
@@ -98,6 +98,27 @@ def read_resources(directory: str) -> RecordedResources:
         "acls": [list(acl) for acl in sorted({*state.acls.values()})],
         "quotas": [{"entity": dict(entity), "quota": limits} for entity, limits in state.quotas.items() if limits],
     }
+
+
+def read_connection_limits(directory: str, node_id: int) -> tuple[dict[str, str], dict[Optional[str], float]]:
+    """Return a node's dynamic limits for connections, and the quota of each address; None stands for the default."""
+    state = _State()
+    # The node's own values override those of the cluster.
+    levels: dict[str, dict[str, Optional[str]]] = {"": {}, str(node_id): {}}
+
+    def apply(value: Reader) -> None:
+        kind, _version = read_type(value)
+        if kind == QUOTA:
+            state.apply_record(Reader(value.data))
+        elif kind == CONFIG and value.read_number(1) == OF_NODE:
+            name, key = value.read_string(), value.read_string()
+            if name in levels and "max.connection" in key:
+                levels[name][key] = _read_nullable(value)
+
+    replay_log(directory, apply)
+    limits = {key: text for level in levels.values() for key, text in level.items() if text is not None}
+    rate = "connection_creation_rate"
+    return limits, {dict(entity)["ip"]: quota[rate] for entity, quota in state.quotas.items() if rate in quota}
 
 
 def _read_nullable(value: Reader) -> Optional[str]:
