@@ -48,6 +48,7 @@ clusters:
   K31: {hosts: "`molecule/second_release/inventory`, Debian 13, with TLS, logins and ACLs"}
   K32: {hosts: "`molecule/full/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
   K33: {hosts: "`molecule/smoke/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K34: {hosts: "`inventories/example` with the canary, Debian 13"}
   K40: {hosts: "`inventories/one_host`, Debian 13, with TLS, logins and ACLs"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
@@ -417,6 +418,17 @@ claims:
       at twenty times the usual pace, with Kafka Streams, transactions, a compacted topic, a batch job, manual assignment, the new protocol, a
       share group and an abandoned group: no critical alert is pending, and the doctor finds no problem; each application that stops has its
       alert and its finding; *long:* a transaction, a denial, quotas, rebalances, garbage collection, a damaged segment and a throttle each come first
+  slow:
+    cluster: K34
+    minutes: 20
+    long_minutes: 3
+    limit: 50
+    affected_by:
+      [plugins/module_utils/_doctor/*, plugins/module_utils/_usage/*, plugins/module_utils/_load_test/*, roles/kafka_load_test/*,
+       templates/rules/producers.yml, templates/jmx/*]
+    shows: >-
+      when a node is short of a resource or a client is turned away, the doctor's first finding names cause and place, and a healthy cluster has
+      no finding; `load_test` names a throttled broker, stops when other topics suffer, and leaves nothing behind
   canary:
     cluster: K22
     minutes: 7

@@ -59,7 +59,10 @@ class Wire(AdminNode):
         from kafka.protocol.metadata import MetadataRequest
 
         answer = self._ask(MetadataRequest(topics=None, allow_auto_topic_creation=False))
-        return {topic.name: [part.replica_nodes for part in topic.partitions] for topic in answer.topics}
+        return {
+            topic.name: [part.replica_nodes for part in sorted(topic.partitions, key=lambda part: part.partition_index)]
+            for topic in answer.topics
+        }
 
     def topic_configs(self, name: str) -> dict[str, str]:
         """The effective configuration of a topic, whichever level it comes from."""

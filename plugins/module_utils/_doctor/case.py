@@ -30,10 +30,12 @@ from .._results.doctor import (
 from .._results.health import QuorumSummary
 from .._results.host_report import HostReport
 from .._results.logs import RecentLogs
+from .._results.rejections import Rejections
 from .._results.services import ProcessEnd
 from .._results.starts import OfflineInfoResult
 from .._results.stored_logs import ReplicaInfoResult
 from .._results.task import TaskResult
+from .._results.usage import Requests, Usage
 from .positions import Pace
 from .questions import KAFKA, Route, list_routes
 from .state import State, read_state
@@ -170,6 +172,21 @@ class Host:
         return self.symptoms.get("metrics", {})
 
     @property
+    def requests(self) -> Optional[Requests]:
+        """The work of its node while the doctor watched."""
+        return self.metrics.get("requests")
+
+    @property
+    def usage(self) -> Optional[Usage]:
+        """The use of its resources while the doctor watched."""
+        return self.symptoms.get("usage")
+
+    @property
+    def rejections(self) -> Rejections:
+        """The writes and connections that its node rejects."""
+        return self.symptoms.get("rejections", {})
+
+    @property
     def scrapes(self) -> Scrapes:
         """How the scrapes of its Prometheus go."""
         return self.symptoms.get("scrapes", {})
@@ -242,6 +259,11 @@ class Case:
             if state
             else frozenset()
         )
+
+    def list_peers(self, host: Host) -> list[Host]:
+        """Return the hosts to compare one with: the other brokers, or the other nodes that are only controllers."""
+        is_broker = bool(host.node and host.node.is_broker)
+        return [other for other, node in self.nodes if other is not host and node.is_broker == is_broker]
 
     def name_nodes(self, ids: Iterable[int]) -> tuple[str, ...]:
         """Return the inventory names of nodes."""

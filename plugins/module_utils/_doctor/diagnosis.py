@@ -13,19 +13,23 @@ from .._base.text import shorten_names
 from . import (
     rules_clients,
     rules_cluster,
+    rules_connections,
     rules_consumers,
     rules_copies,
     rules_denials,
     rules_hosts,
     rules_monitoring,
     rules_network,
+    rules_packets,
     rules_processes,
     rules_quotas,
     rules_rebalances,
+    rules_slow,
     rules_throttles,
     rules_transactions,
     rules_unread,
     rules_upkeep,
+    rules_writes,
 )
 from .case import Case, Host
 from .copies import list_unread
@@ -36,13 +40,17 @@ FILES = (
     rules_hosts,
     rules_copies,
     rules_processes,
+    rules_slow,
     rules_upkeep,
+    rules_connections,
     rules_network,
+    rules_packets,
     rules_throttles,
     rules_cluster,
     rules_unread,
     rules_monitoring,
     rules_denials,
+    rules_writes,
     rules_quotas,
     rules_rebalances,
     rules_clients,
@@ -64,7 +72,10 @@ PARTS = {
     "metadata_log": "the controllers' addresses in the metadata log",
     "logs": "Kafka's logs",
     "last_words": "Kafka's last error",
-    "metrics": "quotas and the log cleaner",
+    "metrics": "requests, quotas and the log cleaner",
+    "usage": "the use of CPU, memory, disks and links",
+    "paths": "packet loss",
+    "rejections": "rejected writes and connections",
     "pauses": "garbage collection",
     "scrapes": "the scrapes of Prometheus",
 }
@@ -82,7 +93,9 @@ class Entry:
     @cached_property
     def is_of_hosts(self) -> bool:
         """Whether any problem on its hosts may be the cause. A client's host, or a node that only reports the finding, does not count."""
-        has_own_cause = self.finding.explains or any(subject.kind != "replica" for subject in self.finding.about)
+        has_own_cause = self.finding.explains or any(
+            subject.kind not in ("replica", "canary") for subject in self.finding.about
+        )
         return self.stage <= Stage.CLIENT and self.stage != Stage.MONITORING and not has_own_cause
 
     @cached_property
@@ -216,13 +229,15 @@ def _list_missing_series(host: Host) -> list[tuple[str, str]]:
     if not metrics or not host.node or not host.node.is_broker or not host.follows or host.held:
         return []
     lacking = "the JMX exporter has no series for"
+    install = "kraftops.kafka.site installs the collection's exporter rules"
     return [
-        *(
-            []
-            if metrics["held"]
-            else [("quotas", f"{lacking} them; kraftops.kafka.site installs the collection's exporter rules")]
-        ),
+        *([] if metrics["held"] else [("quotas", f"{lacking} them; {install}")]),
         *([("the log cleaner", f"{lacking} it")] if metrics["dead_cleaners"] is None else []),
+        *(
+            [("request times", f"{lacking} their means; {install}")]
+            if host.requests and not host.requests["times"]
+            else []
+        ),
     ]
 
 

@@ -88,6 +88,10 @@ def list_questions(model: Model, host: str) -> HostQuestions:
             "jmx_port": node.jmx_exporter_port,
             "log_dir": node.app_log_dir,
             "metadata_log_dir": node.metadata_log_dir,
+            "log_dirs": list(node.log_dirs),
+            "peers": {
+                peer.name: peer.controller or peer.broker for peer in model.nodes_of(node.cluster) if peer.name != host
+            },
         }
         if node
         else None,

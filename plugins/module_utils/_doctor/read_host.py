@@ -12,6 +12,7 @@ import time
 from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import asdict
+from functools import partial
 from threading import Thread
 from typing import Any, Literal, Optional
 
@@ -58,11 +59,16 @@ from .._results.doctor import (
 from .._results.health import QuorumSummary
 from .._results.logs import GcPauses, RecentLogs
 from .._results.stored_logs import MetadataLog
+from .._results.usage import PathUsage, Usage
 from .._rolling.collect import NoViewError, Peers, check_fresh, read_quorum
 from .._rolling.summary import summarize_quorum
 from .._run.lock import read_lock
+from .._usage.paths import watch_paths
+from .._usage.series import ScrapePair
+from .._usage.watch import watch_usage
 from .broker import SILENT_SECONDS
 from .read_metrics import read_metrics
+from .read_rejections import read_rejections
 from .read_scrapes import read_scrapes
 from .redaction import list_secret_values, redact_data
 
@@ -82,10 +88,13 @@ Part = Literal[
     "last_words",
     "metrics",
     "pauses",
+    "rejections",
     "metadata_log",
+    "usage",
+    "paths",
 ]
 # Parts with text that another program has written.
-QUOTING: tuple[Part, ...] = ("units", "kernel", "logs", "last_words", "metrics", "scrapes")
+QUOTING: tuple[Part, ...] = ("units", "kernel", "logs", "last_words", "metrics", "rejections", "scrapes")
 
 
 def read_host(options: ReadOptions) -> Symptoms:
@@ -101,19 +110,27 @@ def read_host(options: ReadOptions) -> Symptoms:
         parts["canaries"] = read_canaries
     if options.get("prometheus_url") and "prometheus" in options["units"]:
         parts["scrapes"] = ask_prometheus
+    pairs: list[ScrapePair] = []
     if node := options["node"]:
         parts["process"] = read_process
         parts["answer"] = ask_node
         parts["logs"] = read_logs
         parts["last_words"] = read_last_words
         if node.get("jmx_port") is not None:
-            parts["metrics"] = ask_exporter
+            parts["metrics"] = partial(ask_exporter, keep_pair=pairs.append)
         parts["pauses"] = read_gc_log
+        if options.get("watch"):
+            parts["usage"], parts["paths"] = read_usage, read_paths
     symptoms: Symptoms = {"time": time.time(), **read_parts(parts, options)}
+    later: dict[Part, Callable[[ReadOptions], Any]] = {}
+    if node and symptoms.get("process", {}).get("uptime") is not None:
+        later["rejections"] = lambda _options: read_rejections(node, next(iter(pairs), None), symptoms["time"])
     # The metadata log is read last, because it may be long and matters only when there is no quorum.
     if node and node["controller"] and node.get("metadata_log_dir") and not symptoms.get("answer", {}).get("quorum"):
+        later["metadata_log"] = read_voters
+    if later:
         left = max(options["timeout"] - int(time.time() - symptoms["time"]), 1)
-        more = read_parts({"metadata_log": read_voters}, {**options, "timeout": left})
+        more = read_parts(later, {**options, "timeout": left})
         symptoms = {**symptoms, **more, "unread": {**symptoms["unread"], **more["unread"]}}
     secrets = read_secrets(options["secrets"])
     for name in QUOTING:
@@ -336,9 +353,24 @@ def _find_pid() -> int:
     return int(systemd.read_units(["kafka"])["kafka"]["pid"])
 
 
-def ask_exporter(options: ReadOptions) -> NodeMetrics:
-    """Return what the JMX exporter says about quotas and the log cleaner; empty if Kafka does not run."""
-    return read_metrics(_get_node(options), options["timeout"]) if _find_pid() else {}
+def ask_exporter(options: ReadOptions, keep_pair: Optional[Callable[[ScrapePair], None]] = None) -> NodeMetrics:
+    """Return what the JMX exporter says about requests, quotas and the log cleaner; empty if Kafka does not run."""
+    if not _find_pid():
+        return {}
+    return read_metrics(_get_node(options), options["timeout"], options.get("watch", 0), keep_pair)
+
+
+def read_usage(options: ReadOptions) -> Optional[Usage]:
+    """Return what Kafka and its host use in the next seconds; None if it does not run."""
+    node, pid = _get_node(options), _find_pid()
+    directories = [node["metadata_log_dir"], *node["log_dirs"]]
+    return watch_usage(pid, directories, options["watch"], options["network_speed"]) if pid else None
+
+
+def read_paths(options: ReadOptions) -> dict[str, PathUsage]:
+    """Return how the packets to other nodes fare in the next seconds."""
+    peers = {host: Endpoint.parse(url) for host, url in _get_node(options)["peers"].items()}
+    return watch_paths(peers, options["watch"])
 
 
 def ask_prometheus(options: ReadOptions) -> Scrapes:

@@ -17,6 +17,7 @@ from .._config.voter_addresses import plan_return
 from .case import Case
 from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
 from .rules_hosts import is_gone
+from .rules_slow import list_ruled_out
 from .state import State
 
 FIRST = "Fix the problems above"
@@ -151,8 +152,10 @@ def find_partitions_under_replicated(case: Case) -> Iterator[Finding]:
     def applies(state: State, partition: Partition) -> bool:
         return partition.leader >= 0 and not state.is_under_minimum(partition) and bool(state.find_missing(partition))
 
-    advice = f"{FIRST}. If there are none, the broker is catching up, or its disk or network is too slow"
-    return describe_partitions(case, applies, "under-replicated", advice, "status")
+    advice = f"{FIRST}. If there are none, the broker is probably catching up"
+    for finding in describe_partitions(case, applies, "under-replicated", advice, "status"):
+        ruled_out = [f"{host}: {text}" for host, text in list_ruled_out(case, finding.hosts).items()]
+        yield finding._replace(evidence=[*finding.evidence, *ruled_out])
 
 
 @make_rule(Stage.RISK, "KafkaReassignmentStuck")

@@ -9,9 +9,11 @@ from typing import Any, Optional, TypedDict
 from .health import QuorumSummary
 from .lock import Lock
 from .logs import GcPauses, RecentLogs
+from .rejections import Rejections
 from .services import ProcessEnd, ServiceState
 from .stored_logs import LogRecovery, MetadataLog
 from .task import TaskResult
+from .usage import PathUsage, Requests, Usage
 
 
 class Unit(ServiceState):
@@ -85,6 +87,7 @@ class NodeMetrics(TypedDict, total=False):
     held: dict[str, int]
     dead_cleaners: Optional[int]
     uncleanable: dict[str, int]
+    requests: Requests
 
 
 class Scrapes(TypedDict, total=False):
@@ -122,7 +125,10 @@ class Symptoms(TypedDict, total=False):
     last_words: str
     metrics: NodeMetrics
     pauses: GcPauses
+    rejections: Rejections
     metadata_log: MetadataLog
+    usage: Optional[Usage]
+    paths: dict[str, PathUsage]
 
 
 class SymptomInfoResult(TaskResult, total=False):
@@ -156,6 +162,9 @@ class NodeQuestions(TypedDict, total=False):
     address: str
     jmx_port: int
     metadata_log_dir: str
+    log_dirs: list[str]
+    peers: dict[str, str]
+    """A listener of each other node."""
 
 
 class CertificateToCheck(TypedDict):
@@ -185,5 +194,8 @@ class ReadOptions(HostQuestions, total=False):
 
     seconds: int
     timeout: int
+    watch: float
+    """The seconds between two readings; 0 for one reading only."""
+    network_speed: dict[str, float]
     prometheus_url: str
     sample_limit: int

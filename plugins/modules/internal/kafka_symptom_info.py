@@ -20,6 +20,8 @@ options:
     required: true
   minutes: {description: How far back logs are read., type: int, default: 15}
   timeout: {description: Seconds after which parts that are still being read are left out., type: int, required: true}
+  watch: {description: Seconds between two readings of requests and resources; 0 to leave them out., type: int, default: 0}
+  network_speed: {description: Mbit/s of the network devices that do not report their speed., type: dict, default: {}}
   prometheus_url: {description: Where this host reaches its own Prometheus if it runs one., type: str, default: ""}
   sample_limit: {description: The most samples that Prometheus accepts in one scrape; 0 for no limit., type: int, default: 0}
 author: The kraftops.kafka maintainers (@kraftops)
@@ -37,6 +39,7 @@ symptoms:
   description: >-
     C(units), C(disks), C(kernel), C(connections) and C(certificates); of a node also C(process), C(answer), C(logs) and C(last_words).
     While Kafka runs, C(metrics) has its quotas and its log cleaner, and C(pauses) its garbage collection of the last minute.
+    With O(watch), C(usage) has the resources of its host, and C(paths) the packets to other nodes.
     A controller that knows no quorum adds C(metadata_log), with the voters in its copy.
     A host with Prometheus adds C(scrapes), with the last scrape of each node and lag exporter.
     C(unread) has the error for each part that is missing.
@@ -56,6 +59,8 @@ def main() -> None:
         "questions": {"type": "dict", "required": True},
         "minutes": {"type": "int", "default": 15},
         "timeout": {"type": "int", "required": True},
+        "watch": {"type": "int", "default": 0},
+        "network_speed": {"type": "dict", "default": {}},
         "prometheus_url": {"type": "str", "default": ""},
         "sample_limit": {"type": "int", "default": 0},
     }
@@ -64,7 +69,9 @@ def main() -> None:
     read_options: ReadOptions = {
         **questions,
         "seconds": 60 * module.params["minutes"],
-        "timeout": module.params["timeout"],
+        "timeout": module.params["timeout"] + module.params["watch"],
+        "watch": module.params["watch"],
+        "network_speed": module.params["network_speed"],
         "prometheus_url": module.params["prometheus_url"],
         "sample_limit": module.params["sample_limit"],
     }

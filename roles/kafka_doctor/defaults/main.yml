@@ -2,6 +2,9 @@
 # How far back the doctor looks for failures and errors, and how many minutes of logs a bundle has.
 kafka_doctor_minutes: 15
 
+# Seconds for which the doctor watches the requests and resources of each node.
+kafka_doctor_watch_seconds: 5
+
 # Seconds after which the doctor stops waiting for one answer of a host.
 kafka_doctor_timeout: 60
 

@@ -10,6 +10,10 @@ argument_specs:
         description: How far back the doctor looks for failures and errors, and how many minutes of logs a bundle has.
         type: int
         default: 15
+      kafka_doctor_watch_seconds:
+        description: Seconds for which the doctor watches the requests and resources of each node.
+        type: int
+        default: 5
       kafka_doctor_timeout:
         description: Seconds after which the doctor stops waiting for one answer of a host.
         type: int

@@ -39,6 +39,8 @@
         questions: "{{ __kafka_model | kraftops.kafka.doctor_questions(inventory_hostname) }}"
         minutes: "{{ kafka_doctor_minutes }}"
         timeout: "{{ kafka_doctor_timeout }}"
+        watch: "{{ kafka_doctor_watch_seconds }}"
+        network_speed: "{{ node_exporter_network_speed | default({}) }}"
         prometheus_url: "{{ __kafka_doctor_prometheus if inventory_hostname in __kafka_model.monitoring_nodes else '' }}"
         sample_limit: "{{ prometheus_sample_limit | default(__kafka_defaults.prometheus_sample_limit) }}"
       vars:
@@ -48,7 +50,7 @@
              | kraftops.kafka.endpoint(prometheus_port | default(__kafka_defaults.prometheus_port), local=true) }}
       register: __kafka_symptoms
       # After its own limit, it returns what it has.
-      timeout: "{{ 2 * kafka_doctor_timeout | int }}"
+      timeout: "{{ 2 * kafka_doctor_timeout | int + kafka_doctor_watch_seconds | int }}"
       when: __kafka_report is not unreachable and __kafka_report is not failed
 
     - name: Doctor | Choose the node that reads each cluster

@@ -230,5 +230,5 @@ def test_what_the_exporter_does_not_tell_is_listed():
     assert examine([*lacking, silent])["unchecked"] == [
         "quotas on broker-1: the JMX exporter has no series for them; kraftops.kafka.site installs the collection's exporter rules",
         "the log cleaner on broker-1: the JMX exporter has no series for it",
-        "quotas and the log cleaner on broker-2: no JMX exporter listens on port 9404",
+        "requests, quotas and the log cleaner on broker-2: no JMX exporter listens on port 9404",
     ]

@@ -193,7 +193,7 @@ def test_a_controller_without_a_quorum_reads_the_voters_from_its_disk(tmp_path, 
     (tmp_path / "__cluster_metadata-0" / FIRST).write_bytes(SEGMENT)
     for part in ("units", "disks", "kernel", "certificates", "process", "logs", "last_words", "gc_log"):
         monkeypatch.setattr(read_host, f"read_{part}", lambda _asked: {})
-    monkeypatch.setattr(read_host, "ask_exporter", lambda _asked: {})
+    monkeypatch.setattr(read_host, "ask_exporter", lambda _asked, keep_pair: {})
     monkeypatch.setattr(read_host, "ask_node", lambda _asked: {"quorum": quorum})
     asked = {**list_questions(make_model(), host), "targets": [], "timeout": HANG}
     assert asked["node"]["metadata_log_dir"] == "/var/lib/kafka/metadata"

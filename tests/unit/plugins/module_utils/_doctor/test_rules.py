@@ -14,6 +14,8 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.diagnosis i
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.report import render_report
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Position, Reading
 from tests.unit.plugins.module_utils._doctor.faults import call, delay, deny, examine, hold, put, read, rebalance, stand
+from tests.unit.plugins.module_utils._doctor.test_rejections import FAULTS as REJECTIONS
+from tests.unit.plugins.module_utils._doctor.slow_faults import SLOW_CASES
 from tests.unit.plugins.patient import BROKERS, END, GIB, IDS, NOW, REFUSED, Patient
 
 ROOT = Path(__file__).resolve().parents[5]
@@ -56,6 +58,7 @@ MOVED = [call("fence", C1, C2), record("old-1", "old-2", "controller-3")]
 MISMATCH = certificate(flaw="Hostname mismatch, certificate is not valid for 'controller-1'.")
 # The first rule, its hosts, words of the finding, and the faults.
 CASES = [
+    *SLOW_CASES,
     ("host_down", [B1], "0 of 4 connections", [call("stop", B1), call("lose", B1)]),
     ("host_down", [C1], "timed out", [call("stop", C1), call("lose", C1)]),
     ("host_unreadable", [B1], "its node works", [call("lose", B1)]),
@@ -322,7 +325,7 @@ def test_the_first_finding_names_the_cause_and_the_host(rule, hosts, words, faul
 
 
 def test_every_rule_has_a_case_and_a_runbook():
-    assert sorted(rule.name for rule in RULES) == sorted({case[0] for case in CASES})
+    assert sorted(rule.name for rule in RULES) == sorted({case[0] for case in CASES} | {*REJECTIONS})
     assert [rule.runbook for rule in RULES if not (ROOT / "docs/runbooks" / f"{rule.runbook}.md").exists()] == []
 
 

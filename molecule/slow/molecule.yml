@@ -1,0 +1,21 @@
+---
+# A cluster of its own, because its nodes are throttled and lose packets.
+shared_state: false
+ansible:
+  executor:
+    args:
+      ansible_playbook:
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/example
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/tools/demo_parts/inventory.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/slow/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
+  env:
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/example,\
+      ${MOLECULE_PROJECT_DIRECTORY}/tools/demo_parts/inventory.yml,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/slow/connection.yml"
+scenario:
+  test_sequence:
+    - create
+    - converge
+    - verify
+    - destroy

@@ -1,0 +1,60 @@
+"""What must not count as slow, and how causes and effects are ordered. The first findings are in test_rules.py."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.unit.plugins.module_utils._doctor.faults import call, examine, put
+from tests.unit.plugins.module_utils._doctor.slow_faults import B1, B2, B3, HOT, MIB, send, serve, use, watch
+from tests.unit.plugins.patient import BROKERS
+from tests.unit.plugins.recorded_host import OTHER, QUOTA
+
+HARMLESS = {
+    "healthy": [],
+    "evenly busy": [use(host, user=490, writes=5000, write_ms=50_000, busy_ms=4900) for host in BROKERS],
+    "racks far apart": [serve(host, remote=120) for host in BROKERS],
+    "one pause of a quiet broker": [serve(B1, 400, count=3)],
+    "a node that has just started": [serve(B1, 900), serve(B2, remote=900), put(B1, "process", uptime=20)],
+    "a limit that is seldom reached": [use(B1, QUOTA, throttled=3)],
+    "a busy process beside idle cores": [use(B1, OTHER, other=500, user=260)],
+    "unused pages in swap": [use(B1, swapped_kb=90_000, faults=900)],
+    "one slow write": [use(B1, writes=1, write_ms=300, busy_ms=300)],
+    "a fast disk that is never idle": [use(B1, writes=50_000, write_ms=9000, busy_ms=5000)],
+    "the log cleaner reads": [use(B1, read=500 * MIB)],
+    "a few lost segments": [send(B1, B2, sent=20, lost=2), send(B2, B1, sent=90_000, lost=50)],
+    "a new broker without traffic": [serve(B1, topics=[], count=0)],
+}
+
+
+@pytest.mark.parametrize("faults", HARMLESS.values(), ids=HARMLESS)
+def test_no_finding(faults):
+    report = examine([watch, *faults])
+    assert (report["problems"], report["risks"], report["unchecked"]) == ([], [], [])
+
+
+def test_load_is_a_risk_until_the_node_suffers():
+    assert examine([watch, HOT])["problems"] == []
+    cause, *effects = examine(
+        [watch, HOT, serve(B1, remote=300), serve(B2, remote=300), call("fall_behind", B3, "orders")]
+    )["problems"]
+    assert cause["rule"] == "load_uneven"
+    assert (
+        cause["effects"]
+        == [effect["what"] for effect in effects]
+        == ["the node is slow", "3 partitions are under-replicated"]
+    )
+
+
+@pytest.mark.parametrize("fault", [call("stop", B1), call("block", B1, B2)], ids=["stopped", "blocked"])
+def test_a_peer_that_cannot_be_reached_is_no_packet_loss(fault):
+    assert examine([watch, fault, send(B2, B1, lost=900)]) == examine([watch, fault])
+
+
+def test_a_stopped_follower_does_not_make_the_others_slow():
+    assert examine([watch, call("stop", B1), serve(B2, remote=9000)]) == examine([watch, call("stop", B1)])
+
+
+def test_the_exporter_rules_of_an_earlier_release_are_named():
+    [gap] = examine([watch, serve(B1, times={})])["unchecked"]
+    assert gap.startswith("request times on broker-1")
+    assert "kraftops.kafka.site" in gap
