@@ -19,6 +19,7 @@ action_groups:
     - kafka_data_guard
     - kafka_description_info
     - kafka_feature_info
+    - kafka_load_test
     - kafka_quorum_voter
     - kafka_registration
     - kafka_restart_batches
@@ -71,6 +72,7 @@ plugin_routing:
     kafka_hold: {redirect: kraftops.kafka.internal.kafka_hold}
     kafka_installation_info: {redirect: kraftops.kafka.internal.kafka_installation_info}
     kafka_link_info: {redirect: kraftops.kafka.internal.kafka_link_info}
+    kafka_load_test: {redirect: kraftops.kafka.internal.kafka_load_test}
     kafka_log_fetch: {redirect: kraftops.kafka.internal.kafka_log_fetch}
     kafka_log_levels: {redirect: kraftops.kafka.internal.kafka_log_levels}
     kafka_log_merge: {redirect: kraftops.kafka.internal.kafka_log_merge}
@@ -217,6 +219,8 @@ plugin_routing:
     host_system: {redirect: kraftops.kafka.internal._host_system}
     installed_items: {redirect: kraftops.kafka.internal._installed_items}
     joining_controllers: {redirect: kraftops.kafka.internal._joining_controllers}
+    load_test_plan: {redirect: kraftops.kafka.internal._load_test_plan}
+    load_test_report: {redirect: kraftops.kafka.internal._load_test_report}
     lock_hosts: {redirect: kraftops.kafka.internal._lock_hosts}
     lock_verdict: {redirect: kraftops.kafka.internal._lock_verdict}
     log_config: {redirect: kraftops.kafka.internal._log_config}

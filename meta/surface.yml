@@ -51,6 +51,7 @@ internal:
     - kafka_external
     - kafka_features
     - kafka_firewall
+    - kafka_load_test
     - kafka_lock
     - kafka_log_levels
     - kafka_logs
@@ -109,6 +110,7 @@ internal:
     - kafka_hold
     - kafka_installation_info
     - kafka_link_info
+    - kafka_load_test
     - kafka_log_fetch
     - kafka_log_levels
     - kafka_log_merge
@@ -177,6 +179,8 @@ internal:
     - host_system
     - installed_items
     - joining_controllers
+    - load_test_plan
+    - load_test_report
     - lock_hosts
     - lock_verdict
     - log_config

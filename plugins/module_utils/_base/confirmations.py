@@ -38,6 +38,7 @@ CONFIRMATIONS = {
     "kafka_confirm_data_loss": Confirmation(
         LIST, "orders:log.retention.ms", "lose messages through a property change, in a topic, or on a host's disk", []
     ),
+    "kafka_confirm_load_test": Confirmation(SWITCH, "orders", "run a load test on a cluster with traffic", False),
     "kafka_confirm_old_clients": Confirmation(NAME, "orders", "upgrade even though old clients can no longer connect"),
     "kafka_confirm_security": Confirmation(
         NAME, "orders", "turn security off, or cut off clients that have no TLS or no ACL"

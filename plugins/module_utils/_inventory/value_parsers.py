@@ -10,6 +10,7 @@ from collections.abc import Callable
 from typing import Any
 
 from .._base import values
+from .._load_test.rounds import SMALLEST_TEST
 from .._model.model import WHOLE_RACK
 
 Parse = Callable[[Any], Any]
@@ -100,6 +101,14 @@ def parse_batch_size(value: Any) -> int | str:
     except values.BadValueError as bad:
         fix = f"Use 1 for one broker at a time, a larger number, or {WHOLE_RACK}"
         raise values.BadValueError("not a batch size", fix) from bad
+
+
+def parse_test_bytes(value: Any) -> int:
+    """Return the bytes that a load test may store on a broker."""
+    size = values.size_in_bytes(value, "16GiB")
+    if size < SMALLEST_TEST:
+        raise values.BadValueError("too small for a measurement", f"Use at least {SMALLEST_TEST >> 20}MiB")
+    return size
 
 
 def parse_throttle(value: Any) -> int:

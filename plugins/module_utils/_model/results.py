@@ -26,6 +26,7 @@ from .._results.health import (
 from .._results.host_report import HostInfoResult, OtherReports
 from .._results.installations import InstallationInfoResult
 from .._results.inventory import InventoryCheck
+from .._results.load_test import LoadOptions, LoadTestResult
 from .._results.log_levels import LogLevelsResult
 from .._results.logs import LogFetchResult
 from .._results.node_status import MetadataInfoResult, NodeInfoResult, NodeReadyResult
@@ -143,6 +144,13 @@ class HostResults:
     status_node = Registered[NodeInfoResult]()
     status_cluster = Registered[ClusterInfoResult]()
     status_waiting = Registered[dict[str, list[str]]]()
+    # The load test.
+    load_options = Registered[LoadOptions]()
+    load_cleaned = Registered[LoadTestResult]()
+    load_survey = Registered[LoadTestResult]()
+    load_flush = Registered[LoadTestResult]()
+    load_started = Registered[LoadTestResult]()
+    load_rounds = Registered[LoadTestResult]()
     # The doctor, and what-if.
     symptoms = Registered[SymptomInfoResult]()
     state = Registered[StateInfoResult]()

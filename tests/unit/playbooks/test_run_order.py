@@ -48,6 +48,7 @@ WORKING = {
     "settle",
 }
 CHANGING = {
+    "load_test",
     "certificates",
     *("site", "kafka", "security", "replace_authority", "upgrade", "finalize", "rolling_restart", "monitoring"),
     *("log_levels", "topics", "users", "balance", "replace", "remove", "reboot", "uninstall", "recover_quorum"),
@@ -106,6 +107,7 @@ def test_a_front_door_begins_with_the_check_of_the_inventory(name: str) -> None:
 
 
 OTHERS = {
+    "load_test",
     "what_if",
     "create_authority",
     "recover_partitions",
@@ -179,7 +181,7 @@ def test_what_changes_something_takes_the_lock_before_it_plans_and_gives_it_back
     assert "unlock" in order
     work = [stage for stage in order if stage in WORKING]
     own_plays = ("certificates", "topics", "users", "balance", "finalize", "remove", "uninstall", "recover_quorum")
-    assert work or name in (*own_plays, "recover_partitions")
+    assert work or name in (*own_plays, "load_test", "recover_partitions")
     assert all(
         order.index("lock") < order.index(stage) < len(order) - 1 - order[::-1].index("unlock") for stage in work
     )
