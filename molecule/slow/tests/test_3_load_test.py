@@ -51,6 +51,12 @@ def only_the_foreign_topic_survives(live):
     assert (left, count_hosts(live, f"{PRODUCERS}; {FILES}")) == ({FOREIGN}, 0)
 
 
+@pytest.fixture(autouse=True, scope="module")
+def equal_shares(live):
+    """A unit that has once had a CPU limit keeps its own cgroup, which changes how it shares the cores with the producers."""
+    live.everywhere("systemctl set-property --runtime kafka CPUWeight=100", BROKERS)
+
+
 def test_a_cluster_with_only_the_canary_is_measured_without_a_confirmation():
     play, report = run_with_file("load_test", *QUICK)
     assert (play.code, report["failures"]) == (0, [])
@@ -65,7 +71,7 @@ def test_a_cluster_with_only_the_canary_is_measured_without_a_confirmation():
 def test_traffic_needs_a_confirmation_and_a_throttled_broker_is_named(live, tmp_path):
     quota, file, traffic = "systemctl set-property --runtime kafka CPUQuota=", tmp_path / "load.json", Traffic(live)
     try:
-        with traffic, plant(live, "broker-2", quota + "5%", quota):
+        with traffic, plant(live, "broker-2", quota + "10%", quota):
             way = follow_advice("load_test", *QUICK, "-e", f"kafka_load_test_file={file}")
     finally:
         traffic.remove()

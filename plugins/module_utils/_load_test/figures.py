@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from statistics import mean, median
+from statistics import mean, median_low
 
 from .._base.text import shorten_names
 from .._model.model import Model, Node
@@ -26,7 +26,7 @@ def find_limit(measured: Measurement) -> Limit:
         return {"resource": BYTE_BOUND, "text": "the test may write no faster. Raise kafka_load_test_max_bytes"}
     if measured["shortages"]:
         resource, text = measured["shortages"][0]["resource"], measured["shortages"][0]["text"]
-        own = f". The test's producers took {measured['producer_cores']:.1f} cores" if resource == CPU else ""
+        own = f". The test's producers took {measured['producer_cores']:.2f} cores" if resource == CPU else ""
         return {"resource": resource, "text": text + own}
     more = "Raise kafka_load_test_producers"
     if measured["producer_thread"] >= FULL:
@@ -36,7 +36,8 @@ def find_limit(measured: Measurement) -> Limit:
 
 def find_peer_rate(brokers: Mapping[str, BrokerFigures], host: str) -> float:
     """Return the median rate of the other brokers without followers; 0 if there are none."""
-    return median([broker["alone_bytes_per_second"] for name, broker in brokers.items() if name != host] or [0])
+    # With the mean of two, one faster broker would make both others seem slow.
+    return median_low([broker["alone_bytes_per_second"] for name, broker in brokers.items() if name != host] or [0])
 
 
 def _find_cluster_limit(brokers: Mapping[str, BrokerFigures], slow: list[str]) -> Limit:

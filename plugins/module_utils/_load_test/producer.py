@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Run kafka-producer-perf-test, and read its figures while it runs. Its summary is of no use, because it includes the start."""
+"""Run kafka-producer-perf-test, and read its figures while it runs. Its summary includes the start, so it is a last resort."""
 
 from __future__ import annotations
 
@@ -23,6 +23,8 @@ PROPERTIES = (
     "batch.size=262144",
     "buffer.memory=8388608",
     "client.id=kraftops-load-test",
+    # If the first batch reaches a new partition too early and the second does not, an idempotent producer retries for two minutes.
+    "enable.idempotence=false",
     "linger.ms=0",
     "max.request.size=2097152",
 )
@@ -46,6 +48,11 @@ def parse_windows(output: str) -> list[Window]:
         Window(int(messages), int(messages) / max(float(pace), 0.05), float(mean), float(worst))
         for messages, pace, mean, worst in WINDOW.findall(output)
     ]
+
+
+def parse_summary(output: str) -> list[Window]:
+    """Return the last line of a run that has ended. Where a line of progress ends, it goes on with percentiles."""
+    return parse_windows(re.sub(r"(?<=max latency),.*", ".", output))[-1:]
 
 
 def join_windows(windows: list[Window]) -> Window:

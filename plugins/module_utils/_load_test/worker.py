@@ -19,7 +19,7 @@ from .._usage.counters import read_counters
 from .._usage.shortages import list_shortages, list_utilisation
 from .._usage.watch import measure_usage
 from . import unit
-from .producer import Producer, Window, build_command, join_windows, parse_windows, write_payloads
+from .producer import Producer, Window, build_command, join_windows, parse_summary, parse_windows, write_payloads
 from .rounds import LATENCY, REPLICATED, Round, name_topic, plan_round
 from .topics import create_topic, delete_topics
 from .watch import StoppedError, Watch
@@ -81,6 +81,9 @@ def _wait_for_windows(
             windows = parse_windows(output)[first:]
             if rejected := REJECTED.search(output):
                 raise StoppedError(f"a write has failed: {rejected.group()}")
+            if not windows and producer.process.returncode == 0:
+                # A cluster that stalls acknowledges in bursts, and the tool prints a line only after an acknowledgement.
+                windows = parse_summary(output)
             if len(windows) >= count or (windows and producer.process.returncode == 0):
                 complete.append(windows[:count])
             elif has_ended:

@@ -118,3 +118,8 @@ def test_two_clusters_of_one_combined_node(chosen):
     clusters = report_test(model, results)["clusters"]
     traffic = clusters["one"]["traffic"]
     assert (list(clusters), traffic["share"], traffic["share_after_loss"]) == (chosen, 0.25, None)
+
+
+def test_one_faster_broker_does_not_make_the_others_slow():
+    report = report_test(MODEL, make_results(only=["broker-1"], rounds=make_rounds(400e6)))
+    assert report["clusters"]["orders"]["slow_brokers"] == []

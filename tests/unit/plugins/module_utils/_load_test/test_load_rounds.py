@@ -88,6 +88,11 @@ def test_the_watch_stops_the_producers(cluster, isr, words):
     assert words in run_round(cluster, "")["stopped"]
 
 
+def test_a_cluster_that_stalls_is_measured_by_the_summary(cluster):
+    summary = "263 records sent, 10.365758 records/sec (0.01 MB/sec), 12776.64 ms avg latency, 20233.00 ms max latency, 13666 ms 50th."
+    assert run_round(cluster, summary, "exit 0")["rounds"]["replicated"]["worst_ms"] == 20233
+
+
 def test_a_full_disk_stops_the_round(cluster):
     assert "are left in" in run_round(cluster, "", reserve=1 << 60)["stopped"]
 
