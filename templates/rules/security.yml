@@ -50,7 +50,7 @@ groups:
         description: >-
           {{ $value | humanize }} logins or TLS handshakes between {{ $labels.instance }} and the controllers failed within 2 minutes.
       - alert: KafkaAuthenticationFailures
-        profile: full
+        profile: core
         severity: warning
         since: "3.9"
         dashboard: kafka-brokers

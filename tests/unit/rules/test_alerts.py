@@ -29,7 +29,12 @@ HEADINGS = ["## Meaning", "## Impact", "## Look at", "## Do"]
 SEVERITIES = {"critical", "warning", "info", "none"}
 MOST_CORE, MOST_CRITICAL = 43, 13
 # TLS adds these: each announces an outage that no other alert sees coming.
-CORE_WITH_TLS = {"KafkaCertificateExpiresSoon", "KafkaCertificateExpiresVerySoon", "KafkaControllerLoginFailing"}
+CORE_WITH_TLS = {
+    "KafkaAuthenticationFailures",
+    "KafkaCertificateExpiresSoon",
+    "KafkaCertificateExpiresVerySoon",
+    "KafkaControllerLoginFailing",
+}
 # Only those who switch the canary on get these.
 CORE_WITH_CANARY = {name for name in ALERTS if name.startswith("KafkaCanary")}
 # Only brokers with tiered storage have its metrics.
