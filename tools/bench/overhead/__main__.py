@@ -35,7 +35,7 @@ def main() -> None:
     """Print each round, and then the report."""
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("--periods", type=int, choices=range(1, 6), default=1, help=f"of {ROUNDS_PER_PERIOD} rounds")
-    parser.add_argument("--warm-up", type=int, choices=range(1, 9), default=2, help="rounds that are not counted")
+    parser.add_argument("--warm-up", type=int, choices=range(1, 9), default=6, help="rounds that are not counted")
     parser.add_argument("--keep", action="store_true", help="keep the clusters, which the next run then reuses")
     given = parser.parse_args()
     available = int(re.findall(r"MemAvailable:\s+(\d+)", Path("/proc/meminfo").read_text("utf-8"))[0]) / 2**20
