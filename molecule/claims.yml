@@ -48,7 +48,7 @@ clusters:
   K31: {hosts: "`molecule/second_release/inventory`, Debian 13, with TLS, logins and ACLs"}
   K32: {hosts: "`molecule/full/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
   K33: {hosts: "`molecule/smoke/inventory`, Debian 13, with TLS, logins and ACLs"}
-  K34: {hosts: "`inventories/example` with the canary, Debian 13"}
+  K34: {hosts: "`inventories/example` with the canary, Debian 13, hardened"}
   K40: {hosts: "`inventories/one_host`, Debian 13, with TLS, logins and ACLs"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
@@ -150,7 +150,7 @@ claims:
       move is reported, cancelled or resumed; a drain to zero replicas; a new broker is filled; no throttle is left
   kafka39:
     cluster: K3
-    minutes: 5
+    minutes: 6
     limit: 25
     affected_by: [roles/kafka/*, plugins/module_utils/_admin/*, plugins/module_utils/_config/*, plugins/module_utils/_logging/*]
     shows: >-

@@ -5,3 +5,4 @@
     containers_name: slow
     containers_inventory: example
     containers_debian: "13"
+    containers_hardened: true

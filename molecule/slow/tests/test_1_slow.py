@@ -60,7 +60,8 @@ def test_a_healthy_cluster_has_no_finding(request, state, run):
 def test_a_cpu_limit_and_not_the_leaders_that_wait(live, traffic):
     with plant(live, B1, *limit("CPUQuota=3%")):
         visit = expect("CPUQuota=3%", "cpu_limited", [B1], "3% of a core", "peers: 0%")
-    assert [finding["hosts"] for finding in visit.find("node_slow")] == [[B1]]
+    assert visit.find("cpu_limited")[0]["effects"]
+    assert [finding for finding in visit.find("node_slow") if finding["hosts"] != [B1]] == []
 
 
 def test_another_process(live, traffic):
@@ -86,9 +87,9 @@ def test_packet_loss(live, traffic):
 
 def test_a_full_link(live, traffic):
     with plant(
-        live, B3, "tc qdisc add dev eth0 root tbf rate 4mbit burst 32k latency 200ms", "tc qdisc del dev eth0 root"
+        live, B3, "tc qdisc add dev eth0 root tbf rate 3mbit burst 32k latency 200ms", "tc qdisc del dev eth0 root"
     ):
-        expect("a link of 4 Mbit/s", "link_full", [B3], "eth0", "tc allows")
+        expect("a link of 3 Mbit/s", "link_full", [B3], "eth0", "tc allows")
 
 
 def test_a_hot_partition(live, traffic):

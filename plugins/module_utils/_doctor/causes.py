@@ -27,25 +27,37 @@ class Cause(NamedTuple):
     measure: Callable[[Case, Host], Optional[Shortage]]
     is_normal_if_even: bool = False
     """Whether a busy cluster may have it on all nodes, and still be well."""
-    is_load: bool = False
-    """Whether it is work, which is never a problem in itself."""
+    severe: float = 2
+    """From this multiple of its threshold on, it is a problem even if nothing is seen to suffer."""
 
 
 def _on_host(gauge: Gauge, is_normal_if_even: bool = False) -> Cause:
     return Cause(lambda _case, host: gauge(host.usage) if host.usage else None, is_normal_if_even)
 
 
+def _find_late_groups(case: Case, topic: str) -> dict[str, int]:
+    """Return the lag of the running groups whose messages of a topic have waited."""
+    lags = {}
+    if state := case.state:
+        for reading in state.readings:
+            is_late = reading.topic == topic and any(position.older for position in reading.positions)
+            if is_late and state.groups[reading.group].has_members:
+                lags[reading.group] = sum(position.lag for position in reading.positions)
+    return lags
+
+
 def _measure_old_reads(case: Case, host: Host) -> Optional[Shortage]:
-    if not host.usage or not host.requests:
+    read = host.usage["disk"]["read"] if host.usage else None
+    if read is None or not host.requests:
         return None
-    read = host.usage["disk"]["read"]
-    topic, _written, served = max(host.requests["topics"], key=lambda item: item[2] - item[1], default=("", 0, 0))
-    # The log cleaner and followers that catch up also read from the disk, but send nothing to consumers.
-    threshold = LEAST_READ if served >= read / 2 else NEVER
-    lags: dict[str, int] = {}
-    for reading in case.state.readings if case.state and read else ():
-        if case.state and reading.topic == topic and reading.positions and case.state.groups[reading.group].has_members:
-            lags[reading.group] = sum(position.lag for position in reading.positions)
+    topics = [item for item in host.requests["topics"] if read and item[2] >= LEAST_READ * MIB / 2]
+    # The kernel does not say which file was read. Prefer a topic with a late group, and then the most reads beyond the writes.
+    topics.sort(key=lambda item: (not _find_late_groups(case, item[0]), item[1] - item[2]))
+    topic, written, served = topics[0] if topics else ("", 0, 0)
+    lags = _find_late_groups(case, topic)
+    # Followers that catch up also make a leader read from its disk.
+    may_be_followers = (case.lagging or (case.state and case.state.adding)) and not lags and served < 10 * written
+    threshold = LEAST_READ if topic and not may_be_followers else NEVER
     groups = f" (behind: {shorten_names(sorted(lags, key=lambda group: -lags[group]), 3)})" if lags else ""
     evidence = (
         f"consumers{groups} get {format_size(served)}/s of it, and Kafka reads {RATE.format(read / MIB)} from disk"
@@ -90,10 +102,10 @@ CAUSES = {
     "memory_swapped": _on_host(shortages.measure_swap),
     "memory_short": _on_host(shortages.measure_memory_pressure),
     "cpu_taken": _on_host(shortages.measure_other_program, is_normal_if_even=True),
-    "old_data_read": Cause(_measure_old_reads, is_load=True),
+    "old_data_read": Cause(_measure_old_reads, severe=NEVER),
     "disk_slow": _on_host(shortages.measure_disk_latency, is_normal_if_even=True),
-    "load_uneven": Cause(_measure_load, is_load=True),
-    "link_full": _on_host(shortages.measure_link),
+    "load_uneven": Cause(_measure_load, severe=NEVER),
+    "link_full": _on_host(shortages.measure_link)._replace(severe=1.15),
     "disk_saturated": _on_host(shortages.measure_disk_busy, is_normal_if_even=True),
     "disk_stalled": _on_host(shortages.measure_disk_stall, is_normal_if_even=True),
     "cpu_saturated": _on_host(shortages.measure_cpu, is_normal_if_even=True),

@@ -135,7 +135,9 @@ def _rank(entry: Entry) -> tuple[Stage, bool, bool]:
 
 
 def _explains(cause: Entry, effect: Entry) -> bool:
-    return cause is not effect and cause.cluster == effect.cluster and bool(cause.finding.explains & effect.subjects)
+    # The monitoring hosts serve all clusters.
+    is_related = cause.cluster == effect.cluster or effect.rule.stage == Stage.MONITORING
+    return cause is not effect and is_related and bool(cause.finding.explains & effect.subjects)
 
 
 def _put_causes_first(entries: list[Entry]) -> list[Entry]:

@@ -97,8 +97,9 @@ Part = Literal[
 QUOTING: tuple[Part, ...] = ("units", "kernel", "logs", "last_words", "metrics", "rejections", "scrapes")
 
 
-def read_host(options: ReadOptions) -> Symptoms:
-    """Return all parts by name, and in `unread` why some are missing. They are read at the same time, since several may wait."""
+def _choose_parts(
+    options: ReadOptions, keep_pair: Callable[[ScrapePair], None]
+) -> dict[Part, Callable[[ReadOptions], Any]]:
     parts: dict[Part, Callable[[ReadOptions], Any]] = {
         "units": read_units,
         "disks": read_disks,
@@ -110,17 +111,23 @@ def read_host(options: ReadOptions) -> Symptoms:
         parts["canaries"] = read_canaries
     if options.get("prometheus_url") and "prometheus" in options["units"]:
         parts["scrapes"] = ask_prometheus
-    pairs: list[ScrapePair] = []
     if node := options["node"]:
         parts["process"] = read_process
         parts["answer"] = ask_node
         parts["logs"] = read_logs
         parts["last_words"] = read_last_words
         if node.get("jmx_port") is not None:
-            parts["metrics"] = partial(ask_exporter, keep_pair=pairs.append)
+            parts["metrics"] = partial(ask_exporter, keep_pair=keep_pair)
         parts["pauses"] = read_gc_log
         if options.get("watch"):
             parts["usage"], parts["paths"] = read_usage, read_paths
+    return parts
+
+
+def read_host(options: ReadOptions) -> Symptoms:
+    """Return all parts by name, and in `unread` why some are missing. They are read at the same time, since several may wait."""
+    pairs: list[ScrapePair] = []
+    node, parts = options["node"], _choose_parts(options, pairs.append)
     symptoms: Symptoms = {"time": time.time(), **read_parts(parts, options)}
     later: dict[Part, Callable[[ReadOptions], Any]] = {}
     if node and symptoms.get("process", {}).get("uptime") is not None:

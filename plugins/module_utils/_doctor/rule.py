@@ -24,7 +24,7 @@ class Stage(IntEnum):
     NODE = 5
     PARTITION = 6
     MONITORING = 7
-    """Kafka works, but is not watched. Such a finding is neither a cause nor an effect of others."""
+    """Kafka works, but is not watched. Such a finding is never a cause, and an effect only of one that names its subject."""
     CLIENT = 8
     UPKEEP = 9
     HARMLESS_NOW = 10

@@ -37,10 +37,11 @@ def is_node_address(case: Case, host: Host, address: str) -> bool:
     return is_loopback(address) or is_address_of(case.hosts.values(), address, host)
 
 
-def explain_canary(case: Case, host: Host, address: str) -> frozenset[Subject]:
-    """Return the canary's probe of a host, if the canary connects from an address."""
-    monitors = [other for other in case.others.values() if other.symptoms.get("canaries")]
-    return frozenset([Subject("canary", host.name)] if is_address_of(monitors, address, host) else [])
+def explain_monitoring(case: Case, host: Host, address: str) -> frozenset[Subject]:
+    """Return the canary's probe of a host and the cluster's lag exporter, if they connect from an address."""
+    monitors = [other for other in case.others.values() if other.symptoms.get("canaries") or other.scrapes]
+    subjects = [Subject("canary", host.name), Subject("lag exporter", case.name)]
+    return frozenset(subjects if is_address_of(monitors, address, host) else [])
 
 
 def get_limit(host: Host, key: str) -> int:
@@ -156,7 +157,7 @@ def find_connections_rejected(case: Case) -> Iterator[Finding]:
     for host, _node in case.nodes:
         for address, finding in list_limited_addresses(host):
             if not is_node_address(case, host, address):
-                yield finding._replace(explains=explain_canary(case, host, address))
+                yield finding._replace(explains=explain_monitoring(case, host, address))
 
 
 def describe_attempts(host: Host, logged: LoggedRejection) -> list[str]:
@@ -196,6 +197,6 @@ def find_logins_rejected(case: Case) -> Iterator[Finding]:
                 [logged["detail"], *describe_attempts(host, logged)],
                 "Correct the client's password, certificate or protocol",
                 f"{PLAYBOOK}users --check",
-                explains=explain_canary(case, host, logged["subject"]),
+                explains=explain_monitoring(case, host, logged["subject"]),
                 is_minor="SSL handshake" in logged["detail"],
             )

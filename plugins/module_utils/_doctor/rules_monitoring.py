@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from .case import Case, Host
 from .questions import KAFKA, METRICS
 from .read_scrapes import JMX, LAG, Scrape
-from .rule import PLAYBOOK, Finding, Stage, make_rule
+from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
 from .rules_network import list_attempts
 
 PROMETHEUS = "prometheus"
@@ -168,7 +168,8 @@ def find_lag_incomplete(case: Case) -> Iterator[Finding]:
         for labels in monitor.scrapes.get("gaps") or []:
             if "cluster" in labels and (scrape := working.get(labels["cluster"])):
                 what, hosts = f"{name_exporter(scrape)} is missing offsets", [labels.get("instance", scrape.instance)]
-                yield Finding(hosts, what, [describe_gap(case, labels)], advice, show_journal(name_unit(scrape)))
+                about = frozenset([Subject("lag exporter", scrape.cluster)])
+                yield Finding(hosts, what, [describe_gap(case, labels)], advice, show_journal(name_unit(scrape)), about)
 
 
 @make_rule(Stage.MONITORING, "KafkaScrapeNearLimit")

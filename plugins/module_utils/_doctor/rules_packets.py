@@ -9,19 +9,13 @@ from collections import Counter
 from collections.abc import Iterator, Mapping
 
 from .._results.usage import PathUsage
-from .._usage.shortages import measure_link
-from .case import Case, Host
+from .case import Case
 from .rule import Finding, Stage, Subject, make_rule
-from .slowness import format_peers
+from .slowness import format_peers, is_link_full
 
 LOSS, HEAVY_LOSS, LEAST_LOST = 0.01, 0.03, 10
 # A sender and a receiver.
 Path = tuple[str, str]
-
-
-def _is_link_full(host: Host) -> bool:
-    link = measure_link(host.usage) if host.usage else None
-    return bool(link and link.applies)
 
 
 def list_paths(case: Case) -> dict[Path, PathUsage]:
@@ -31,7 +25,7 @@ def list_paths(case: Case) -> dict[Path, PathUsage]:
         reasons = host.symptoms.get("connections", {})
         reached = {route.host for route in host.routes if not reasons.get(route.target)}
         blocked.update(frozenset((host.name, route.host)) for route in host.routes if route.host not in reached)
-    explained = {host.name for host, _node in case.nodes if host.is_silent or _is_link_full(host)}
+    explained = {host.name for host, _node in case.nodes if host.is_silent or is_link_full(host)}
     paths = {}
     for host, _node in case.nodes:
         for peer, path in host.symptoms.get("paths", {}).items():

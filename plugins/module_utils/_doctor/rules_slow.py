@@ -12,9 +12,6 @@ from .causes import CAUSES, describe_ruled_out, find_causes
 from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
 from .slowness import find_slow_nodes
 
-# From this multiple of its threshold on, a shortage is a problem even if nothing is seen to suffer.
-SEVERE = 2
-
 
 def list_ruled_out(case: Case, hosts: Iterable[str]) -> dict[str, str]:
     """Return what was ruled out on those of some hosts that have no known cause."""
@@ -54,9 +51,7 @@ def describe_cause(case: Case, name: str, advice: str, command: str) -> Iterator
         first, *others = causes.values()
         if first is causes.get(name):
             evidence = [first.evidence, *(f"{other.what}: {other.evidence}" for other in others)]
-            is_severe = any(
-                item.value >= SEVERE * item.threshold for kind, item in causes.items() if not CAUSES[kind].is_load
-            )
+            is_severe = any(item.value >= CAUSES[kind].severe * item.threshold for kind, item in causes.items())
             node = frozenset([Subject("node", host)])
             yield Finding([host], first.what, evidence, advice, command, explains=node, is_minor=not is_severe)
 
@@ -118,7 +113,7 @@ def find_disk_slow(case: Case) -> Iterator[Finding]:
 def find_load_uneven(case: Case) -> Iterator[Finding]:
     """Find hot topics and partitions."""
     advice = (
-        "Spread the messages over more keys and partitions, or limit the client in kafka_quotas. To check the leaders"
+        "Spread the messages over more keys and partitions, limit the client in kafka_quotas, or even out the leaders"
     )
     return describe_cause(case, "load_uneven", advice, f"{PLAYBOOK}balance")
 

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from statistics import median_low
 
 from .._usage.requests import FOLLOW, PRODUCE, REMOTE
+from .._usage.shortages import list_shortages, measure_link
 from .case import Case, Host
 from .rules_processes import START_SECONDS
 
@@ -23,6 +24,12 @@ def format_peers(values: Sequence[float], form: str) -> str:
     """Return the range of the peers' values, to follow a host's own value."""
     ends = dict.fromkeys(form.format(value) for value in (min(values), max(values))) if values else {}
     return f" (peers: {' to '.join(ends)})" if ends else ""
+
+
+def is_link_full(host: Host) -> bool:
+    """Return whether a host's own link delays all that it sends or receives."""
+    link = measure_link(host.usage) if host.usage else None
+    return bool(link and link.applies)
 
 
 def _get_phases(host: Host, request: str) -> dict[str, float]:
@@ -105,16 +112,19 @@ def _blame_followers(case: Case, slow: set[str]) -> Iterator[tuple[str, str]]:
     ]
     followers = _list_followers(case) if waiting else {}
 
-    def rank(name: str) -> tuple[bool, bool, int]:
+    def rank(name: str) -> tuple[bool, bool, int, int]:
         host = case.hosts[name]
         is_unwell = name in slow or (host.asked and (not host.answers or not _is_warm(host)))
         is_behind = _get_lag(host) > FACTOR * max(1, *map(_get_lag, case.list_peers(host)))
         # A slow follower delays every leader that it follows, and a leader that does not wait speaks for its followers.
         votes = sum(1 if leader in waiting else -1 for leader in waits if name in followers.get(leader, ()))
-        return is_unwell, is_behind, votes
+        return is_unwell, is_behind, votes, len(list_shortages(host.usage)) if host.usage else 0
 
     ranks = {name: rank(name) for name in set().union(*followers.values())}
     for leader in waiting:
+        if is_link_full(case.hosts[leader]):
+            yield leader, f"a write waits {waits[leader]:.0f} ms until it has reached the followers"
+            continue
         worst = max((ranks[name] for name in followers.get(leader, ())), default=None)
         suspects = sorted(name for name in followers.get(leader, ()) if ranks[name] == worst)
         whom = "this follower" if len(suspects) == 1 else "this follower or another"

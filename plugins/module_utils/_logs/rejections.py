@@ -17,7 +17,7 @@ APPEND, CONNECTION, REQUEST, LOGIN = "append", "connection", "request", "login"
 # Each pattern captures a topic or an address, and the reason.
 PATTERNS = {
     # Newer versions of Kafka put the topic's id before its name.
-    APPEND: re.compile(r"Error processing append operation on partition (?:\S+:)?(\S+)-\d+ .*\n(?:\w+\.)*(.*)"),
+    APPEND: re.compile(r"Error processing append operation on partition (?:\S+:)?([\w.-]+)-\d+ .*\n(?:\w+\.)*(.*)"),
     CONNECTION: re.compile(r"Rejected connection from \S*/(\S+), address already has the configured maximum of (\d+)"),
     REQUEST: re.compile(r"Unexpected error from \S*/([^\s;]+).*\n.*Invalid receive \(size = (\d+ larger than \d+)\)"),
     LOGIN: FAILED_LOGIN,

@@ -32,11 +32,10 @@ class DeviceUsage(TypedDict):
 
 
 class DiskUsage(TypedDict):
-    """Kafka's disks. `read` and `written` are its own bytes; reads from the page cache do not count."""
+    """Kafka's disks. `read` is what it had to fetch from them to answer requests, in bytes."""
 
     devices: list[DeviceUsage]
-    read: float
-    written: float
+    read: Optional[float]
     stalled: Optional[float]
     """The share of time in which Kafka waited for a disk; None if the kernel does not measure pressure."""
     limits: list[str]

@@ -62,8 +62,7 @@ class Counters(NamedTuple):
     kafka: Process
     others: dict[int, Process]
     devices: dict[str, Device]
-    read: int
-    written: int
+    read: Optional[int]
     io_stall: Optional[float]
     io_limits: list[str]
     resident: int
@@ -86,7 +85,7 @@ def read_counters(
     if pid not in processes:
         raise ProcessLookupError("Kafka's process has ended")
     cgroups = Cgroups(pid, root)
-    status, transfers = read_text(f"{root}/proc/{pid}/status"), read_text(f"{root}/proc/{pid}/io")
+    status = read_text(f"{root}/proc/{pid}/status")
     return Counters(
         moment=time.monotonic(),
         cores=_count_ticks(read_text(f"{root}/proc/stat"), status),
@@ -94,8 +93,7 @@ def read_counters(
         kafka=processes[pid],
         others={other: process for other, process in processes.items() if other not in (pid, os.getpid())},
         devices=_read_devices(directories, root),
-        read=find_number(transfers, "read_bytes"),
-        written=find_number(transfers, "write_bytes"),
+        read=_count_read_bytes(f"{root}/proc/{pid}/task"),
         io_stall=cgroups.read_stall("io"),
         io_limits=cgroups.read_io_limits(),
         resident=1024 * find_number(status, "VmRSS"),
@@ -119,6 +117,14 @@ def _count_ticks(stat: str, status: str) -> Cores:
             _user, _nice, _system, idle, iowait, _irq, _softirq, steal = ticks
             cores = Cores(cores.number + 1, cores.total + sum(ticks), cores.idle + idle + iowait, cores.steal + steal)
     return cores
+
+
+def _count_read_bytes(tasks: str) -> Optional[int]:
+    """Return what the request handlers and network threads have read from disk, which leaves out the log cleaner."""
+    threads = [name for name in os.listdir(tasks) if read_text(f"{tasks}/{name}/comm").startswith("data-plane")]
+    # Even root needs CAP_SYS_PTRACE for these files, which a container may lack.
+    texts = [read_text(f"{tasks}/{name}/io") for name in threads]
+    return sum(find_number(text, "read_bytes") for text in texts) if any(texts) else None
 
 
 def _read_processes(root: str) -> dict[int, Process]:

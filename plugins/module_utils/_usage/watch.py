@@ -11,7 +11,7 @@ from typing import Optional
 from .._results.usage import CpuUsage, DeviceUsage, LinkUsage, Usage
 from .counters import Counters, read_counters
 
-MOST_PROGRAMS, MOST_LINKS = 3, 8
+MOST_PROGRAMS, MOST_LINKS, LEAST_CORES = 3, 8, 0.05
 
 
 def watch_usage(
@@ -31,8 +31,7 @@ def measure_usage(before: Counters, after: Counters) -> Usage:
         "cpu": _measure_cpu(before, after, seconds),
         "disk": {
             "devices": _measure_devices(before, after, seconds),
-            "read": (after.read - before.read) / seconds,
-            "written": (after.written - before.written) / seconds,
+            "read": None if after.read is None or before.read is None else (after.read - before.read) / seconds,
             "stalled": _measure_stall(before.io_stall, after.io_stall, seconds),
             "limits": after.io_limits,
         },
@@ -59,6 +58,7 @@ def _measure_cpu(before: Counters, after: Counters, seconds: float) -> CpuUsage:
         spent = process.seconds - (before.others[pid].seconds if pid in before.others else 0)
         if spent > 0:
             programs[process.name] = programs.get(process.name, 0) + spent / seconds
+    busiest = sorted(programs.items(), key=lambda item: -item[1])[:MOST_PROGRAMS]
     limit = throttled = 0.0
     # The limit that was reached most often counts, or else the lowest.
     for folder, quota in sorted(after.quotas.items(), key=lambda item: -item[1].cores):
@@ -71,7 +71,7 @@ def _measure_cpu(before: Counters, after: Counters, seconds: float) -> CpuUsage:
         "busy": (ticks - steal - (after.cores.idle - before.cores.idle)) / max(ticks, 1),
         "steal": steal / max(ticks, 1),
         "kafka": (after.kafka.seconds - before.kafka.seconds) / seconds,
-        "others": sorted(programs.items(), key=lambda item: -item[1])[:MOST_PROGRAMS],
+        "others": [item for item in busiest if item[1] >= LEAST_CORES],
         "limit": limit,
         "throttled": throttled,
     }

@@ -39,7 +39,7 @@ def watch(patient):
 
 
 HOT = serve(B3, topics=[("orders", 9 * MIB, MIB)])
-REPLAY = [serve(B1, topics=[("clicks", 30 * MIB, 30 * MIB), ("orders", 0, 20 * MIB)]), use(B1, read=100 * MIB)]
+REPLAY = [serve(B1, topics=[("clicks", 30 * MIB, 90 * MIB), ("orders", 0, 20 * MIB)]), use(B1, read=900 * MIB)]
 SLOW_DISK = {"writes": 50, "write_ms": 6000, "busy_ms": 4000}
 # The first rule, its hosts, words of the finding, and the faults.
 FAULTS = [
@@ -75,7 +75,7 @@ FAULTS = [
     ("disk_slow", [B1], "at 0 operations a second", [use(B1, busy_ms=5000)]),
     ("disk_saturated", [B1], "98% busy", [use(B1, writes=5000, write_ms=100_000, busy_ms=4900)]),
     ("disk_stalled", [B1], "io.max is 254:0 wiops=3", [use(B1, {f"{UNIT}/io.max": "254:0 wiops=3"}, io_us=3_000_000)]),
-    ("old_data_read", [B1], "(behind: billing) get 20 MiB/s", [*REPLAY, read()]),
+    ("old_data_read", [B1], "(behind: billing) get 20 MiB/s", [*REPLAY, read(waits=60, idle=1)]),
     ("link_full", [B2], "or 96%", [use(B2, sent=6_000_000_000), send(B2, B1, lost=90)]),
     ("load_uneven", [B3], "partition orders-2", [HOT, call("change", rates={"orders-2": 900, "orders-0": 9})]),
     ("load_uneven", [B3], "topic orders", [HOT, call("change", rates={"orders-2": 9, "orders-0": 9})]),
@@ -84,6 +84,7 @@ FAULTS = [
     ("packets_lost", [B1, B2], "between broker-1 and broker-2", [send(B2, B1, lost=90), send(B1, B2, lost=80)]),
     ("large_packets_dropped", [B2, B3], "-s 1448 broker-3", [send(B3, B2, dropped_size=1448, lost=900)]),
     ("node_slow", [B2], "80 ms on this broker (peers: 1 ms): local 80 ms", [serve(B2, 80)]),
+    ("node_slow", [B2], "not measured: reads of old data", [serve(B2, 80), use(B2, {"proc/7/task/20/io": ""})]),
     ("node_slow", [B2], "ruled out: a lack of CPU, swapping", [serve(B2, handlers_idle=0.02)]),
     ("node_slow", [B2], "not measured: a full link", [serve(B2, 80), use(B2, {"sys/class/net/eth0/speed": "-1"})]),
     (

@@ -148,6 +148,11 @@ def test_a_port_scan_is_only_a_risk():
     assert (report["problems"], len(report["risks"])) == ([], 2)
 
 
+LAG_SCRAPE = {"job": "kafka_exporter", "cluster": "orders", "instance": "monitor-1", "error": "", "seconds": 1}
+LAG_SCRAPE |= {"timeout": 45, "samples": 9, "sample_limit": 0}
+MISSES_OFFSETS = put("monitor-1", scrapes={"targets": [LAG_SCRAPE], "gaps": [{"cluster": "orders"}]})
+
+
 def fail_canary(patient):
     patient.model = replace(patient.model, clusters={"orders": replace(patient.model.clusters["orders"], canary=True)})
     probe = {"node_id": 12, "broker": B2, "state": "failed", "stage": "tls"}
@@ -159,6 +164,7 @@ def fail_canary(patient):
     ("faults", "cause", "effect"),
     [
         ([OVERRIDDEN, fail_canary], "connections_rejected", "clients fail at the stage tls"),
+        ([OVERRIDDEN, fail_canary, MISSES_OFFSETS], "connections_rejected", "is missing offsets"),
         ([FULL, fail_canary, call("block", "broker-2:9094", B1)], "connections_waiting", "at the stage tls"),
         ([LOCKED_OUT, put(B2, "answer", error="connection reset")], "nodes_locked_out", "does not answer"),
         (

@@ -14,8 +14,8 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.diagnosis i
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.report import render_report
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Position, Reading
 from tests.unit.plugins.module_utils._doctor.faults import call, delay, deny, examine, hold, put, read, rebalance, stand
-from tests.unit.plugins.module_utils._doctor.test_rejections import FAULTS as REJECTIONS
 from tests.unit.plugins.module_utils._doctor.slow_faults import SLOW_CASES
+from tests.unit.plugins.module_utils._doctor.test_rejections import FAULTS as REJECTIONS
 from tests.unit.plugins.patient import BROKERS, END, GIB, IDS, NOW, REFUSED, Patient
 
 ROOT = Path(__file__).resolve().parents[5]

@@ -20,7 +20,7 @@ HARMLESS = {
     "unused pages in swap": [use(B1, swapped_kb=90_000, faults=900)],
     "one slow write": [use(B1, writes=1, write_ms=300, busy_ms=300)],
     "a fast disk that is never idle": [use(B1, writes=50_000, write_ms=9000, busy_ms=5000)],
-    "the log cleaner reads": [use(B1, read=500 * MIB)],
+    "the log cleaner reads": [use(B1, cleaned=500 * MIB)],
     "a few lost segments": [send(B1, B2, sent=20, lost=2), send(B2, B1, sent=90_000, lost=50)],
     "a new broker without traffic": [serve(B1, topics=[], count=0)],
 }
@@ -48,6 +48,16 @@ def test_load_is_a_risk_until_the_node_suffers():
 @pytest.mark.parametrize("fault", [call("stop", B1), call("block", B1, B2)], ids=["stopped", "blocked"])
 def test_a_peer_that_cannot_be_reached_is_no_packet_loss(fault):
     assert examine([watch, fault, send(B2, B1, lost=900)]) == examine([watch, fault])
+
+
+def test_a_follower_that_catches_up_is_no_consumer():
+    behind = [watch, call("fall_behind", B2, "orders")]
+    assert examine([*behind, use(B1, read=500 * MIB)]) == examine(behind)
+
+
+def test_the_followers_are_not_blamed_for_the_link_of_their_leader():
+    problems = examine([watch, use(B1, sent=5_200_000_000), serve(B1, remote=900)])["problems"]
+    assert [(item["rule"], item["hosts"]) for item in problems] == [("link_full", [B1]), ("node_slow", [B1])]
 
 
 def test_a_stopped_follower_does_not_make_the_others_slow():
