@@ -420,7 +420,7 @@ claims:
       alert and its finding; *long:* a transaction, a denial, quotas, rebalances, garbage collection, a damaged segment and a throttle each come first
   slow:
     cluster: K34
-    minutes: 20
+    minutes: 18
     long_minutes: 3
     limit: 50
     affected_by:

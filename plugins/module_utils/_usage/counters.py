@@ -16,7 +16,9 @@ from .._host.mounts import mountpoint_of, parse_mounts
 from .cgroups import Cgroups, CpuQuota, find_number
 
 TICKS = os.sysconf("SC_CLK_TCK")
-SHAPER = re.compile(r"^qdisc (?:tbf|cake|netem) \S+ dev (\S+) root .*?(?:rate|bandwidth) ([\d.]+)([KMG]?)bit", re.M)
+SHAPER = re.compile(
+    r"^qdisc (?:tbf|cake|netem) \S+ dev (\S+) root .*?(?:rate|bandwidth) ([\d.]+)([KMG]?)bit.*\n.*dropped (\d+)", re.M
+)
 PREFIXES = {"": 1, "K": 1e3, "M": 1e6, "G": 1e9}
 
 
@@ -51,6 +53,8 @@ class Link(NamedTuple):
     total: int
     speed: float
     is_shaped: bool = False
+    dropped: int = 0
+    """The packets for which the shaper's queue had no room."""
 
 
 class Counters(NamedTuple):
@@ -158,13 +162,16 @@ def _read_devices(directories: Iterable[str], root: str) -> dict[str, Device]:
     return devices
 
 
-def _read_shapers() -> dict[str, float]:
+def _read_shapers() -> dict[str, Link]:
     try:
-        text = run_program("tc", "qdisc", "show", timeout=5).out
+        text = run_program("tc", "-s", "qdisc", "show", timeout=5).out
     except OSError:
         # A host without tc is unlikely to shape its traffic.
         return {}
-    return {device: float(rate) * PREFIXES[prefix] / 8 for device, rate, prefix in SHAPER.findall(text)}
+    return {
+        device: Link(0, float(rate) * PREFIXES[prefix] / 8, True, int(dropped))
+        for device, rate, prefix, dropped in SHAPER.findall(text)
+    }
 
 
 def _read_links(declared: Mapping[str, float], root: str) -> dict[tuple[str, str], Link]:
@@ -175,5 +182,5 @@ def _read_links(declared: Mapping[str, float], root: str) -> dict[tuple[str, str
             columns, megabits = line.split(), read_text(f"{root}/sys/class/net/{name}/speed").strip()
             speed = 125_000 * ((int(megabits) if megabits.isdecimal() else 0) or float(declared.get(name, 0)))
             links[name, "receives"] = Link(int(columns[0]), speed)
-            links[name, "sends"] = Link(int(columns[8]), shapers.get(name, speed), name in shapers)
+            links[name, "sends"] = shapers.get(name, Link(0, speed))._replace(total=int(columns[8]))
     return links

@@ -94,7 +94,12 @@ def _measure_devices(before: Counters, after: Counters, seconds: float) -> list[
 def _measure_links(before: Counters, after: Counters, seconds: float) -> list[LinkUsage]:
     links: list[LinkUsage] = []
     for (name, direction), now in after.links.items():
-        rate = (now.total - before.links.get((name, direction), now).total) / seconds
+        then = before.links.get((name, direction), now)
+        rate, dropped = (now.total - then.total) / seconds, (now.dropped - then.dropped) / seconds
         if rate > 0:
-            links.append(LinkUsage(name=name, direction=direction, rate=rate, speed=now.speed, is_shaped=now.is_shaped))
+            links.append(
+                LinkUsage(
+                    name=name, direction=direction, rate=rate, speed=now.speed, is_shaped=now.is_shaped, dropped=dropped
+                )
+            )
     return sorted(links, key=lambda link: -link["rate"])[:MOST_LINKS]

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import PLAINTEXT, SSL, Endpoint
-from ansible_collections.kraftops.kafka.plugins.module_utils._usage.counters import SHAPER, read_counters
+from ansible_collections.kraftops.kafka.plugins.module_utils._usage.counters import read_counters
 from ansible_collections.kraftops.kafka.plugins.module_utils._usage.paths import (
     find_dropped_size,
     measure_paths,
@@ -18,6 +18,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._usage.paths import
 from ansible_collections.kraftops.kafka.plugins.module_utils._usage.requests import describe_requests
 from ansible_collections.kraftops.kafka.plugins.module_utils._usage.series import ScrapePair
 from ansible_collections.kraftops.kafka.plugins.module_utils._usage.shortages import list_shortages, list_utilisation
+from tests.unit.plugins.programs import answer_programs
 from tests.unit.plugins.recorded_host import QUOTA, SLICE, UNIT, replay
 
 METRICS = Path(__file__).resolve().parents[4] / "fixtures/metrics"
@@ -65,9 +66,15 @@ def test_a_declared_speed_counts_where_the_device_has_none():
     assert list_utilisation(replay(unknown, {"eth0": 16}, sent=5_000_000))["network"] == 0.5
 
 
-def test_a_shaper_is_recognised():
-    text = "qdisc noqueue 0: dev lo root refcnt 2\nqdisc tbf 8001: dev eth0 root refcnt 3 rate 4Mbit burst 32Kb lat 200ms\n"
-    assert SHAPER.findall(text) == [("eth0", "4", "M")]
+@pytest.mark.parametrize(("dropped", "shortages"), [(7, 0), (90, 1)])
+def test_a_half_used_shaper_is_full_if_it_drops_packets(monkeypatch, dropped, shortages):
+    text = """qdisc tbf 8001: dev eth0 root refcnt 3 rate 4Mbit burst 32Kb lat 200ms
+ Sent 5120 bytes 31 pkt (dropped {}, overlimits 12 requeues 0)
+"""
+    counts = iter([7, dropped])
+    answer_programs(monkeypatch, lambda _words: (0, text.format(next(counts)), ""))
+    usage = replay(sent=1_250_000)
+    assert (list_utilisation(usage)["network"], len(list_shortages(usage))) == (0.5, shortages)
 
 
 def test_a_limit_is_the_capacity():
