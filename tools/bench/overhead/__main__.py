@@ -105,7 +105,7 @@ def monitor_host(host: str, number: int) -> None:
             connection.request("GET", "/metrics", headers={"Accept-Encoding": "gzip"})
             response = connection.getresponse()
             if not response.read() or response.status != http.client.OK:
-                raise RefusedError(f"{host}:{port} returned no metrics (status {response.status}).")
+                raise RefusedError(f"Port {port} of {host} returned no metrics (status {response.status}).")
     if due := figures.list_due(PROBES, number, ROUND_SECONDS):
         run_script(host, f"systemctl start {' '.join(due)}")
 

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import yaml
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 from tools.bench.runs import ROOT, SITE, measure_command
 from tools.hosts.docker_cli import CACHE, docker
 
@@ -96,7 +97,7 @@ def set_up() -> None:
 
 def start_producer(variant: Variant) -> None:
     """Create the topic, and start a producer that is frozen until its first round."""
-    settings, server = PRODUCER_SETTINGS, f"--bootstrap-server {variant.hosts[0]}:{variant.port}"
+    settings, server = PRODUCER_SETTINGS, f"--bootstrap-server {Endpoint(variant.hosts[0], variant.port)}"
     topics = f"{JAVA} org.apache.kafka.tools.TopicCommand {server}" if variant is BARE else "kafka-topics"
     if variant is TLS:
         settings += LOGIN.format((FOLDER / "bench.password").read_text("utf-8").strip())

@@ -26,6 +26,7 @@ HARMLESS = {
     "config_files.py:keep_all": "copies of configuration files",
     "kafka_directories.py:_erase_own": "Kafka's own files in a directory without replicas, or a metadata log whose copy is complete",
     "topic.py:_place": "the canary's own topic, whose messages nobody needs after their round",
+    "unit.py:clean_host": "the load test's own program and output under /run",
 }
 # These delete only their own temporary folders and programs.
 NO_DATA = ("plugins/module_utils/_artifact/", "plugins/action/", "plugins/plugin_utils/")
