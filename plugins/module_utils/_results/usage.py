@@ -54,14 +54,14 @@ class MemoryUsage(TypedDict):
 
 
 class LinkUsage(TypedDict):
-    """One direction of a network device, in bytes. `speed` is 0 if it is unknown, and `dropped` counts a shaper's packets."""
+    """One direction of a network device, in bytes. `speed` is 0 if it is unknown, and `delays` counts those of a shaper."""
 
     name: str
     direction: str
     rate: float
     speed: float
     is_shaped: bool
-    dropped: float
+    delays: float
 
 
 class Usage(TypedDict):

@@ -17,7 +17,8 @@ from .cgroups import Cgroups, CpuQuota, find_number
 
 TICKS = os.sysconf("SC_CLK_TCK")
 SHAPER = re.compile(
-    r"^qdisc (?:tbf|cake|netem) \S+ dev (\S+) root .*?(?:rate|bandwidth) ([\d.]+)([KMG]?)bit.*\n.*dropped (\d+)", re.M
+    r"^qdisc (?:tbf|cake|netem) \S+ dev (\S+) root .*?(?:rate|bandwidth) ([\d.]+)([KMG]?)bit.*\n.*overlimits (\d+)",
+    re.M,
 )
 PREFIXES = {"": 1, "K": 1e3, "M": 1e6, "G": 1e9}
 
@@ -53,8 +54,8 @@ class Link(NamedTuple):
     total: int
     speed: float
     is_shaped: bool = False
-    dropped: int = 0
-    """The packets for which the shaper's queue had no room."""
+    delays: int = 0
+    """How often the shaper has held a packet back."""
 
 
 class Counters(NamedTuple):
@@ -169,8 +170,8 @@ def _read_shapers() -> dict[str, Link]:
         # A host without tc is unlikely to shape its traffic.
         return {}
     return {
-        device: Link(0, float(rate) * PREFIXES[prefix] / 8, True, int(dropped))
-        for device, rate, prefix, dropped in SHAPER.findall(text)
+        device: Link(0, float(rate) * PREFIXES[prefix] / 8, True, int(delays))
+        for device, rate, prefix, delays in SHAPER.findall(text)
     }
 
 

@@ -16,6 +16,7 @@ BUSY = 0.9
 QUEUING_MS = 5
 # One slow operation on an idle disk says little.
 LEAST_BUSY = 0.25
+MANY_DELAYS = 10
 
 
 class Shortage(NamedTuple):
@@ -126,16 +127,14 @@ def measure_link(usage: Usage) -> Optional[Shortage]:
     links = [link for link in usage["links"] if link["speed"]]
     if not links:
         return None
-    link = max(links, key=lambda known: (known["dropped"] >= 1, known["rate"] / known["speed"]))
+    link = max(links, key=lambda known: known["rate"] / known["speed"])
     share, shaped = link["rate"] / link["speed"], " that tc allows" if link["is_shaped"] else ""
     evidence = f"it {link['direction']} {format_size(link['rate'])}/s of the {format_size(link['speed'])}/s{shaped}, or {share:.0%}"
     threshold = 0.8
-    if link["dropped"] >= 1:
-        # TCP pauses after the drops, so the link can be idle for much of the time.
-        evidence, threshold = (
-            f"its queue drops {link['dropped']:.0f} packets a second, and {evidence}",
-            min(share, threshold),
-        )
+    if link["delays"] >= MANY_DELAYS and share >= threshold / 2:
+        # A producer that waits for each acknowledgement leaves the link idle between its requests.
+        evidence = f"packets are held back {link['delays']:.0f} times a second, and {evidence}"
+        threshold = min(share, threshold)
     return Shortage(NETWORK, f"the network link {link['name']} is full", evidence, share, threshold)
 
 

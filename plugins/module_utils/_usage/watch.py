@@ -95,11 +95,11 @@ def _measure_links(before: Counters, after: Counters, seconds: float) -> list[Li
     links: list[LinkUsage] = []
     for (name, direction), now in after.links.items():
         then = before.links.get((name, direction), now)
-        rate, dropped = (now.total - then.total) / seconds, (now.dropped - then.dropped) / seconds
+        rate, delays = (now.total - then.total) / seconds, (now.delays - then.delays) / seconds
         if rate > 0:
             links.append(
                 LinkUsage(
-                    name=name, direction=direction, rate=rate, speed=now.speed, is_shaped=now.is_shaped, dropped=dropped
+                    name=name, direction=direction, rate=rate, speed=now.speed, is_shaped=now.is_shaped, delays=delays
                 )
             )
     return sorted(links, key=lambda link: -link["rate"])[:MOST_LINKS]

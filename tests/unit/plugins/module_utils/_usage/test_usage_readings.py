@@ -66,12 +66,12 @@ def test_a_declared_speed_counts_where_the_device_has_none():
     assert list_utilisation(replay(unknown, {"eth0": 16}, sent=5_000_000))["network"] == 0.5
 
 
-@pytest.mark.parametrize(("dropped", "shortages"), [(7, 0), (90, 1)])
-def test_a_half_used_shaper_is_full_if_it_drops_packets(monkeypatch, dropped, shortages):
+@pytest.mark.parametrize(("delays", "shortages"), [(7, 0), (90, 1)])
+def test_a_half_used_shaper_is_full_if_it_delays_packets(monkeypatch, delays, shortages):
     text = """qdisc tbf 8001: dev eth0 root refcnt 3 rate 4Mbit burst 32Kb lat 200ms
- Sent 5120 bytes 31 pkt (dropped {}, overlimits 12 requeues 0)
+ Sent 5120 bytes 31 pkt (dropped 0, overlimits {} requeues 0)
 """
-    counts = iter([7, dropped])
+    counts = iter([7, delays])
     answer_programs(monkeypatch, lambda _words: (0, text.format(next(counts)), ""))
     usage = replay(sent=1_250_000)
     assert (list_utilisation(usage)["network"], len(list_shortages(usage))) == (0.5, shortages)
