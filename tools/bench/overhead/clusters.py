@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import shutil
 import subprocess
+import sys
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
 import yaml
+
+sys.path.append(str(Path(__file__).resolve().parents[3] / ".collections"))
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 from tools.bench.runs import ROOT, SITE, measure_command
