@@ -17,6 +17,8 @@ from tests.lab.doctor import RESTART, ask_doctor, plant
 from tests.lab.live import look_again, wait_for
 from tests.lab.power_failure import read_cluster
 
+# The JVM reports the second if the first write that fails is to a mapped index file.
+DISK_FULL = ("No space left on device", "a fault occurred in an unsafe memory access operation")
 testinfra_hosts = ["ansible://broker-1"]
 AUTHORITY = Path(__file__).resolve().parents[3] / "inventories/example/.kafka_tls/orders"
 BROKERS = ["broker-1", "broker-2", "broker-3"]
@@ -57,7 +59,7 @@ def test_a_full_disk(live):
         wait_for("the fencing", 30, lambda: (known := read_cluster(live.brokers[:1])) and 12 not in known.unfenced)
         visit = ask_doctor()
     assert visit.first == ("disk_full", ["broker-2"])
-    assert "No space left on device" in visit.find("kafka_failed")[0]["evidence"][0]
+    assert any(words in visit.find("kafka_failed")[0]["evidence"][0] for words in DISK_FULL)
     assert any("under-replicated" in effect for effect in visit.report["problems"][0]["effects"])
 
 
