@@ -21,7 +21,7 @@ def serve(host, local=1, remote=2, count=500, topics=(("orders", MIB, MIB),), **
 
 
 def use(host, files=None, **increases):
-    return lambda patient: put(host, usage=replay(files, **increases))(patient)
+    return lambda patient: patient.hosts[host].update(usage=replay(files, **increases))
 
 
 def send(host, peer, **values):
