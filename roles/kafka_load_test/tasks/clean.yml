@@ -1,5 +1,5 @@
 ---
-- name: Load test | Remove what is left of a test
+- name: Load test | Stop the producers and delete the test's topics and files
   kraftops.kafka.kafka_load_test:
     step: clean
     nodes: "{{ __kafka_load_nodes }}"
