@@ -63,10 +63,12 @@ class Load(threading.Thread):
 
     def _seen(self, head: int, committed: int) -> None:
         queries = {
-            f'sum(kafka:topic_partition:head{{topic="{self.topic}"}})': head,
+            f'sum(kafka:topic:head{{topic="{self.topic}"}})': head,
             f'sum(kafka:group_partition:committed{{topic="{self.topic}"}})': committed,
             # The last rule of its group, so the traffic of the same evaluation is recorded too.
             f'sum(kafka:group_topic:lag{{topic="{self.topic}"}})': head - committed,
+            # After a slow scrape, rates keep their earlier value.
+            "absent(kafka:cluster:offsets_unsettled)": 1,
         }
         for query, wanted in queries.items():
             wait_for(f"{query} == {wanted}", 120, partial(self._shows, query, wanted))

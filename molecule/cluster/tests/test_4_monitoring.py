@@ -76,8 +76,8 @@ def test_the_dashboard_shows_the_partitions_of_a_topic(load: Load, then: Prometh
 @pytest.mark.parametrize(
     ("title", "metric", "total", "per"),
     [
-        ("Message in per second", "kafka:topic_partition:head", BEFORE + PRODUCED, 1),
-        ("Message in per minute", "kafka:topic_partition:head", BEFORE + PRODUCED, 60),
+        ("Message in per second", "kafka:topic:head", BEFORE + PRODUCED, 1),
+        ("Message in per minute", "kafka:topic:head", BEFORE + PRODUCED, 60),
         ("Message consume per minute", "kafka:group_partition:committed", BEFORE + CONSUMED, 60),
     ],
 )
@@ -86,7 +86,7 @@ def test_the_dashboard_shows_how_many_messages_went_in_and_out(
 ) -> None:
     """Over the last five minutes. delta() stretches the heads that it has seen: half a scrape before, up to a whole one after.
 
-    The rule was evaluated at most one scrape ago.
+    The rule was evaluated at most one scrape ago. A new topic has a head only from the first scrape that has all its partitions.
     """
     history = f'{metric}{{topic="{load.topic}"}}[{WINDOW}s]'
     unseen = then.number(f"sum(min_over_time({history}))")

@@ -57,7 +57,7 @@ def ended(load: Load, second: SecondExporter) -> Iterator[None]:
 @pytest.mark.parametrize(
     ("record", "source", "total"),
     [
-        ("kafka:topic:messages_in:rate5m", "kafka:topic_partition:head", BEFORE + PRODUCED),
+        ("kafka:topic:messages_in:rate5m", "kafka:topic:head", BEFORE + PRODUCED),
         ("kafka:group_topic:messages_consumed:rate5m", "kafka:group_partition:committed", BEFORE + CONSUMED),
     ],
 )
