@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.resources import NewTopic, ResourcesNode
-from tests.lab.advice import follow_advice
+from tests.lab.advice import follow_advice, read_commands
 from tests.lab.change import words
 from tests.lab.doctor import RESTART, plant, run_with_file
 from tests.lab.live import ROOT, SHORT, figure, playbook, wait_for
@@ -107,3 +107,5 @@ def test_a_killed_run_ends_by_itself_and_the_next_cleans_up_even_without_space(l
     refused = playbook(BOOK, "-e", "kafka_load_test_max_bytes=1000000GiB", env=SHORT)
     assert refused.code == 2
     assert "is more than half of the" in words(refused.output)
+    [advice] = read_commands(refused.output)
+    assert playbook(*advice[1:], "--check", artifacts=False, env=SHORT).code == 0

@@ -12,6 +12,8 @@ from .waiting import Wait
 
 # How many pauses between two pings fit into the silence that ends a wait.
 PINGS = 8
+# For how long a node or an exporter may give no sign of life to those who examine it.
+SILENT_SECONDS = 8
 
 
 @contextmanager

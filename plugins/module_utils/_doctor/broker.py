@@ -8,9 +8,10 @@ from typing import NamedTuple
 
 from .._admin.node import Node
 from .._base.endpoint import Endpoint
+from .._base.heartbeat import SILENT_SECONDS
 
-# For how long a node or an exporter may give no sign of life; and the default of kafka_doctor_timeout.
-SILENT_SECONDS, LONGEST_SECONDS = 8, 60
+# The default of kafka_doctor_timeout.
+LONGEST_SECONDS = 60
 
 
 class Broker(NamedTuple):

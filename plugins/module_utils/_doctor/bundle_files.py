@@ -11,6 +11,7 @@ import time
 from collections.abc import Callable, Iterator
 from functools import partial
 
+from .._base.heartbeat import SILENT_SECONDS
 from .._base.local_http import get_slow_answer
 from .._base.problems import HIDDEN
 from .._base.programs import run_program
@@ -23,7 +24,7 @@ from .._logs.range import Range, read_range
 from .._results.doctor import (
     ReadOptions,
 )
-from .broker import LONGEST_SECONDS, SILENT_SECONDS
+from .broker import LONGEST_SECONDS
 from .read_host import read_secrets
 from .redaction import redact_text
 

@@ -214,6 +214,8 @@ def list_unchecked(case: Case) -> list[str]:
                 )
             )
         gaps += _list_missing_series(host)
+        if why := host.symptoms.get("metrics", {}).get("unwatched"):
+            gaps.append(("request times and rejected writes", why))
         if host.logs.get("cut"):
             gaps.append(("older events in Kafka's logs", "there are too many"))
         for gap in gaps:

@@ -17,13 +17,14 @@ from .._admin.snapshot import Snapshot
 from .._admin.topics import LATEST, TopicEntry
 from .._admin.transactions import TransactionsNode, Writer
 from .._base.endpoint import Endpoint
+from .._base.heartbeat import SILENT_SECONDS
 from .._base.waiting import Wait
 from .._monitoring.consumer_policies import USUAL_PAUSE
 from .._rolling.collect import NoViewError, Peers, Probe
 from .._rolling.gates import Question
 from .._rolling.summary import summarize_quorum
 from . import read_groups
-from .broker import SILENT_SECONDS, Broker
+from .broker import Broker
 from .positions import Marks, Pace
 from .read_groups import Activity, Offsets, Pair
 from .read_transactions import name_transactions

@@ -18,6 +18,7 @@ from typing import Any, Literal, Optional
 
 from .._admin.node import AT_ONCE, LIBRARY, AdminError, AdminNode, LibraryError
 from .._base.endpoint import Endpoint
+from .._base.heartbeat import SILENT_SECONDS
 from .._base.identity import NODE_FILE
 from .._canary.result import read_round
 from .._config.found import JAAS_FILE, SECRETS_FILE
@@ -66,7 +67,6 @@ from .._run.lock import read_lock
 from .._usage.paths import watch_paths
 from .._usage.series import ScrapePair
 from .._usage.watch import watch_usage
-from .broker import SILENT_SECONDS
 from .read_metrics import read_metrics
 from .read_rejections import read_rejections
 from .read_scrapes import read_scrapes

@@ -70,13 +70,19 @@ def read_metrics(
     took = time.monotonic() - started
     metrics = describe_metrics(before)
     # A second scrape that runs out of time would take the figures of the first with it.
-    if watch and 3 * took < longest - watch:
+    if watch and 3 * took >= longest - watch:
+        metrics["unwatched"] = "there was no time for a second scrape; raise kafka_doctor_timeout"
+    elif watch:
         time.sleep(max(watch - took, 0))
         seconds = time.monotonic() - started
-        pair = ScrapePair(before, scrape_agent(node["jmx_port"], addresses, longest), seconds)
-        metrics["requests"] = describe_requests(pair)
-        if keep_pair:
-            keep_pair(pair)
+        try:
+            pair = ScrapePair(before, scrape_agent(node["jmx_port"], addresses, longest), seconds)
+        except OSError as error:
+            metrics["unwatched"] = str(error)
+        else:
+            metrics["requests"] = describe_requests(pair)
+            if keep_pair:
+                keep_pair(pair)
     may_consume = any(item["user"] and item["quota"] in ("Fetch", "Request") for item in metrics["delayed"])
     acls = _read_acls(node["broker"]) if may_consume and node["broker"] else set()
     for client in metrics["delayed"]:

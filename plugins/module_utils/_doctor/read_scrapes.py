@@ -12,12 +12,12 @@ from http import HTTPStatus
 from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
+from .._base.heartbeat import SILENT_SECONDS
 from .._base.local_http import get_slow_answer
 from .._base.units import read_milliseconds
 from .._results.doctor import (
     Scrapes,
 )
-from .broker import SILENT_SECONDS
 
 JMX, LAG = "kafka", "kafka_exporter"
 SAMPLES = f'scrape_samples_post_metric_relabeling{{job=~"{JMX}|{LAG}"}}'

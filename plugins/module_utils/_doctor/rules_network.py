@@ -14,6 +14,7 @@ from .._preflight.host_names import is_loopback
 from .case import Case, Host
 from .questions import CLIENTS, METRICS, Route
 from .rule import Finding, Stage, make_rule
+from .rules_processes import START_SECONDS
 
 
 class Attempt(NamedTuple):
@@ -75,6 +76,8 @@ def list_attempts(case: Case, *kinds: str) -> list[Attempt]:
         and (target := case.others[route.host]).is_listening(route.port)
         # A frozen process accepts connections only until its backlog is full.
         and not target.process.get("suspended")
+        # The ports of a process that keeps crashing open and close between the two readings.
+        and not (target.last_end and target.last_end["seconds"] < START_SECONDS)
     ]
 
 

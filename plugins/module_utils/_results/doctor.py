@@ -88,6 +88,8 @@ class NodeMetrics(TypedDict, total=False):
     dead_cleaners: Optional[int]
     uncleanable: dict[str, int]
     requests: Requests
+    # Why there was no second scrape, and so no `requests`.
+    unwatched: str
 
 
 class Scrapes(TypedDict, total=False):

@@ -10,9 +10,10 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from .._base.endpoint import Endpoint
+from .._base.heartbeat import SILENT_SECONDS
 from .._base.local_http import get_slow_answer
 
-CONNECT_SECONDS, SILENT_SECONDS = 1, 8
+CONNECT_SECONDS = 1
 LABEL = re.compile(r'(\w+)="((?:[^"\\]|\\.)*)"')
 
 

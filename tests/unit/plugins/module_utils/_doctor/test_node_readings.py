@@ -38,17 +38,21 @@ def log(*lines, level="INFO"):
 
 
 @contextmanager
-def serve(status, text, address="127.0.0.1"):
+def serve(status, text, address="127.0.0.1", then=200):
+    statuses = iter([status, then])
+
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self):
-            self.send_response(status)
+            self.send_response(next(statuses) if self.path == "/metrics" else 200)
             self.end_headers()
             self.wfile.write(text.encode())
 
     with HTTPServer((address, 0), Handler) as server:
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-        yield {"jmx_port": server.server_port, "address": address, "broker": ""}
-        server.shutdown()
+        try:
+            yield {"jmx_port": server.server_port, "address": address, "broker": ""}
+        finally:
+            server.shutdown()
 
 
 @pytest.mark.parametrize("address", ["127.0.0.1", "127.0.0.2"], ids=["on loopback", "only on the node's address"])
@@ -79,6 +83,18 @@ def test_an_exporter_that_cannot_be_read_gives_the_reason():
         read_metrics(node)
     with pytest.raises(OSError, match="no JMX exporter listens on port"):
         read_metrics(node)
+
+
+@pytest.mark.parametrize(
+    ("watch", "reason"), [(1e-9, "answered with status 500"), (60, "raise kafka_doctor_timeout")], ids=["fails", "late"]
+)
+def test_without_a_second_scrape_the_first_counts_and_the_gap_is_named(watch, reason):
+    with serve(200, QUOTAS, then=500) as node:
+        found = read_metrics(node, 60, watch)
+    assert found["held"] == {"Fetch": 3, "Produce": 2}
+    [gap] = examine([put("controller-1", "metrics", unwatched=found["unwatched"])])["unchecked"]
+    assert gap.startswith("request times and rejected writes on controller-1: ")
+    assert reason in gap
 
 
 @pytest.mark.parametrize("path", sorted(FIXTURES.glob("metrics/jmx-broker-*.txt")), ids=lambda path: path.stem)

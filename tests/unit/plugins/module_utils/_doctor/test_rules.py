@@ -458,3 +458,10 @@ def test_the_limits_are_those_of_the_alerts():
     ]
     assert vars(Limits()) == {item.name: declared[item.name] for item in fields(Limits)}
     assert choose_limits({"skew": 0.5, "lag_messages": 1}) == Limits(skew=0.5)
+
+
+@pytest.mark.parametrize(("seconds", "is_reported"), [(5, False), (9000, True)])
+def test_a_port_of_a_node_that_keeps_crashing_is_not_called_blocked(seconds, is_reported):
+    crashed = put(B3, "units", "kafka", end={**END, "seconds": seconds}, restarts=2)
+    report = examine([crashed, call("block", "broker-3:9404", "monitor-1")])
+    assert ("scrape_blocked" in [risk["rule"] for risk in report["risks"]]) == is_reported
