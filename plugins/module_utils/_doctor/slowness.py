@@ -111,14 +111,20 @@ def _blame_followers(case: Case, slow: set[str]) -> Iterator[tuple[str, str]]:
         if name not in slow and _is_slow(case.hosts[name], PRODUCE, ms, [waits[peer] for peer in waits if peer != name])
     ]
     followers = _list_followers(case) if waiting else {}
+    out_of_sync: set[int] = set()
+    for partition in case.state.partitions if waiting and case.state else ():
+        out_of_sync.update(set(partition.replicas) - set(partition.isr))
 
-    def rank(name: str) -> tuple[bool, bool, int, int]:
+    def rank(name: str) -> tuple[bool, bool, bool, int, int]:
         host = case.hosts[name]
+        shortages = len(list_shortages(host.usage)) if host.usage else 0
         is_unwell = name in slow or (host.asked and (not host.answers or not _is_warm(host)))
+        # The slowest followers cannot even report how far behind they are.
+        is_far_behind = bool(shortages and not host.requests) or bool(host.node and host.node.node_id in out_of_sync)
         is_behind = _get_lag(host) > FACTOR * max(1, *map(_get_lag, case.list_peers(host)))
         # A slow follower delays every leader that it follows, and a leader that does not wait speaks for its followers.
         votes = sum(1 if leader in waiting else -1 for leader in waits if name in followers.get(leader, ()))
-        return is_unwell, is_behind, votes, len(list_shortages(host.usage)) if host.usage else 0
+        return is_unwell, is_far_behind, is_behind, votes, shortages
 
     ranks = {name: rank(name) for name in set().union(*followers.values())}
     for leader in waiting:

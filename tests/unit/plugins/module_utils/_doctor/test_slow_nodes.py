@@ -68,3 +68,16 @@ def test_the_exporter_rules_of_an_earlier_release_are_named():
     [gap] = examine([watch, serve(B1, times={})])["unchecked"]
     assert gap.startswith("request times on broker-1")
     assert "kraftops.kafka.site" in gap
+
+
+@pytest.mark.parametrize(
+    "faults",
+    [
+        [use(B1, QUOTA, throttled=50), put(B1, metrics={}, unread={"metrics": "the JMX exporter did not answer"})],
+        [call("fall_behind", B1, "orders")],
+    ],
+    ids=["too slow to report its figures", "out of sync"],
+)
+def test_a_follower_that_is_a_little_behind_is_not_blamed_for_a_worse_one(faults):
+    problems = examine([watch, *faults, serve(B2, follower_lag=40), serve(B3, remote=1661)])["problems"]
+    assert [item["hosts"] for item in problems if item["rule"] == "node_slow"] == [[B1]]
