@@ -38,12 +38,12 @@ def log(*lines, level="INFO"):
 
 
 @contextmanager
-def serve(status, text, address="127.0.0.1", then=200):
-    statuses = iter([status, then])
+def serve(status, text, address="127.0.0.1", then=None):
+    first = iter([status])
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self):
-            self.send_response(next(statuses) if self.path == "/metrics" else 200)
+            self.send_response(next(first, then or status) if self.path == "/metrics" else status)
             self.end_headers()
             self.wfile.write(text.encode())
 
