@@ -23,6 +23,7 @@ options:
   logs_url: {description: The link from a node to a search of its logs., type: str, default: ""}
   runbook_url: {description: URL of a folder with the runbooks; empty for those in Grafana., type: str, default: ""}
   root_url: {description: Grafana's external URL., type: str, default: ""}
+  has_workers: {description: Whether to include the dashboard of Kafka Connect., type: bool, default: false, version_added: 0.3.0}
 """
 
 EXAMPLES = r"""
@@ -46,7 +47,7 @@ from ansible.plugins.lookup import LookupBase
 
 from ..module_utils._base.untag import untag_value
 from ..module_utils._inventory.dashboard_files import OURS, VAULT, match_folder, read_matches, read_runbooks
-from ..module_utils._monitoring.dashboards import DashboardFault, complete_dashboards, select_dashboards
+from ..module_utils._monitoring.dashboards import DashboardFault, complete_dashboards, drop_unused, select_dashboards
 from ..module_utils._monitoring.data_sources import list_sources
 from ..module_utils._monitoring.grafana_access import find_root_path
 
@@ -62,7 +63,7 @@ class LookupModule(LookupBase):
         sources = list_sources(
             given.get("datasources", []), bool(given.get("alertmanager")), given.get("logs_type", "")
         )
-        ours, replacing = ({}, base) if content_dir else (base, {})
+        ours, replacing = ({}, base) if content_dir else (drop_unused(base, bool(given.get("has_workers"))), {})
         selection = select_dashboards(ours, replacing, self._read(untag_value(terms), variables), sources)
         _refuse(selection.problems)
         urls = (given.get("runbook_url", ""), given.get("logs_url", ""), find_root_path(given.get("root_url", "")))

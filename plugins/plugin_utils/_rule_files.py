@@ -7,6 +7,8 @@ repeat it for each one in the inventory, so that Prometheus knows what to expect
 each declared pause of consumers, and `each: severity` for each severity that policies give an alert. A file without these keys is taken
 as it is.
 
+For Connect, there is `each: worker | connector | mirror`. A group with `needs: workers` is left out if the inventory has none.
+
 A record with `inline: true` makes no series: its expression replaces its name in the later rules of its file, where that name must have
 no matcher, range or offset. It is still recorded if one of the user's own rules names it.
 """
@@ -20,6 +22,7 @@ from typing import Any, TypedDict
 import yaml
 
 from ..module_utils._base.problems import Findings
+from ..module_utils._model.connect import PAUSED, RUNNING, ConnectGroup
 from ..module_utils._model.external import ExternalNode
 from ..module_utils._model.model import Model, Node
 from ..module_utils._monitoring import rule_policies
@@ -54,6 +57,7 @@ class SourceGroup(TypedDict, total=False):
 
     name: str
     interval: str
+    needs: str
     rules: list[SourceRule]
 
 
@@ -91,6 +95,8 @@ def build_groups(sources: list[Source], model: Model, settings: Settings, findin
     for source in sources:
         groups = []
         for group in _expand_inline(source.groups, settings.used_records):
+            if group.get("needs") == "workers" and not model.connect:
+                continue
             rules = [
                 written
                 for rule in group.get("rules", [])
@@ -126,8 +132,8 @@ def _expand_inline(groups: list[SourceGroup], used_records: frozenset[str]) -> I
 
 
 def _scaled_group(group: SourceGroup, settings: Settings) -> dict[str, Any]:
-    """Return a group's keys other than `rules`, with its interval scaled like any other duration."""
-    own = {key: value for key, value in group.items() if key != "rules"}
+    """Return Prometheus' keys of a group other than `rules`, with its interval scaled like any other duration."""
+    own = {key: value for key, value in group.items() if key not in ("rules", "needs")}
     if "interval" in own:
         own["interval"] = text.scale_duration(
             text.fill_placeholders(group["interval"], settings.values, 1), settings.scale
@@ -164,8 +170,21 @@ def _each(rule: SourceRule, model: Model) -> Iterator[tuple[dict[str, str], Mapp
             rule["severity"], rule_policies.collect_policies(model)
         ):
             yield {"severity": severity}, {"with_this_severity": clause}
+    elif kind in ("worker", "connector", "mirror"):
+        for cluster, connect in model.connect.items():
+            for labels in _list_expected(kind, connect):
+                yield {"cluster": cluster, **labels}, {}
     else:
         yield from _each_in_inventory(kind, model)
+
+
+def _list_expected(kind: str, connect: ConnectGroup) -> list[dict[str, str]]:
+    """Return the label of each worker, connector or mirror that must report."""
+    if kind == "worker":
+        return [{"instance": host} for host in connect.workers]
+    if kind == "connector":
+        return [{kind: name} for name, connector in connect.connectors.items() if connector.state == RUNNING]
+    return [{kind: name} for name, mirror in connect.mirrors.items() if mirror.state in (RUNNING, PAUSED)]
 
 
 def _each_in_inventory(kind: str, model: Model) -> Iterator[tuple[dict[str, str], Mapping[str, float | str]]]:

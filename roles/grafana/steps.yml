@@ -105,7 +105,8 @@
         {{ query('kraftops.kafka.grafana_dashboards', *grafana_dashboard_files, folder=grafana_dashboards_dir,
                  content_dir=grafana_content_dir, datasources=grafana_datasources, alertmanager=__grafana_alertmanager_url | length > 0,
                  logs_type=grafana_logs_datasource if __grafana_logs_urls | length > 0 else '', logs_url=__grafana_logs_link,
-                 runbook_url=prometheus_runbook_url | default('', true), root_url=grafana_root_url) }}
+                 runbook_url=prometheus_runbook_url | default('', true), root_url=grafana_root_url,
+                 has_workers=__kafka_model.workers | default({}) | length > 0) }}
       # Without log_shipper_urls the file is removed, and Grafana removes the data source.
       - when: __grafana_logs_urls | length > 0
         path: "{{ grafana_provisioning_dir }}/datasources/kafka-logs.yml"

@@ -127,7 +127,7 @@ SCRAPES = (
         "CPU of exporters",
         "CPU cores used by each exporter. Normal: a few hundredths.",
         Query(
-            f'sum by (job, instance) (rate(process_cpu_seconds_total{{job!="kafka", {CLUSTER}}}[{RATE}]))',
+            f'sum by (job, instance) (rate(process_cpu_seconds_total{{job!~"kafka|kafka_connect", {CLUSTER}}}[{RATE}]))',
             "{{job}} {{instance}}",
         ),
         unit=CORES,
@@ -136,7 +136,8 @@ SCRAPES = (
         "Memory of exporters",
         "Normal: steady, below 256 MiB.",
         Query(
-            f'sum by (job, instance) (process_resident_memory_bytes{{job!="kafka", {CLUSTER}}})', "{{job}} {{instance}}"
+            f'sum by (job, instance) (process_resident_memory_bytes{{job!~"kafka|kafka_connect", {CLUSTER}}})',
+            "{{job}} {{instance}}",
         ),
         unit="bytes",
     ),

@@ -12,6 +12,7 @@ from tools.dashboards.trouble import STALLED
 LINES = ("20", "40", "100", "200")
 # A legend with one of these labels can have many lines on a cluster of three nodes.
 NUMEROUS = {"topic", "partition", "consumergroup", "user", "client_id", "request", "device", "file", "delayedOperation"}
+NUMEROUS |= {"connector"}
 # Prometheus computes every series at every point before it can drop any, so the points of a line decide what a long range costs.
 POINTS, POINTS_BY_PARTITION = 240, 100
 BY_PARTITION = re.compile(r"kafka:\w*partition:|kafka_log_log_size")

@@ -8,6 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 CONSUMERS, OVERVIEW, BROKERS, LOGS = "kafka-consumers", "kafka-overview", "kafka-brokers", "kafka-logs"
+CONNECT = "kafka-connect"
+_NO_WORKER, _NO_TASK, _NO_MIRROR = "No worker reports", "No worker reports a task", "No mirror is measured"
 _NO_YESTERDAY = "Prometheus has no data from yesterday"
 _NO_ALERT = "No alert is pending or firing"
 _NO_TLS = "No node reports a certificate"
@@ -60,6 +62,18 @@ MAY_BE_EMPTY: Mapping[tuple[str, str], str] = {
     (LOGS, "Errors and warnings, by host"): "No errors or warnings in the selected time range",
     (LOGS, "Undeclared levels"): "All levels are as declared",
     (LOGS, "Temporary levels"): "No temporary levels",
+    (CONNECT, "State of workers"): _NO_WORKER,
+    (CONNECT, "State of mirrors"): "No mirror copies into this cluster",
+    (CONNECT, "Connectors and their tasks"): "No connectors known",
+    (CONNECT, "Records per second"): _NO_TASK,
+    (CONNECT, "Failed and skipped records"): _NO_TASK,
+    (CONNECT, "Mirror lag in time"): _NO_MIRROR,
+    (CONNECT, "Mirror lag in messages"): _NO_MIRROR,
+    (CONNECT, "Source retention used"): "No topic with a retention time is measured",
+    (CONNECT, "Groups with stale offsets"): _NO_MIRROR,
+    (CONNECT, "Tasks, by worker"): _NO_WORKER,
+    (CONNECT, "Rebalances of workers"): _NO_WORKER,
+    (CONNECT, "Heap of workers"): _NO_WORKER,
 }
 
 # Kafka 3.9 lacks some of their metrics; their descriptions say from which version on they are available.

@@ -10,6 +10,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._lag import page
 ROOT = Path(__file__).resolve().parents[2]
 RECORDED = ROOT / "tests" / "fixtures" / "metrics"
 RULES = ROOT / "templates" / "rules"
+CONNECT_PROBE = ROOT / "plugins" / "module_utils" / "_connect" / "probe.py"
 # Prometheus creates these itself, for each target and each alert.
 ITS_OWN = {
     "up",
@@ -34,7 +35,7 @@ def made_by_rules(path: Path) -> set[str]:
 
 def known() -> set[str]:
     """Return all names."""
-    names = {*ITS_OWN, *page.HELP}
+    names = {*ITS_OWN, *page.HELP, *re.findall(r'Gauge\(\s*"(\w+)"', CONNECT_PROBE.read_text(encoding="utf-8"))}
     for path in RECORDED.glob("*.txt"):
         names |= recorded(path)
     for path in RULES.glob("*.yml"):

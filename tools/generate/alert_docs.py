@@ -16,7 +16,7 @@ alert states its current value, and links to its [runbook](runbooks) and to a da
 the runbook.
 
 A `critical` alert pages someone, a `warning` can wait for working hours, and `info` is only for information. The Watchdog, which always
-fires, has the severity `none`.
+fires, has the severity `none`. The alerts about [Connect](#connect) are installed only if the inventory has workers.
 
 The column "since" gives the first Kafka release that has the metrics which an alert needs. The alert never fires on older releases. These
 alerts need a release newer than 3.9: {late}.

@@ -144,7 +144,9 @@ def mutants(rules: list[Rule]) -> Iterator[Job]:
             content = rule_render.sources()[entry["file"]]
             data = load_yaml(content)
             data["thresholds"][key]["default"] = entry["default"] * factor
-            changed = rule_render.rules(rule_render.render({entry["file"]: yaml.dump(data, Dumper=yaml.CSafeDumper)}))
+            changed = rule_render.rules(
+                rule_render.render_with_workers({entry["file"]: yaml.dump(data, Dumper=yaml.CSafeDumper)})
+            )
             differing = [rule for rule in changed if rule not in rules]
             names = {rule.get("alert") or rule["record"] for rule in differing}
             for job in jobs.values():
@@ -198,7 +200,7 @@ def read(suites: ElementTree.Element, jobs: list[Job]) -> tuple[set[str], str]:
 
 def verify(program: str) -> int:
     """Run the cases, then prove that each of them can fail; print what is wrong."""
-    rules = rule_render.rules(rule_render.render())
+    rules = rule_render.rules(rule_render.render_with_workers())
     red, words = run(program, list(base_jobs(rules)))
     if red:
         print(words)

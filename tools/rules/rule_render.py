@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, cast
 
@@ -14,6 +15,8 @@ sys.path.insert(0, str(ROOT / ".collections"))
 
 from ansible_collections.kraftops.kafka.plugins.filter.internal._prometheus_rules import prometheus_rules
 from ansible_collections.kraftops.kafka.plugins.filter.inventory_check import inventory_check
+from ansible_collections.kraftops.kafka.plugins.module_utils._model import connect
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain, to_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.rule_settings import RuleOptions
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._yaml import load_yaml
 
@@ -88,6 +91,17 @@ def render(
 ) -> dict[str, Any]:
     """Return what the filter makes of the sources."""
     return prometheus_rules(files or sources(), {"text": model(policies)["text"]}, settings(**changes))
+
+
+def render_with_workers(files: dict[str, str] | None = None, **changes: Any) -> dict[str, Any]:
+    """Return the same with Connect on cluster a: the worker w1 runs the connector db and the mirror old, and others are removed."""
+    link = connect.Connection(["b1:9092"])
+    group = connect.ConnectGroup("a", ["w1"], link, 3)
+    for connector, mirror, state in (("db", "old", connect.RUNNING), ("gone", "gone", connect.ABSENT)):
+        group.connectors[connector] = connect.Connector(connector, state, {})
+        group.mirrors[mirror] = connect.Mirror(mirror, state, link, link, ["orders"], [])
+    typed = replace(from_plain({"text": model()["text"]}), connect={"a": group})
+    return prometheus_rules(files or sources(), {"text": to_plain(typed)["text"]}, settings(**changes))
 
 
 def rules(rendered: dict[str, Any]) -> list[dict[str, Any]]:

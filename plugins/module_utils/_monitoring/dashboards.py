@@ -87,6 +87,11 @@ def write_dashboard(board: Mapping[str, Any]) -> str:
     return json.dumps(board, indent=2, ensure_ascii=False).encode("utf-8", "backslashreplace").decode() + "\n"
 
 
+def drop_unused(ours: Mapping[str, str], has_workers: bool) -> dict[str, str]:
+    """Leave out the dashboard of Connect if there are no workers. Its uid and file name are then free for one of the user's."""
+    return {path: text for path, text in ours.items() if has_workers or not path.endswith("/kafka-connect.json")}
+
+
 def select_dashboards(
     ours: Mapping[str, str], replacing: Mapping[str, str], added: Mapping[str, str], sources: Sequence[Source]
 ) -> Selection:

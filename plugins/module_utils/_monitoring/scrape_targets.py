@@ -10,7 +10,7 @@ from .._base.endpoint import Endpoint
 from .._model.model import Model
 from .._model.service import Service
 
-NODE_EXPORTER, NODE_JOB = "node_exporter", "node"
+NODE_EXPORTER, NODE_JOB, CONNECT_JOB = "node_exporter", "node", "kafka_connect"
 # The label that sets a target's protocol; Prometheus does not store it.
 SCHEME = "__scheme__"
 
@@ -58,6 +58,9 @@ def _labels(model: Model, host: str, service: Service) -> dict[str, str]:
     if service.cluster:
         return {"cluster": service.cluster}
     if service.group not in ("kafka", "kafka_external"):
+        # On a monitoring host too, because node_exporter serves the metrics of the worker's probe.
+        if host in model.workers and service.job in (NODE_JOB, CONNECT_JOB):
+            return {"cluster": model.workers[host].cluster, "role": "worker"}
         return {"role": service.group}
     node = model.monitored_nodes[host]
     labels = {"cluster": node.cluster, "role": node.role, "node_id": str(node.node_id)}

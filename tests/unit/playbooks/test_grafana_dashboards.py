@@ -29,6 +29,7 @@ def installed(validate, tmp_path):
 
 def test_every_dashboard_is_installed_as_it_is(installed) -> None:
     expected = {f"/d/{path.name}": path.read_text(encoding="utf-8") for path in DASHBOARDS.glob("*.json")}
+    del expected["/d/kafka-connect.json"]  # the inventory has no workers
     found = installed("")
     assert found.keys() == {*expected, RUNBOOKS}
     with_alerts = {"/d/kafka-monitoring.json", "/d/kafka-overview.json"}

@@ -23,7 +23,7 @@ ROOT = Path(__file__).resolve().parents[3]
 RUNBOOKS = ROOT / "docs" / "runbooks"
 ALERTS = rule_render.declared()
 CASES = alert_cases.cases()
-RENDERED = rule_render.rules(rule_render.render())
+RENDERED = rule_render.rules(rule_render.render_with_workers())
 RECORDS = {rule["record"]: rule for rule in RENDERED if "record" in rule}
 HEADINGS = ["## Meaning", "## Impact", "## Look at", "## Do"]
 SEVERITIES = {"critical", "warning", "info", "none"}
@@ -39,6 +39,7 @@ CORE_WITH_TLS = {
 CORE_WITH_CANARY = {name for name in ALERTS if name.startswith("KafkaCanary")}
 # Only brokers with tiered storage have its metrics.
 CORE_WITH_TIERED_STORAGE = {"KafkaTieredCopyStalled"}
+CORE_WITH_WORKERS = {name for name in ALERTS if ALERTS[name]["file"] == "connect.yml"}
 # Playbooks that pages may name; those that other parts of the collection bring are named already.
 PLAYBOOKS = {path.stem for path in ROOT.glob("playbooks/*.yml")}
 COMMANDS = {tool.name for tool in _tools.TOOLS}
@@ -92,12 +93,21 @@ def rendered(alert: str) -> dict[str, Any]:
 
 
 def test_the_core_is_what_one_person_can_carry() -> None:
-    added = CORE_WITH_TLS | CORE_WITH_CANARY | CORE_WITH_TIERED_STORAGE
+    added = CORE_WITH_TLS | CORE_WITH_CANARY | CORE_WITH_TIERED_STORAGE | CORE_WITH_WORKERS
     core = [rule for rule in ALERTS.values() if rule["profile"] == "core" and rule["alert"] not in added]
     assert len(core) <= MOST_CORE
     assert len([rule for rule in core if rule["severity"] == "critical"]) <= MOST_CRITICAL
-    names = {rule["alert"] for rule in rule_render.rules(rule_render.render(profile="core")) if "alert" in rule}
+    names = {
+        rule["alert"] for rule in rule_render.rules(rule_render.render_with_workers(profile="core")) if "alert" in rule
+    }
     assert names == {rule["alert"] for rule in core} | added
+
+
+def test_workers_add_one_file_of_rules_and_change_no_other() -> None:
+    files = rule_render.render_with_workers()["files"]
+    [group] = yaml.safe_load(files.pop("connect.yml"))["groups"]
+    assert set(group) == {"name", "rules"}
+    assert files == rule_render.render()["files"]
 
 
 def test_every_alert_has_cases_and_a_page_and_nothing_else_has() -> None:

@@ -36,6 +36,7 @@ UIDS = {
     "kafka-hosts",
     "kafka-monitoring",
     "kafka-logs",
+    "kafka-connect",
 }
 
 
@@ -246,7 +247,7 @@ def clicks(uid: str, title: str) -> dict[str, str]:
     return {link["title"]: link["url"] for link in links}
 
 
-@pytest.mark.parametrize("uid", sorted(UIDS - {"kafka-monitoring"}))
+@pytest.mark.parametrize("uid", sorted(UIDS - {"kafka-monitoring", "kafka-connect"}))
 def test_lines_of_a_node_lead_to_its_logs(uid: str) -> None:
     """Every graph with a line for each node; what else there is has no node to lead to."""
     by_node = {
