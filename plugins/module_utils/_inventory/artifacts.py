@@ -20,7 +20,7 @@ from .._artifact.source import DeclaredMissingError, find_refusal
 from .._artifact.wheel import INSTALL_PIP, NO_PIP, is_obtainable
 from .._base import values
 from .._base.problems import Findings, Problem
-from .components import BROKERS, COMPONENTS, CONTROLLERS, EXTERNAL, KAFKA, MONITORING
+from .components import BROKERS, COMPONENTS, CONNECT, CONTROLLERS, EXTERNAL, KAFKA, MONITORING
 from .reader import HostReader
 
 SOURCE = "kafka_artifacts"
@@ -48,7 +48,7 @@ class Wanted:
 class Reader(HostReader):
     """Reads which programs one host needs, and from where."""
 
-    def list_programs(self, group: str, catalogue: Components) -> dict[str, Wanted]:
+    def list_programs(self, group: str, catalogue: Components, worker_version: str = "") -> dict[str, Wanted]:
         """Return, by component, the programs that the host downloads as a member of a group."""
         rows = (item for item in COMPONENTS if item.tags and group in item.groups and item.name in catalogue)
         programs = {
@@ -56,6 +56,9 @@ class Reader(HostReader):
             for item in rows
             if not item.switch or self.get(item.switch)
         }
+        if group == CONNECT:
+            programs["kafka"] = Wanted("kafka_version", worker_version, "kafka", worker_version)
+            programs["jmx_exporter"] = self._read_version("jmx_exporter", "jmx_exporter_version")
         if "kafka" in programs:
             programs["kafka_python"] = Wanted(SOURCE, self.get(SOURCE), "kafka_python", KAFKA_PYTHON)
         if "kafka_exporter" in programs and self.get(IMPLEMENTATION) == "klag-exporter":
@@ -134,8 +137,9 @@ def check_artifacts(
     components: Callable[[dict[str, Any]], Components],
     refused: Container[tuple[str, str]],
     findings: Findings,
+    worker_versions: Optional[Mapping[str, str]] = None,
 ) -> Missing:
-    """Check all hosts of an inventory, except those whose source is `refused`.
+    """Check all hosts of an inventory, except those whose source is `refused`. `worker_versions` has the version of each worker's cluster.
 
     A program must be available for at least one architecture. Also return the problems by host and architecture: the preflight reports
     those once it knows the architecture of each host.
@@ -145,13 +149,13 @@ def check_artifacts(
     by_architecture = {name: Refusals(components, (name,)) for name in ARCHITECTURES}
     missing: Missing = {}
     nodes = [*(groups.get(CONTROLLERS) or []), *(groups.get(BROKERS) or [])]
-    for group in (KAFKA, EXTERNAL, MONITORING):
+    for group in (KAFKA, EXTERNAL, MONITORING, CONNECT):
         names = nodes if group == KAFKA else groups.get(group) or []
         for host in dict.fromkeys(str(name) for name in names if name in hostvars):
             if (host, SOURCE) in refused or (host, VARIABLE) in refused:
                 continue
             reader = Reader(host, hostvars[host], defaults, findings)
-            wanted = reader.list_programs(group, catalogue)
+            wanted = reader.list_programs(group, catalogue, (worker_versions or {}).get(host, ""))
             grafana = wanted.pop("grafana", None)
             programs = list(wanted.values())
             reader.check(programs, refusals)

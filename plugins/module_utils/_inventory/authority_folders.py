@@ -31,6 +31,9 @@ def check_folders(model: Model, readers: Mapping[str, HostReader], findings: Fin
         if not any(os.path.exists(os.path.join(owner.folder, f"{owner.file}.{end}")) for end in ("crt", "pem")):
             fix = "Put <host>.crt and <host>.key there, as well as kafka_exporter.crt and kafka_exporter.key"
             findings.warning((owner.file, "kafka_tls_dir"), owner.folder, "has no certificate", fix)
+    for name, group in model.connect.items():
+        worker = model.workers[group.workers[0]]
+        _check_new((name, "kafka_tls_dir"), worker.authority, readers[worker.name], findings)
     if model.monitoring_tls:
         _check_new(("", "monitoring_tls_dir"), model.monitoring_tls.folder, next(iter(readers.values())), findings)
 

@@ -30,7 +30,7 @@ from . import users as _users_input
 from . import variable_types as _variable_types
 from .authority_folders import check_folders
 from .canary import check_canary
-from .components import EXTERNAL
+from .components import CONNECT, EXTERNAL, KAFKA, MONITORING
 from .fault_tolerance import describe_tolerance
 from .grafana_additions import check_grafana
 from .logins import check_logins, with_plain_logins
@@ -85,17 +85,18 @@ def inventory_check(
         refused.update((host, name) for name in reader.refused)
     log_levels = _log_levels_input.read_run_options(groups, hostvars, run)
     _log_shipper_input.check_shipper(groups, hostvars, defaults, refused, run)
-    missing = _artifact_input.check_artifacts(groups, hostvars, defaults, components, refused, run)
+    versions = {host: model.clusters[worker.cluster].version for host, worker in model.workers.items()}
+    missing = _artifact_input.check_artifacts(groups, hostvars, defaults, components, refused, run, versions)
     _topics_input.check_topics(model, readers, refused, run)
     _users_input.check_users(model, readers, refused, run)
     _alertmanager_input.check_receivers(model.monitoring_nodes, readers, refused, run)
     check_grafana(model, readers, refused, run)
-    check_prometheus(model.monitoring_nodes, readers, defaults, run)
+    check_prometheus(model, readers, defaults, run)
     check_logins(model, readers, run)
     check_canary(model, readers, run)
     check_json_logs(model, run)
     check_folders(model, readers, run)
-    check_plugins(model, {host: readers[host].get("kafka_artifacts") for host in model.nodes}, run)
+    check_plugins(model, {host: readers[host].get("kafka_artifacts") for host in (*model.nodes, *model.workers)}, run)
     check_tiered_storage(model, run)
     properties = _check_properties(model)
     _loggers.warn_unknown(model, readers, log_levels["override"], run)
@@ -161,12 +162,12 @@ def _check_variables(
     """Check every variable of every role on every host, and warn about unused ones."""
     readable = _variable_types.readers_of(options)
     readable = {name: how for name, how in readable.items() if name not in _log_levels_input.OPTIONS}
-    kafka, external, monitoring = (frozenset(groups.get(name) or []) for name in ("kafka", EXTERNAL, "monitoring"))
-    kafka |= external
+    members = {name: set(groups.get(name) or []) for name in (KAFKA, MONITORING, CONNECT)}
+    members[KAFKA].update(groups.get(EXTERNAL) or [])
     for host, reader in readers.items():
         reader.check_types(
             readable,
-            partial(_variable_types.is_used, on_kafka=host in kafka, on_monitoring=host in monitoring),
+            partial(_variable_types.is_used, groups=[name for name, hosts in members.items() if host in hosts]),
             findings,
         )
         _warn_numeric_secrets(reader, findings)

@@ -19,6 +19,10 @@ from .._model.service import Service
 KAFKA, CONTROLLERS, BROKERS, MONITORING = "kafka", "kafka_controllers", "kafka_brokers", "monitoring"
 # Hosts whose Kafka is only monitored. The group is not a child of kafka, so that no play that changes a node includes them.
 EXTERNAL = "kafka_external"
+# The workers of Kafka Connect are clients, so their group is not a child of kafka either.
+CONNECT = "kafka_connect"
+# The variables of that group that lack its prefix.
+CONNECT_ENTRIES = ("kafka_connectors", "kafka_mirrors")
 JMX_PROXY = "monitoring_tls_jmx"
 WITH_TLS = ("tls+scram", "tls")
 # Not a variable, but the property that has the ports of a found cluster.
@@ -84,10 +88,10 @@ class Component:
 COMPONENTS = (
     Component("host", (KAFKA,), tags=("host",)),
     # The certificate of the monitoring programs.
-    Component("monitoring", (KAFKA, EXTERNAL, MONITORING), tags=("exporters",)),
+    Component("monitoring", (KAFKA, EXTERNAL, MONITORING, CONNECT), tags=("exporters",)),
     Component(
         "node_exporter",
-        (KAFKA, EXTERNAL, MONITORING),
+        (KAFKA, EXTERNAL, MONITORING, CONNECT),
         ports=("node_exporter_port",),
         job="node",
         switch="node_exporter_install",
@@ -217,7 +221,15 @@ COMPONENTS = (
     ),
     # It opens no port, and connects to the brokers' port for clients.
     Component("kafka_canary", (MONITORING,), tags=("exporters",)),
-    Component("kafka_firewall", (KAFKA, EXTERNAL, MONITORING), tags=("firewall",)),
+    Component(
+        "kafka_connect",
+        (CONNECT,),
+        ports=("kafka_connect_jmx_port", "kafka_connect_port"),
+        job="kafka_connect",
+        tags=("connect",),
+        in_opt=False,
+    ),
+    Component("kafka_firewall", (KAFKA, EXTERNAL, MONITORING, CONNECT), tags=("firewall",)),
 )
 
 

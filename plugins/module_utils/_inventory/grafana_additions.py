@@ -12,7 +12,7 @@ from typing import Any
 from .._base.problems import Findings
 from .._model.model import Model
 from .._monitoring import data_sources, runbook_dashboard
-from .._monitoring.dashboards import DashboardFault, select_dashboards
+from .._monitoring.dashboards import DashboardFault, drop_unused, select_dashboards
 from .._monitoring.grafana_access import find_login_obstacle
 from .dashboard_files import OURS, VAULT, match_folder, read_matches
 from .reader import HostReader
@@ -29,7 +29,7 @@ def check_grafana(
     for host, node in model.monitoring_nodes.items():
         check = _HostCheck(readers[host], refused, findings)
         check.check_sources()
-        check.check_dashboards(bool(model.alertmanagers))
+        check.check_dashboards(bool(model.alertmanagers), bool(model.workers))
         check.check_prometheus_login()
         if node.grafana_install:
             check.check_settings()
@@ -54,7 +54,7 @@ class _HostCheck:
             fix = "Set the actual value, from a vault or a lookup, and write a single $ for a dollar sign"
             self._findings.warning((self._host, f"{SOURCES}[{entry.get('name')}]"), None, why, fix)
 
-    def check_dashboards(self, has_alertmanager: bool) -> None:
+    def check_dashboards(self, has_alertmanager: bool, has_workers: bool) -> None:
         content = str(self._get(CONTENT, ""))
         added, unread = read_matches(str(pattern) for pattern in self._get(FILES, []))
         self._report(FILES, unread)
@@ -69,7 +69,7 @@ class _HostCheck:
             return
         logs = self._get("grafana_logs_datasource", data_sources.LOGS.type) if self._get("log_shipper_urls", []) else ""
         sources = data_sources.list_sources(self._get(SOURCES, []), has_alertmanager, logs)
-        ours = {} if content else read_matches([match_folder(OURS)])[0]
+        ours = {} if content else drop_unused(read_matches([match_folder(OURS)])[0], has_workers)
         selection = select_dashboards(ours, _drop_encrypted(replacing), _drop_encrypted(added), sources)
         self._report(FILES, selection.problems)
         for path, why, fix in selection.warnings:

@@ -87,6 +87,17 @@ def parse_options_without_collector(value: Any) -> list[str]:
     return options
 
 
+def parse_worker_options(value: Any) -> list[str]:
+    """Return the JVM options of a Connect worker, for which the advice about a node's variables would be wrong."""
+    options: list[str] = values.parse_elements(value, values.parse_text, "options", '["-Dname=value"]')
+    owned = [_COLLECTOR, *(pattern for pattern, _why, _fix in _OWNED_OPTIONS)]
+    if wrong := [option for option in options if any(pattern.match(option) for pattern in owned)]:
+        why = "the collection sets a worker's heap, garbage collector, logging and class path"
+        fix = "Remove it, and see kafka_connect_heap, kafka_connect_log_levels and kafka_connect_plugins"
+        raise values.BadElementsError([(option, values.BadValueError(why, fix)) for option in wrong])
+    return parse_options(options)
+
+
 def parse_agent(value: Any) -> str:
     """Return a JMX agent option for the JVM; an empty string selects the collection's own agent."""
     agent = values.parse_text(value)

@@ -78,13 +78,16 @@ def check_plugins(model: Model, sources: Mapping[str, str], findings: Findings) 
     known: dict[str, Optional[ArtifactError]] = {}
     for node in model.nodes.values():
         _check_directories(node, findings)
-        for plugin in node.plugins:
-            source = plugin["source"] or sources[node.name]
+    declared = {(host, VARIABLE): node.plugins for host, node in model.nodes.items()}
+    declared |= {(host, "kafka_connect_plugins"): worker.plugins for host, worker in model.workers.items()}
+    for (host, variable), plugins in declared.items():
+        for plugin in plugins:
+            source = plugin["source"] or sources[host]
             cache_key = json.dumps([plugin, source])
             if cache_key not in known:
                 known[cache_key] = _find_refusal(plugin, source)
             if error := known[cache_key]:
-                findings.problem((node.name, VARIABLE), plugin["file"], error.why, error.fix)
+                findings.problem((host, variable), plugin["file"], error.why, error.fix)
 
 
 def _find_refusal(plugin: Plugin, source: str) -> Optional[ArtifactError]:

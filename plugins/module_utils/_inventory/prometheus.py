@@ -9,11 +9,11 @@ from collections.abc import Mapping
 from typing import Any
 
 from .._base.problems import Findings
-from .._model.model import MonitoringNode
+from .._model.model import Model
 from .._monitoring.addition_faults import Taken, find_faults
 from .._monitoring.additions import REMOTE_WRITE, RULE_FILES, RULES, Additions
 from .._monitoring.web_addresses import EXTERNAL_URL, ROUTE_PREFIX, find_option
-from .components import COMPONENTS
+from .components import COMPONENTS, CONNECT
 from .prometheus_additions import read_additions, read_own_rules
 from .reader import HostReader
 
@@ -22,17 +22,18 @@ USER, PASSWORD = "prometheus_existing_user", "prometheus_existing_password"
 
 
 def check_prometheus(
-    monitoring: Mapping[str, MonitoringNode],
+    model: Model,
     readers: Mapping[str, HostReader],
     defaults: Mapping[str, Any],
     findings: Findings,
 ) -> None:
     """Check all monitoring hosts."""
-    for host, node in monitoring.items():
+    for host, node in model.monitoring_nodes.items():
         reader = readers[host]
         added = read_additions(reader)
         targets = os.path.normpath(str(reader.given(TARGETS) or defaults.get(TARGETS, "")))
-        for fault in find_faults(added, _find_taken(reader, added, targets if node.prometheus_install else "")):
+        taken = _find_taken(reader, added, targets if node.prometheus_install else "", bool(model.workers))
+        for fault in find_faults(added, taken):
             findings.problem((host, fault.variable), fault.value, fault.why, fault.fix)
         if reader.given(CONTENT) and CONTENT not in reader.refused:
             why = "replaces all of the collection's alerts and recording rules, which its dashboards need"
@@ -46,13 +47,13 @@ def check_prometheus(
             _check_arguments(reader, "alertmanager", findings)
 
 
-def _find_taken(reader: HostReader, added: Additions, targets: str) -> Taken:
+def _find_taken(reader: HostReader, added: Additions, targets: str, has_workers: bool) -> Taken:
     own = read_own_rules(str(reader.given(CONTENT) or "")) if added.rules or added.files else []
     groups = []
     for file in own:
         if isinstance(file.document, dict):
             groups += [str(group.get("name")) for group in file.document.get("groups") or [] if isinstance(group, dict)]
-    jobs = {component.job for component in COMPONENTS if component.job}
+    jobs = {component.job for component in COMPONENTS if component.job and (has_workers or component.name != CONNECT)}
     return Taken(jobs, groups, [os.path.basename(file.path) for file in own], targets)
 
 

@@ -40,6 +40,7 @@ UNSET: Mapping[str, Any] = {
     "ansible_host": "",
     "kafka_address": "",
     "kafka_cluster_name": "",
+    "kafka_connect_password": "",
     "kafka_external_data_dirs": [],
     "kafka_external_roles": [],
     "kafka_log_level_override": {},

@@ -48,7 +48,8 @@ def find_line_breaks(name: str, value: Any) -> list[str]:
 def _find_texts(key: str, value: Any, is_receiver: bool) -> Iterator[str]:
     if isinstance(value, Mapping):
         for inner, item in value.items():
-            yield from _find_texts(str(inner), item, is_receiver)
+            # All secrets of a connector count, whatever their keys are.
+            yield from _find_texts(key if key == "secrets" else str(inner), item, is_receiver)
     elif isinstance(value, (list, tuple)):
         for item in value:
             yield from _find_texts(key, item, is_receiver)

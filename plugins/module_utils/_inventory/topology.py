@@ -27,7 +27,18 @@ from .._model.external import ExternalNode
 from .._model.model import UNKNOWN_ID, WHOLE_RACK, Cluster, Model, MonitoringNode, Node
 from .._model.settings import ConsumerPolicy
 from . import conflicts, consumer_variables, external, firewall_variables, found_clusters, system_variables
-from .components import BROKERS, COMPONENTS, CONTROLLERS, EXTERNAL, FOUND_LISTENERS, KAFKA, Settings, find_services
+from .components import (
+    BROKERS,
+    COMPONENTS,
+    CONNECT,
+    CONNECT_ENTRIES,
+    CONTROLLERS,
+    EXTERNAL,
+    FOUND_LISTENERS,
+    KAFKA,
+    Settings,
+    find_services,
+)
 from .exporter_ports import VARIABLE as EXPORTER_PORT
 from .exporter_ports import number_clusters
 from .monitoring_tls import check_jmx_proxy, read_monitoring_tls
@@ -113,6 +124,11 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
             ),
         )
     )
+    if members[CONNECT] or any(any(map(reader.has, CONNECT_ENTRIES)) for reader in readers.values()):
+        # Here, so that an inventory without Connect does not load it.
+        from .connect import add_connect
+
+        model = add_connect(model, members[CONNECT], readers, findings)
     external.check_clusters(model, readers, findings)
     found_clusters.check_clusters(model, readers, findings)
     conflicts.find_conflicts(model, findings)
@@ -189,7 +205,10 @@ def _check_groups(members: dict[str, list[str]], findings: Findings) -> None:
     for host in members["kafka"]:
         if host not in with_role and host not in members[EXTERNAL]:
             why = "in group kafka, but neither in kafka_controllers nor in kafka_brokers"
-            findings.problem((host, "groups"), None, why, "Add it to one of them, or to both for a combined node")
+            fix = "Add it to one of them, or to both for a combined node"
+            if host in members[CONNECT]:
+                fix = f"Take it out of kafka: {CONNECT} is not a child of that group"
+            findings.problem((host, "groups"), None, why, fix)
     for host in dict.fromkeys([*members["kafka_controllers"], *members["kafka_brokers"]]):
         if host not in in_kafka:
             why = "in kafka_controllers or kafka_brokers, but not in group kafka"

@@ -8,7 +8,7 @@ as a list, splits it at commas, and leaves the value unchanged; here a value is 
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from functools import partial
 from typing import Any, TypedDict
 
@@ -16,7 +16,7 @@ from .._base import values
 from .._base.untag import untag_value
 from . import log_shipper
 from . import value_parsers as _parsers
-from .components import COMPONENTS, KAFKA, MONITORING
+from .components import COMPONENTS, CONNECT, CONNECT_ENTRIES, KAFKA, MONITORING
 from .parser_table import PARSERS
 from .reader import Readable
 from .value_parsers import Parse
@@ -25,6 +25,7 @@ from .value_parsers import Parse
 GROUPS_BY_PREFIX = {
     **{f"{item.name}_": item.groups for item in COMPONENTS if item.serves and item.name != MONITORING},
     **dict.fromkeys(("", "host_", "kafka_"), (KAFKA,)),
+    **dict.fromkeys(CONNECT_ENTRIES, (CONNECT,)),
 }
 # The longest comes first, because kafka_exporter_port is not a variable of the role kafka.
 PREFIXES = sorted(GROUPS_BY_PREFIX, key=len, reverse=True)
@@ -48,10 +49,9 @@ def prefix_of(name: str) -> str:
     return next(prefix for prefix in PREFIXES if name.startswith(prefix))
 
 
-def is_used(name: str, on_kafka: bool, on_monitoring: bool) -> bool:
+def is_used(name: str, groups: Collection[str]) -> bool:
     """Return whether a variable is used on a host of these groups."""
-    groups = GROUPS_BY_PREFIX[prefix_of(name)]
-    return name.startswith(EVERYWHERE) or (on_kafka and KAFKA in groups) or (on_monitoring and MONITORING in groups)
+    return name.startswith(EVERYWHERE) or any(group in groups for group in GROUPS_BY_PREFIX[prefix_of(name)])
 
 
 def options_of(specs: Any) -> dict[str, OptionSpec]:

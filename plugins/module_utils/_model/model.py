@@ -14,6 +14,7 @@ from .._base.mechanisms import SCRAM_512
 from .._base.program_dirs import USUAL
 from .._results.host_report import DeclaredSystem
 from .._results.inventory import PlainModel
+from .connect import ConnectGroup, Connection, Connector, Mirror, Worker
 from .external import ExternalCluster, ExternalNode
 from .service import Service
 from .settings import ConsumerPolicy, FirewallSettings, ListenerSettings, LocalLogin, OAuthSettings, Plugin
@@ -232,6 +233,9 @@ class Model:
     """How the lag exporter connects to each found cluster that has one."""
     declared_partitions: int = 0
     """The partitions in kafka_topics of all clusters together."""
+    workers: dict[str, Worker] = field(default_factory=dict)
+    connect: dict[str, ConnectGroup] = field(default_factory=dict)
+    """By cluster; only for clusters that have workers."""
 
     @property
     def monitored_clusters(self) -> dict[str, Cluster | ExternalCluster]:
@@ -272,6 +276,7 @@ _ONLY_FOR_PYTHON = {
     "found_properties",
     "java_options",
     "oauth",
+    "connect",
 }
 
 
@@ -281,13 +286,12 @@ def to_plain(model: Model) -> dict[str, Any]:
     Ansible processes and copies every value again in each task, on each host, but a string is only one.
     """
     whole = asdict(model)
-    nodes = {name: {key: node[key] for key in node.keys() - _ONLY_FOR_PYTHON} for name, node in whole["nodes"].items()}
-    others = {name: value for name, value in whole.items() if name not in _ONLY_FOR_PYTHON}
-    clusters = {
-        name: {key: cluster[key] for key in cluster.keys() - _ONLY_FOR_PYTHON}
-        for name, cluster in whole["clusters"].items()
-    }
-    return {**others, "nodes": nodes, "clusters": clusters, "text": _OPENING.sub(r"\\u007b", json.dumps(whole))}
+    plain = {name: value for name, value in whole.items() if name not in _ONLY_FOR_PYTHON}
+    for kind in ("nodes", "clusters", "workers"):
+        plain[kind] = {
+            name: {key: fields[key] for key in fields.keys() - _ONLY_FOR_PYTHON} for name, fields in whole[kind].items()
+        }
+    return {**plain, "text": _OPENING.sub(r"\\u007b", json.dumps(whole))}
 
 
 def read_plain(data: PlainModel) -> dict[str, Any]:
@@ -315,5 +319,19 @@ def _parse_model(text: str) -> Model:
         "found_exporters": {name: ExternalCluster(**fields) for name, fields in tree["found_exporters"].items()},
         "external_nodes": {name: ExternalNode(**fields) for name, fields in tree["external_nodes"].items()},
         "monitoring_tls": MonitoringTls(**tls) if tls else None,
+        "workers": {name: Worker(**fields) for name, fields in tree["workers"].items()},
+        "connect": {name: _parse_connect(fields) for name, fields in tree["connect"].items()},
     }
     return Model(**{**tree, **typed})
+
+
+def _parse_connect(group: dict[str, Any]) -> ConnectGroup:
+    mirrors = {}
+    for name, fields in group["mirrors"].items():
+        mirrors[name] = Mirror(**fields | {side: Connection(**fields[side]) for side in ("source", "target")})
+    typed = {
+        "connection": Connection(**group["connection"]),
+        "connectors": {name: Connector(**fields) for name, fields in group["connectors"].items()},
+        "mirrors": mirrors,
+    }
+    return ConnectGroup(**group | typed)

@@ -97,6 +97,13 @@ cases:
   - variables: kafka_program_dir
     tests:
       - tests/unit/plugins/module_utils/_preflight/test_takeover.py::test_nothing_is_installed_among_the_old_programs
+  - variables: kafka_connectors kafka_mirrors
+    tests:
+      - tests/unit/plugins/modules/test_kafka_connectors.py::test_only_files_that_nothing_refers_to_are_pruned
+      - tests/unit/plugins/modules/test_kafka_connectors.py::test_each_state_leads_to_each_other
+  - variables: kafka_connect_password
+    tests:
+      - tests/unit/plugins/module_utils/_inventory/test_connect_inventory.py::test_a_plaintext_cluster_needs_a_password_only_for_secrets
   # The following always have a value, so taking one out is a change of its value, which the tests make.
   - variables: kafka_min_insync_replicas
     tests:
@@ -131,6 +138,7 @@ cases:
 # These leave state that no run looks at, so docs/undo.md says what happens. None of them holds Kafka's messages or logins.
 unnoticed: >-
   host_packages host_package_names host_install_java host_kafka_uid host_kafka_gid kafka_replication_factor log_shipper_index_settings
+  kafka_connect_plugin_dirs
 
 # These steer what a run checks or does, and describe no state.
 only_the_run: >-
@@ -167,4 +175,5 @@ only_our_files: >-
   prometheus_bind_address prometheus_scrape_interval prometheus_scrape_timeout prometheus_sample_limit prometheus_external_labels
   prometheus_existing_unit prometheus_existing_user prometheus_existing_password prometheus_external_url prometheus_content_dir
   prometheus_alert_profile prometheus_alert_thresholds prometheus_watched_topics prometheus_time_scale prometheus_runbook_url prometheus_dashboard_url
-  prometheus_arguments
+  prometheus_arguments kafka_connect_port kafka_connect_jmx_port kafka_connect_heap kafka_connect_java_options kafka_connect_properties
+  kafka_connect_log_levels kafka_connect_plugins kafka_connect_connection

@@ -14,27 +14,27 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.scrape_
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.services import find_installed, port_owners
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._role_specs import read_role_defaults
 
-CONNECT = components.Component(
-    "kafka_connect",
-    ("kafka_connect",),
-    ports=("kafka_connect_port",),
-    job="kafka_connect",
-    directories=("kafka_connect_data_dir",),
+REGISTRY = components.Component(
+    "registry",
+    ("registry",),
+    ports=("registry_port",),
+    job="registry",
+    directories=("registry_data_dir",),
 )
-VARIABLES = {"kafka_connect_port": 8083, "kafka_connect_data_dir": "/var/lib/connect"}
+VARIABLES = {"registry_port": 8083, "registry_data_dir": "/var/lib/registry"}
 
 
 @pytest.fixture
 def build(monkeypatch: pytest.MonkeyPatch) -> Any:
-    """Return a builder of the model of one node and one worker, with a component more."""
-    monkeypatch.setattr(components, "COMPONENTS", (*components.COMPONENTS, CONNECT))
-    monkeypatch.setattr(topology, "GROUPS", (*topology.GROUPS, "kafka_connect"))
-    monkeypatch.setitem(reader.PARSERS, "kafka_connect_port", values.parse_port)
-    monkeypatch.setitem(reader.PARSERS, "kafka_connect_data_dir", values.parse_directory)
+    """Return a builder of the model of one node and one other host, with a component more."""
+    monkeypatch.setattr(components, "COMPONENTS", (*components.COMPONENTS, REGISTRY))
+    monkeypatch.setattr(topology, "GROUPS", (*topology.GROUPS, "registry"))
+    monkeypatch.setitem(reader.PARSERS, "registry_port", values.parse_port)
+    monkeypatch.setitem(reader.PARSERS, "registry_data_dir", values.parse_directory)
 
     def build(**variables: Any) -> Any:
         node = {"kafka_cluster_name": "orders", "kafka_node_id": 1, "kafka_security": "plaintext"}
-        groups = {"kafka": ["k1"], "kafka_controllers": ["k1"], "kafka_brokers": ["k1"], "kafka_connect": ["c1"]}
+        groups = {"kafka": ["k1"], "kafka_controllers": ["k1"], "kafka_brokers": ["k1"], "registry": ["c1"]}
         return topology.build_model(groups, {"k1": node, "c1": variables}, {**read_role_defaults(), **VARIABLES})
 
     return build
@@ -44,21 +44,21 @@ def test_what_the_collection_knows_of_it(build: Any) -> None:
     model = from_plain(to_plain(build()[0]))
     [service] = find_installed(model, "c1")
     assert (service.unit, service.user, service.directories) == (
-        "kafka_connect",
-        "kafka_connect",
-        {"kafka_connect_data_dir": "/var/lib/connect"},
+        "registry",
+        "registry",
+        {"registry_data_dir": "/var/lib/registry"},
     )
     assert port_owners([service]) == {8083: service}
-    labels = {"instance": "c1", "role": "kafka_connect"}
-    assert scrape_targets(model)["kafka_connect"] == [{"targets": ["c1:8083"], "labels": labels}]
+    labels = {"instance": "c1", "role": "registry"}
+    assert scrape_targets(model)["registry"] == [{"targets": ["c1:8083"], "labels": labels}]
 
 
 def test_its_port_is_checked(build: Any) -> None:
-    _model, findings, _readers = build(kafka_address="k1", kafka_connect_port=9092)
+    _model, findings, _readers = build(kafka_address="k1", registry_port=9092)
     lines = [format_finding(one) for one in findings.plain()["problems"]]
     assert (
         "c1: kafka_address = k1: port 9092 on this address is already used by k1. Give each host its own address."
         in lines
     )
-    bad = [format_finding(one) for one in build(kafka_connect_port="many")[1].plain()["problems"]]
-    assert any(one.startswith("c1: kafka_connect_port = many: ") for one in bad)
+    bad = [format_finding(one) for one in build(registry_port="many")[1].plain()["problems"]]
+    assert any(one.startswith("c1: registry_port = many: ") for one in bad)
