@@ -64,14 +64,14 @@ class ClientConnection:
         """Do the handshake, and check that the broker's certificate is for its address."""
         self._socket = context.wrap_socket(self._socket, server_hostname=self.endpoint.host)
 
-    def log_in(self, user: str, password: str, mechanism: str = SCRAM_512) -> None:
-        """Log in with SCRAM or PLAIN."""
+    def log_in(self, user: str, password: str, mechanism: str = SCRAM_512, version: int = 1) -> None:
+        """Log in with SCRAM or PLAIN, in the given version of SaslAuthenticate."""
         from kafka.net.sasl.scram import ScramClient
         from kafka.protocol.sasl import SaslAuthenticateRequest, SaslHandshakeRequest
 
         _check(self._ask(SaslHandshakeRequest[1](mechanism=mechanism)).error_code)
         if mechanism == PLAIN:
-            _check(self._ask(SaslAuthenticateRequest[1](auth_bytes=f"\0{user}\0{password}".encode())).error_code)
+            _check(self._ask(SaslAuthenticateRequest[version](auth_bytes=f"\0{user}\0{password}".encode())).error_code)
             return
         client = ScramClient(user, password, mechanism)
         client.create_salted_password = lambda salt, rounds: setattr(
@@ -81,7 +81,7 @@ class ClientConnection:
             (client.first_message, client.process_server_first_message),
             (client.final_message, client.process_server_final_message),
         ):
-            answer = self._ask(SaslAuthenticateRequest[1](auth_bytes=message()))
+            answer = self._ask(SaslAuthenticateRequest[version](auth_bytes=message()))
             _check(answer.error_code)
             try:
                 receive(answer.auth_bytes)

@@ -19,6 +19,9 @@ from .tls import explain_failure
 class ClientNode(GroupsNode):
     """One broker. Unlike an AdminNode, it can tell a wrong password from a lost connection. kafka-python must be on the path."""
 
+    # Of SaslAuthenticate and ApiVersions, which are sent before the broker has said what it supports.
+    HANDSHAKE_VERSIONS = 1, 3
+
     def __init__(self, endpoint: Endpoint, login: Login, timeout: float) -> None:
         """Connect and log in, or raise AdminError. `timeout` limits the broker's silence, not the length of an answer."""
         from kafka.protocol.broker_version_data import BrokerVersionData
@@ -31,9 +34,9 @@ class ClientNode(GroupsNode):
             if endpoint.security.has_tls:
                 self._connection.start_tls(login.make_context())
             if login.user:
-                self._connection.log_in(login.user, login.password, login.mechanism)
+                self._connection.log_in(login.user, login.password, login.mechanism, self.HANDSHAKE_VERSIONS[0])
             request = ApiVersionsRequest(client_software_name="kraftops.kafka", client_software_version="1")
-            answer = self._connection.send(request, 3)
+            answer = self._connection.send(request, self.HANDSHAKE_VERSIONS[1])
             ranges = {item.api_key: (item.min_version, item.max_version) for item in answer.api_keys}
             self._supported = BrokerVersionData(api_versions=ranges)
         # See `applied`.
