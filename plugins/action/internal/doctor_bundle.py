@@ -38,7 +38,9 @@ class ActionModule(ActionBase):
         names = {
             name for spec in read_role_specs() for entry in spec["argument_specs"].values() for name in entry["options"]
         }
-        hosts = [host for group in ("kafka", "monitoring") for host in variables["groups"].get(group, [])]
+        hosts = [
+            host for group in ("kafka", "monitoring", "kafka_connect") for host in variables["groups"].get(group, [])
+        ]
         gaps = list(list_gaps(results))
         # Before 2.19, ansible-core parses an argument that looks like JSON.
         files = list_files(json.loads(report) if isinstance(report, str) else report, list(results), gaps)

@@ -31,7 +31,8 @@ from .redaction import redact_text
 # Never collected: keys, client.properties, the heap dump, the request log, segments, and the metadata log (it has users' credentials).
 KAFKA_FILES = ("log4j2.yaml", "log4j.properties", "loggers.json", "manifest.json", "node.json", "dynamic-keys")
 # The journals of these units may quote the addresses of receivers and data sources, with tokens in them.
-PRIVATE_UNITS = ("alertmanager", "grafana")
+# Connectors may print records, and secrets that have since been replaced and are no longer known.
+PRIVATE_UNITS = ("alertmanager", "grafana", "kafka_connect")
 COMMANDS = {
     "df": ("df", "-hT"),
     "inodes": ("df", "-i"),

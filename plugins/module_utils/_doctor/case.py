@@ -11,6 +11,8 @@ from typing import Any, Optional
 
 from .._canary.result import Probe
 from .._config.voter_addresses import Move, find_moves
+from .._connect.layout import FOLDER as CONNECT_FOLDER
+from .._model.connect import ConnectGroup, Worker
 from .._model.model import Model, Node
 from .._model.results import HostResults, RunResults
 from .._model.service import Service
@@ -60,6 +62,9 @@ class Limits:
     skew_least: float = 20
     throttle_ms: float = 100
     lag_ignored: float = 10
+    connect_probe_age_seconds: float = 180
+    mirror_lag_seconds: float = 300
+    mirror_retention_used: float = 0.5
     scale: float = 1
     """prometheus_time_scale, the factor for all durations."""
 
@@ -89,6 +94,7 @@ class Host:
     """The result of kafka_offline_info."""
     copies: ReplicaInfoResult = field(default_factory=ReplicaInfoResult)
     """The result of kafka_replica_info."""
+    worker: Optional[Worker] = None
 
     @property
     def is_silent(self) -> bool:
@@ -148,7 +154,9 @@ class Host:
     def has_bad_certificate(self) -> bool:
         """Whether an invalid or expired certificate is enough to explain failed requests from this host."""
         return any(
-            item["flaw"] or item["ends"] < self.symptoms["time"] for item in self.symptoms.get("certificates", [])
+            item["flaw"] or item["ends"] < self.symptoms["time"]
+            for item in self.symptoms.get("certificates", [])
+            if not item["path"].startswith(CONNECT_FOLDER)
         )
 
     @property
@@ -214,6 +222,12 @@ class Case:
     has_canary: bool = False
     policies: Sequence[Policy] = ()
     filters: Filters = field(default_factory=Filters)
+    connect: Optional[ConnectGroup] = None
+
+    @property
+    def workers(self) -> list[Host]:
+        """The hosts of its Connect workers. One that is also a monitoring host is not among `hosts`."""
+        return [self.others[name] for name in self.connect.workers] if self.connect else []
 
     @property
     def pace(self) -> Pace:
@@ -275,18 +289,24 @@ def open_cases(
     model: Model, results: RunResults, limits: Limits, seconds: int, filters: Optional[Filters] = None
 ) -> list[Case]:
     """Return a case for each cluster with a host in `results`, and one for the monitoring hosts."""
-    hosts = {name: _describe_host(model, name, results.get(name)) for name in [*model.nodes, *model.monitoring]}
-    groups = {name: cluster.nodes for name, cluster in sorted(model.clusters.items())}
+    hosts = {
+        name: _describe_host(model, name, results.get(name))
+        for name in [*model.nodes, *model.monitoring, *model.workers]
+    }
     cases = []
-    for name, members in [
-        *groups.items(),
-        (MONITORING, [host for host in model.monitoring if host not in model.nodes]),
+    for name, members, connect in [
+        *((name, cluster.nodes, model.connect.get(name)) for name, cluster in sorted(model.clusters.items())),
+        (MONITORING, [host for host in model.monitoring if host not in model.nodes], None),
     ]:
-        if any(hosts[host].asked for host in members):
+        workers = connect.workers if connect else []
+        if any(hosts[host].asked for host in [*members, *workers]):
+            own = [*members, *(host for host in workers if host not in model.nodes and host not in model.monitoring)]
             state, why = find_state(results, members)
             has_canary = name in model.clusters and model.clusters[name].canary
-            case = Case(name, {host: hosts[host] for host in members}, state, why, limits, seconds, hosts, has_canary)
-            cases.append(replace(case, policies=list_policies(model, name), filters=filters or Filters()))
+            case = Case(name, {host: hosts[host] for host in own}, state, why, limits, seconds, hosts, has_canary)
+            cases.append(
+                replace(case, policies=list_policies(model, name), filters=filters or Filters(), connect=connect)
+            )
     return cases
 
 
@@ -303,14 +323,16 @@ def _describe_host(model: Model, name: str, results: Optional[HostResults]) -> H
     services = [service for service in model.services[name] if service.installed]
     known = (name, model.nodes.get(name), services, list_routes(model, name))
     if results is None:
-        return Host(*known, asked=False)
+        return Host(*known, asked=False, worker=model.workers.get(name))
     failed: TaskResult = {}
     if name in model.nodes and "report" not in results.report:
         failed = results.report
     elif "symptoms" not in results.symptoms:
         failed = results.symptoms
     report, symptoms = results.report.get("report"), results.symptoms.get("symptoms", {})
-    return Host(*known, True, report, symptoms, failed, results.waiting, results.waiting_copies)
+    return Host(
+        *known, True, report, symptoms, failed, results.waiting, results.waiting_copies, model.workers.get(name)
+    )
 
 
 def choose_readers(cases: Iterable[Case]) -> dict[str, list[str]]:

@@ -10,6 +10,7 @@ from .._monitoring.consumer_policies import USUAL_PAUSE, Policy
 from .case import Case
 from .positions import DAY, MINUTE, TRAILING, is_idle
 from .state import Group, Position, Reading
+from .workers import is_copied
 
 ABANDONED, LOST, HELD, STALLED, STUCK, NEAR, LAGGING = (
     "abandoned",
@@ -37,7 +38,7 @@ def judge_reading(case: Case, reading: Reading, group: Group) -> Optional[Verdic
     """Return what is wrong with a group's position in a topic, if anything is."""
     policy, ignored = case.policy_of(reading.group, reading.topic), case.limits.lag_ignored
     behind = [position for position in reading.positions if position.lag > ignored]
-    if policy.ignore or not behind:
+    if policy.ignore or not behind or (not group.has_members and is_copied(case, reading.group, reading.topic)):
         return None
     pause = case.pace.scale_seconds(policy.max_pause or USUAL_PAUSE)
     waiting = [item for item in behind if item.find_wait(ignored) >= pause and is_idle(item.idle, pause)]

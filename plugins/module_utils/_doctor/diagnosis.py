@@ -13,6 +13,7 @@ from .._base.text import shorten_names
 from . import (
     rules_clients,
     rules_cluster,
+    rules_connect,
     rules_connections,
     rules_consumers,
     rules_copies,
@@ -34,6 +35,7 @@ from . import (
 from .case import Case, Host
 from .copies import list_unread
 from .rule import Finding, Rule, Stage, Subject
+from .workers import list_connect_gaps
 
 # Within a stage, findings come in this order.
 FILES = (
@@ -56,9 +58,16 @@ FILES = (
     rules_clients,
     rules_transactions,
     rules_consumers,
+    rules_connect,
 )
 RULES = sorted(
     (rule for file in FILES for rule in vars(file).values() if isinstance(rule, Rule)), key=lambda rule: rule.stage
+)
+# What keeps Connect from using a cluster.
+OUTAGES = (
+    rules_cluster.find_quorum_lost,
+    rules_cluster.find_partitions_offline,
+    rules_cluster.find_partitions_under_minimum,
 )
 PARTS = {
     "units": "the processes",
@@ -78,6 +87,8 @@ PARTS = {
     "rejections": "rejected writes and connections",
     "pauses": "garbage collection",
     "scrapes": "the scrapes of Prometheus",
+    "worker": "the Connect worker",
+    "worker_metrics": "Connect's rebalances and skipped records",
 }
 
 
@@ -122,9 +133,11 @@ def apply_rules(cases: Iterable[Case]) -> list[Entry]:
 
 def _has_known_cause(case: Case, finding: Finding, entries: Iterable[Entry]) -> bool:
     """Return whether the hosts of a finding already have a problem that can keep a node from answering."""
+    clients = {host.name for host in case.workers if not host.node}
     return any(
         entry.cluster == case.name and entry.stage <= Stage.NODE and set(finding.hosts) <= set(entry.finding.hosts)
         for entry in entries
+        if not (entry.finding.hosts and clients.issuperset(entry.finding.hosts))
     )
 
 
@@ -137,7 +150,11 @@ def _rank(entry: Entry) -> tuple[Stage, bool, bool]:
 def _explains(cause: Entry, effect: Entry) -> bool:
     # The monitoring hosts serve all clusters.
     is_related = cause.cluster == effect.cluster or effect.rule.stage == Stage.MONITORING
-    return cause is not effect and is_related and bool(cause.finding.explains & effect.subjects)
+    shared = cause.finding.explains & effect.subjects
+    # A mirror also logs in to its source.
+    if shared and not is_related and Subject("cluster", cause.cluster) in effect.subjects:
+        return any(subject.kind == "login" for subject in shared)
+    return cause is not effect and is_related and bool(shared)
 
 
 def _put_causes_first(entries: list[Entry]) -> list[Entry]:
@@ -190,6 +207,9 @@ def find_effects(cause: Entry, entries: Iterable[Entry]) -> list[Entry]:
 
 
 def _may_follow(cause: Entry, effect: Entry) -> bool:
+    if effect.stage != Stage.RISK and effect.rule.stage == Stage.CONNECT:
+        is_own_host = cause.stage == Stage.HOST and bool(set(effect.finding.hosts) & set(cause.finding.hosts))
+        return is_own_host or (cause.rule in OUTAGES and Subject("cluster", cause.cluster) in effect.subjects)
     return (
         effect.cluster == cause.cluster
         and cause.stage < effect.stage
@@ -224,6 +244,7 @@ def list_unchecked(case: Case) -> list[str]:
         *(f"{what} on {list_hosts(names)}: {why}" for (what, why), names in hosts.items()),
         *_list_cluster_gaps(case),
         *list_unread(case),
+        *list_connect_gaps(case),
     ]
 
 

@@ -10,6 +10,7 @@ from .._base.endpoint import Endpoint
 from .._base.identity import NODE_FILE, TRUST_FILE
 from .._base.secrets import reference_of
 from .._config.listeners import CLIENT_TLS, PLAINTEXT
+from .._connect import layout
 from .._model.model import Model, Node
 from .._monitoring.consumer_policies import list_policies
 from .._results.doctor import (
@@ -17,7 +18,7 @@ from .._results.doctor import (
     HostQuestions,
 )
 
-KAFKA = "kafka"
+KAFKA, CONNECT = "kafka", "kafka_connect"
 CONTROLLER, BROKER, CLIENTS, METRICS = "controller", "broker", "client", "metrics"
 
 
@@ -70,7 +71,7 @@ def list_questions(model: Model, host: str) -> HostQuestions:
     if (tls := model.monitoring_tls) and any(service.tls for service in services):
         certificates.append({"path": tls.certificate, "trust": tls.trust, "host": services[0].address})
     canaries = [name for name, cluster in model.clusters.items() if cluster.canary and model.monitoring[:1] == [host]]
-    return {
+    questions: HostQuestions = {
         "units": [*dict.fromkeys(service.unit for service in services), *(f"kafka_canary-{name}" for name in canaries)],
         "canaries": canaries,
         "pauses": sorted({policy.max_pause for policy in list_policies(model, node.cluster)} - {0}) if node else [],
@@ -96,3 +97,10 @@ def list_questions(model: Model, host: str) -> HostQuestions:
         if node
         else None,
     }
+    if worker := model.workers.get(host):
+        questions["worker"] = {"address": worker.address, "jmx_port": worker.jmx_port}
+        questions["directories"].append(layout.LOGS)
+        questions["metrics"][CONNECT] = worker.jmx_port
+        if worker.authority:
+            certificates.append({"path": layout.CERTIFICATE_FILE, "trust": layout.TRUST_FILE, "host": worker.address})
+    return questions

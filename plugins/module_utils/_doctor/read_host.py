@@ -22,6 +22,7 @@ from .._base.heartbeat import SILENT_SECONDS
 from .._base.identity import NODE_FILE
 from .._canary.result import read_round
 from .._config.found import JAAS_FILE, SECRETS_FILE
+from .._connect.logins import read_worker_secrets
 from .._files.java_properties import parse_properties
 from .._host import journal, process_state, systemd
 from .._host.certificate import find_expiry, read_certificate
@@ -70,6 +71,7 @@ from .._usage.watch import watch_usage
 from .read_metrics import read_metrics
 from .read_rejections import read_rejections
 from .read_scrapes import read_scrapes
+from .read_worker import ask_worker, watch_worker
 from .redaction import list_secret_values, redact_data
 
 CONNECT_SECONDS, TRIES, TIMEOUT_MS = 2.0, 2, 1000 * SILENT_SECONDS
@@ -92,9 +94,11 @@ Part = Literal[
     "metadata_log",
     "usage",
     "paths",
+    "worker",
+    "worker_metrics",
 ]
 # Parts with text that another program has written.
-QUOTING: tuple[Part, ...] = ("units", "kernel", "logs", "last_words", "metrics", "rejections", "scrapes")
+QUOTING: tuple[Part, ...] = ("units", "kernel", "logs", "last_words", "metrics", "rejections", "scrapes", "worker")
 
 
 def _choose_parts(
@@ -111,6 +115,8 @@ def _choose_parts(
         parts["canaries"] = read_canaries
     if options.get("prometheus_url") and "prometheus" in options["units"]:
         parts["scrapes"] = ask_prometheus
+    if "worker" in options:
+        parts["worker"], parts["worker_metrics"] = ask_worker, watch_worker
     if node := options["node"]:
         parts["process"] = read_process
         parts["answer"] = ask_node
@@ -173,7 +179,7 @@ def read_parts(parts: Mapping[Part, Callable[[ReadOptions], Any]], options: Read
 
 
 def read_secrets(names: list[str]) -> set[str]:
-    """Return the secrets in Kafka's files, and in those that it was started with."""
+    """Return the secrets in Kafka's files, in those that it was started with, and in Connect's."""
     files = [
         process_state.read_files(folder, reveal=True) for folder in (process_state.CONFIG_FOLDER, process_state.FOLDER)
     ]
@@ -181,7 +187,7 @@ def read_secrets(names: list[str]) -> set[str]:
     secrets = set(list_secret_values({key: value for key, value in kept.items() if value}, [], names))
     for config in files:
         secrets.update(list_secret_values(config["properties"], config["jvm_options"], names))
-    return secrets
+    return secrets | read_worker_secrets()
 
 
 def read_units(options: ReadOptions) -> dict[str, Unit]:

@@ -26,9 +26,10 @@ class Stage(IntEnum):
     MONITORING = 7
     """Kafka works, but is not watched. Such a finding is never a cause, and an effect only of one that names its subject."""
     CLIENT = 8
-    UPKEEP = 9
-    HARMLESS_NOW = 10
-    RISK = 11
+    CONNECT = 9
+    UPKEEP = 10
+    HARMLESS_NOW = 11
+    RISK = 12
 
 
 class Subject(NamedTuple):

@@ -34,7 +34,7 @@ def is_address_of(hosts: Iterable[Host], address: str, observer: Host) -> bool:
 
 def is_node_address(case: Case, host: Host, address: str) -> bool:
     """Return whether nodes, and with them the doctor, connect from an address."""
-    return is_loopback(address) or is_address_of(case.hosts.values(), address, host)
+    return is_loopback(address) or is_address_of((other for other, _node in case.nodes), address, host)
 
 
 def explain_monitoring(case: Case, host: Host, address: str) -> frozenset[Subject]:
@@ -144,7 +144,7 @@ def find_nodes_locked_out(case: Case) -> Iterator[Finding]:
     for host, _node in case.nodes:
         for address, finding in list_limited_addresses(host):
             if is_node_address(case, host, address):
-                peers = [other.name for other in case.hosts.values() if is_address_of([other], address, host)]
+                peers = [other.name for other, _its_node in case.nodes if is_address_of([other], address, host)]
                 yield finding._replace(
                     advice="This is the address of a node. Raise the limit, from a host that can still connect",
                     explains=frozenset(Subject("node", name) for name in peers),

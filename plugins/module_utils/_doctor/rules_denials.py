@@ -60,7 +60,7 @@ def find_reading_denied(case: Case) -> Iterator[Finding]:
                     "and run kraftops.kafka.users. Then start the "
                     "application, if it has given up. This command shows what differs from the inventory",
                     CHECK,
-                    explains=frozenset(Subject("group", name) for name in groups),
+                    explains=frozenset(Subject("group", name) for name in groups) | {Subject("login", denial["user"])},
                     is_minor=True,
                 )
 
@@ -94,4 +94,6 @@ def find_requests_denied(case: Case) -> Iterator[Finding]:
                 for item in denials[:SHOWN]
             ]
             what = f"requests were denied in the last {format_duration(case.seconds)}"
-            yield Finding([host.name], what, evidence, "Grant the permission in kafka_users, or stop the client", CHECK)
+            advice = "Grant the permission in kafka_users, or stop the client"
+            logins = frozenset(Subject("login", item["user"]) for item in denials[:SHOWN])
+            yield Finding([host.name], what, evidence, advice, CHECK, explains=logins)

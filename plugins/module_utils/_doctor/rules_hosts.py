@@ -12,6 +12,7 @@ from statistics import median_low
 from .._base.identity import LISTENER_FILES
 from .._base.monitoring_tls import FOLDER as MONITORING_FOLDER
 from .._base.units import format_duration, format_size
+from .._connect.layout import FOLDER as CONNECT_FOLDER
 from .._logs.events import format_time
 from .._preflight.cluster_identity import check_disks, join_member
 from .._preflight.directories import Disk
@@ -203,6 +204,8 @@ def find_clock_far_off(case: Case) -> Iterator[Finding]:
 
 def advise_renewal(host: Host, path: str) -> tuple[str, str]:
     """Return the advice and the command for a certificate. The collection can renew only those that it has issued."""
+    if path.startswith(CONNECT_FOLDER):
+        return "Issue the worker's certificate, which restarts the worker", f"{PLAYBOOK}connect"
     if host.node and host.node.found_properties and not path.startswith(MONITORING_FOLDER):
         return "Replace the file on the host, and restart the node with it", f"{PLAYBOOK}site"
     if path.startswith(LISTENER_FILES):
@@ -246,6 +249,8 @@ def find_clock_off(case: Case) -> Iterator[Finding]:
 def find_host_unreadable(case: Case) -> Iterator[Finding]:
     """Find hosts that Ansible cannot read, although the cluster is not affected."""
     for host in case.hosts.values():
+        if case.nodes and not host.node:
+            continue  # only a worker, which worker_down reports
         if host.is_silent and not is_gone(case, host) and not NO_SPACE.search(host.errors):
             what = "Ansible cannot read the host" + (
                 ", but its node works" if host.node else ", so alerts may reach no one"

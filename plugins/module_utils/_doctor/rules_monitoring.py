@@ -8,7 +8,7 @@ import shlex
 from collections.abc import Iterator, Mapping
 
 from .case import Case, Host
-from .questions import KAFKA, METRICS
+from .questions import CONNECT, KAFKA, METRICS
 from .read_scrapes import JMX, LAG, Scrape
 from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
 from .rules_network import list_attempts
@@ -109,7 +109,7 @@ def find_service_down(case: Case) -> Iterator[Finding]:
     """Find monitoring programs that do not run."""
     for host in case.hosts.values():
         for name, unit in host.symptoms.get("units", {}).items():
-            if name != KAFKA and is_stopped(host, name):
+            if name not in (KAFKA, CONNECT) and is_stopped(host, name):
                 weight = ESSENTIAL.get(name.partition("-")[0], 0)
                 yield Finding(
                     [host.name],

@@ -34,7 +34,7 @@ def find_node_unread(case: Case) -> Iterator[Finding]:
 @make_rule(Stage.NODE, "KafkaNodeDown")
 def find_cluster_unread(case: Case) -> Iterator[Finding]:
     """Find clusters of which no broker has given a current view."""
-    if case.nodes and (case.state is None or case.state.stale):
+    if any(host.asked for host, _node in case.nodes) and (case.state is None or case.state.stale):
         why = case.state.stale if case.state else case.no_state
         yield Finding(
             [], "no broker has reported the current state of the partitions", [why], ADVICE, f"{PLAYBOOK}doctor"

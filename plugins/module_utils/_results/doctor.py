@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from typing import Any, Optional, TypedDict
 
+from .connect_probe import ProbeRecord
 from .health import QuorumSummary
 from .lock import Lock
 from .logs import GcPauses, RecentLogs
@@ -109,6 +110,40 @@ class CanaryRound(TypedDict):
     probes: list[dict[str, Any]]
 
 
+class ConnectStatus(TypedDict):
+    """The state of a connector or task, its `worker` as host:port, and the innermost `cause` of its failure."""
+
+    name: str
+    state: str
+    worker: str
+    cause: str
+
+
+class ConnectorAnswer(TypedDict):
+    """A connector without its config."""
+
+    status: ConnectStatus
+    tasks: list[ConnectStatus]
+    switched_over: bool
+
+
+class WorkerAnswer(TypedDict):
+    """What a Connect worker says on its own host, or the `error` of the request."""
+
+    error: str
+    connectors: dict[str, ConnectorAnswer]
+    probe: ProbeRecord
+
+
+class WorkerMetrics(TypedDict):
+    """Two scrapes of a worker, `seconds` apart. `skipped` has each connector's total, and its increase."""
+
+    seconds: float
+    rebalancing: bool
+    rebalances: int
+    skipped: dict[str, tuple[int, int]]
+
+
 class Symptoms(TypedDict, total=False):
     """The parts that were read on a host; `unread` says why others are missing."""
 
@@ -131,6 +166,8 @@ class Symptoms(TypedDict, total=False):
     metadata_log: MetadataLog
     usage: Optional[Usage]
     paths: dict[str, PathUsage]
+    worker: WorkerAnswer
+    worker_metrics: WorkerMetrics
 
 
 class SymptomInfoResult(TaskResult, total=False):
@@ -169,6 +206,13 @@ class NodeQuestions(TypedDict, total=False):
     """A listener of each other node."""
 
 
+class WorkerQuestions(TypedDict):
+    """Where the doctor finds the metrics of a host's Connect worker."""
+
+    address: str
+    jmx_port: int
+
+
 class CertificateToCheck(TypedDict):
     """A certificate, the file with its authorities, and the name that it must have."""
 
@@ -189,6 +233,7 @@ class HostQuestions(TypedDict, total=False):
     secrets: list[str]
     metrics: dict[str, int]
     node: Optional[NodeQuestions]
+    worker: WorkerQuestions
 
 
 class ReadOptions(HostQuestions, total=False):

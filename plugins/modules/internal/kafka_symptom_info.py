@@ -42,6 +42,7 @@ symptoms:
     With O(watch), C(usage) has the resources of its host, and C(paths) the packets to other nodes.
     A controller that knows no quorum adds C(metadata_log), with the voters in its copy.
     A host with Prometheus adds C(scrapes), with the last scrape of each node and lag exporter.
+    A Connect worker adds C(worker), with the connectors and the results of its probe, and C(worker_metrics).
     C(unread) has the error for each part that is missing.
   returned: always
   type: dict

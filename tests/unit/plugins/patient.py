@@ -114,8 +114,8 @@ def make_symptoms(asked):
 class Patient:
     """Three controllers, three brokers and a monitoring host."""
 
-    def __init__(self):
-        self.model, self.state, self.lost, self.limits = make_model(), make_state(), {}, Limits()
+    def __init__(self, model=None):
+        self.model, self.state, self.lost, self.limits = model or make_model(), make_state(), {}, Limits()
         self.waiting, self.copies = {}, {}
         self.reports = {
             name: copy.deepcopy(make_report(node, self.model.services[name])) for name, node in self.model.nodes.items()

@@ -16,6 +16,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state impor
 from tests.unit.plugins.module_utils._doctor.faults import call, delay, deny, examine, hold, put, read, rebalance, stand
 from tests.unit.plugins.module_utils._doctor.slow_faults import SLOW_CASES
 from tests.unit.plugins.module_utils._doctor.test_rejections import FAULTS as REJECTIONS
+from tests.unit.plugins.module_utils._doctor.test_workers import CASES as WORKER_CASES
 from tests.unit.plugins.patient import BROKERS, END, GIB, IDS, NOW, REFUSED, Patient
 
 ROOT = Path(__file__).resolve().parents[5]
@@ -325,7 +326,7 @@ def test_the_first_finding_names_the_cause_and_the_host(rule, hosts, words, faul
 
 
 def test_every_rule_has_a_case_and_a_runbook():
-    assert sorted(rule.name for rule in RULES) == sorted({case[0] for case in CASES} | {*REJECTIONS})
+    assert sorted(rule.name for rule in RULES) == sorted({case[0] for case in [*CASES, *WORKER_CASES]} | {*REJECTIONS})
     assert [rule.runbook for rule in RULES if not (ROOT / "docs/runbooks" / f"{rule.runbook}.md").exists()] == []
 
 
