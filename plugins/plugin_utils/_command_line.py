@@ -27,7 +27,7 @@ VALUES = {
 }
 # Variables that say how one run works, and hold no secret. Without them, a pasted command would do more or less than the refused one.
 RUN_OPTION = re.compile(
-    r"kafka_(roll_\w+|(reboot|adopt|backup|balance|load_test)_\w+|log_level_\w+|log_levels_\w+|(plan|report)_file)"
+    r"kafka_(roll_\w+|(reboot|adopt|backup|balance|load_test|switch_over)_\w+|log_level_\w+|log_levels_\w+|(plan|report)_file)"
 )
 
 

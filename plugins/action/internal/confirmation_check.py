@@ -33,7 +33,7 @@ class ActionModule(ActionBase):
 
     def _find_leftovers(self, model: Model, variables: dict[str, Any]) -> Iterator[str]:
         places: dict[str, list[str]] = {}
-        for host in dict.fromkeys([*model.nodes, *model.monitoring]):
+        for host in dict.fromkeys([*model.nodes, *model.workers, *model.monitoring]):
             declared = read_inventory(variables, host)
             for name in declared.keys() & CONFIRMATIONS.keys():
                 # A template may pass on a variable of the command line, and be empty without it.
@@ -48,19 +48,24 @@ class ActionModule(ActionBase):
     def _find_problems(self, model: Model, variables: dict[str, Any]) -> Iterator[str]:
         hosts = untag_value(variables["ansible_play_hosts_all"])
         chosen = sorted({model.nodes[host].cluster for host in hosts if host in model.nodes})
+        with_workers = sorted({*chosen, *(model.workers[host].cluster for host in hosts if host in model.workers)})
         for name in sorted(CONFIRMATIONS.keys() & variables.keys()):
             value = self._templar.template(variables[name])
             plain = untag_value(value)
             if not list_given(name, plain) or is_from_inventory(variables, name, value, self._templar.template):
                 continue
-            yield from check_confirmed(name, plain, model.clusters, chosen or list(model.clusters), model.nodes)
+            yield from check_confirmed(name, plain, model.clusters, with_workers or list(model.clusters), model.nodes)
+            # Workers can be uninstalled without their cluster.
+            served = [model.workers[host].cluster for host in hosts if host in model.workers]
+            if name == "kafka_uninstall" and plain in served and runs_tag(variables, "connect"):
+                continue
             for item in find_left_out(name, plain, model.clusters, chosen):
                 yield f"{name} = {item}: --limit excludes its cluster, so it would have no effect. Run again without --limit."
-            if CONFIRMATIONS[name].is_task and not runs_kafka(variables):
+            if CONFIRMATIONS[name].is_task and not runs_tag(variables, "kafka"):
                 yield f"{name}: this run skips the tag kafka, so the option would have no effect. Run again without --tags and --skip-tags."
 
 
-def runs_kafka(variables: dict[str, Any]) -> bool:
-    """Return whether the run has the tasks with the tag kafka."""
-    matching = {"all", "tagged", "kafka"}
+def runs_tag(variables: dict[str, Any], tag: str) -> bool:
+    """Return whether the run has the tasks with a tag."""
+    matching = {"all", "tagged", tag}
     return bool(matching & set(variables["ansible_run_tags"])) and not matching & set(variables["ansible_skip_tags"])

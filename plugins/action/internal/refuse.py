@@ -29,15 +29,18 @@ def read_typed() -> dict[str, Any]:
 
 
 def find_cluster_limit(variables: Mapping[str, Any]) -> str:
-    """Return the nodes of the clusters in this run and the monitoring hosts, if its limit leaves another cluster out."""
+    """Return the nodes and workers of the clusters in this run and the monitoring hosts, if its limit leaves another cluster out."""
     if "__kafka_model" not in variables or not variables.get("ansible_limit"):
         return ""
     model = from_plain(variables["__kafka_model"])
-    clusters = model.clusters.values()
-    chosen = [cluster for cluster in clusters if set(cluster.nodes) & set(variables["ansible_play_hosts_all"])]
-    hosts = [host for cluster in chosen for host in cluster.nodes]
+    clusters = [
+        [*cluster.nodes, *(model.connect[name].workers if name in model.connect else ())]
+        for name, cluster in model.clusters.items()
+    ]
+    chosen = [members for members in clusters if set(members) & set(variables["ansible_play_hosts_all"])]
+    hosts = [host for members in chosen for host in members]
     monitors = [host for host in model.monitoring if host not in model.nodes]
-    return ",".join(hosts + monitors) if 0 < len(chosen) < len(clusters) else ""
+    return ",".join(dict.fromkeys(hosts + monitors)) if 0 < len(chosen) < len(clusters) else ""
 
 
 class ActionModule(ActionBase):
@@ -58,6 +61,9 @@ class ActionModule(ActionBase):
             }
         )
         variables, typed = task_vars or {}, read_typed()
+        # The stage rescues the failure, and the end of the run prints its steps.
+        if given["fail"] and variables.get("__kafka_steps_wait"):
+            return {**result, "changed": False, "failed": True, "msg": given["msg"], "next_steps": given["next_steps"]}
         confirmed = {name: list_given(name, value) for name, value in typed.items() if name in CONFIRMATIONS}
         others = {name: value for name, value in typed.items() if name not in CONFIRMATIONS}
         run = Invocation(

@@ -11,8 +11,8 @@ version_added: 0.1.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
-  - Returns the declared controllers of each cluster with a node in the run, including those that do not answer or are outside its limit.
-  - A run without any node, such as one limited to monitoring hosts, affects all clusters.
+  - Returns the declared controllers of each cluster with a node or worker in the run, even if they do not answer or are outside its limit.
+  - A run without any node or worker, such as one limited to monitoring hosts, affects all clusters.
 positional: hosts
 options:
   _input: {description: The cluster model., type: dict, required: true}
@@ -46,10 +46,11 @@ def lock_hosts(model: Any, hosts: Any) -> list[str]:
     """Return the hosts; see DOCUMENTATION."""
     known, run = untag_value(model), {str(host) for host in untag_value(hosts)}
     clusters, nodes = known["clusters"], run & set(known["nodes"])
+    of_workers = {worker["cluster"] for host, worker in known.get("workers", {}).items() if host in run}
     return [
         str(host)
         for name in sorted(clusters)
-        if not nodes or nodes & set(clusters[name]["nodes"])
+        if not (nodes or of_workers) or name in of_workers or nodes & set(clusters[name]["nodes"])
         for host in clusters[name]["controllers"]
     ]
 

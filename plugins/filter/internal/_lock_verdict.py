@@ -34,6 +34,7 @@ options:
     description: The clusters that need no majority, because the operator breaks their lock; true for all.
     type: raw
     default: false
+  optional: {description: The clusters that need no majority because they may be down., type: list, elements: str, default: []}
 """
 
 EXAMPLES = r"""
@@ -60,7 +61,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._run.lock_majority 
 
 
 def lock_verdict(
-    model: Any, results: Any, hosts: Any, majority: Any = True, broken: Any = False
+    model: Any, results: Any, hosts: Any, majority: Any = True, broken: Any = False, optional: Any = ()
 ) -> dict[str, list[Any]]:
     """Judge the answers; see DOCUMENTATION."""
     answers = {str(result["item"]): result for result in untag_value(results) if not result.get("skipped")}
@@ -70,7 +71,9 @@ def lock_verdict(
             name,
             clusters[name]["controllers"],
             answers,
-            bool(majority) and not select_confirmed("kafka_break_lock", untag_value(broken), name),
+            bool(majority)
+            and name not in optional
+            and not select_confirmed("kafka_break_lock", untag_value(broken), name),
         )
         for name in sorted(clusters)
         if asked & set(clusters[name]["controllers"])

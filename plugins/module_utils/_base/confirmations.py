@@ -39,9 +39,18 @@ CONFIRMATIONS = {
         LIST, "orders:log.retention.ms", "lose messages through a property change, in a topic, or on a host's disk", []
     ),
     "kafka_confirm_load_test": Confirmation(SWITCH, "orders", "run a load test on a cluster with traffic", False),
+    "kafka_confirm_mirror": Confirmation(
+        LIST, "standby:old", "accept that a mirror's target differs from its source", []
+    ),
     "kafka_confirm_old_clients": Confirmation(NAME, "orders", "upgrade even though old clients can no longer connect"),
+    "kafka_confirm_repeats": Confirmation(
+        LIST, "standby:billing", "let a consumer group read messages again after a switch-over", []
+    ),
     "kafka_confirm_security": Confirmation(
         NAME, "orders", "turn security off, or cut off clients that have no TLS or no ACL"
+    ),
+    "kafka_confirm_source_lost": Confirmation(
+        LIST, "standby:old", "switch over without the messages that a mirror has not copied", []
     ),
     "kafka_finalize": Confirmation(TEXT, "orders:4.4", "finalize the features of a release", is_task=True),
     "kafka_foreign_overrides": Confirmation(
@@ -54,6 +63,7 @@ CONFIRMATIONS = {
     "kafka_remove": Confirmation(NAME, "broker-4", "remove nodes from their cluster", [], is_task=True),
     "kafka_replace": Confirmation(NAME, "broker-3", "start a node with new disks", is_task=True),
     "kafka_restart_all": Confirmation(REQUEST, "true", "restart nodes that have no pending change", False),
+    "kafka_switch_over_cancel": Confirmation(SWITCH, "standby", "give up an unfinished switch-over", False),
     "kafka_topics_allow_delete": Confirmation(LIST, "orders:old-orders", "delete topics that are declared absent", []),
     "kafka_uninstall": Confirmation(NAME, "orders", "uninstall a cluster", is_task=True),
     "kafka_uninstall_data": Confirmation(NAME, "orders", "delete the data of that cluster too"),

@@ -10,6 +10,7 @@ from ansible_collections.kraftops.kafka.plugins.filter.internal._lock_hosts impo
 
 MODEL: dict[str, Any] = {
     "nodes": dict.fromkeys(["c1", "c2", "c3", "b1", "b2", "y1", "z1"]),
+    "workers": {"w1": {"cluster": "b"}},
     "clusters": {
         "b": {"controllers": ["y1"], "nodes": ["y1", "z1"]},
         "a": {"controllers": ["c1", "c2", "c3"], "nodes": ["c1", "c2", "c3", "b1", "b2"]},
@@ -19,6 +20,8 @@ CASES = [
     (list(MODEL["nodes"]), ["c1", "c2", "c3", "y1"]),
     (["b2", "monitor-1"], ["c1", "c2", "c3"]),
     (["z1"], ["y1"]),
+    (["w1"], ["y1"]),
+    (["w1", "b1"], ["c1", "c2", "c3", "y1"]),
     # What lies on a monitoring host concerns all of them.
     (["monitor-1"], ["c1", "c2", "c3", "y1"]),
 ]
