@@ -1,0 +1,28 @@
+---
+argument_specs:
+  main:
+    short_description: (Internal) Moves applications to a mirror's target
+    description:
+      - Denies writes on the source, waits for the mirror, stops it, and commits the offsets of the consumer groups on the target.
+      - Internal. Run the playbook C(kraftops.kafka.switch_over).
+    options:
+      kafka_switch_over_mirror:
+        description: The mirror to switch over, as its name or as target:name. It may be empty if the inventory has only one.
+        type: str
+        default: ""
+      kafka_switch_over_cancel:
+        description: Give up an unfinished switch-over, resume the mirror, and allow writes on the source; the name of the target.
+        type: raw
+        default: false
+      kafka_confirm_repeats:
+        description: The consumer groups that may read messages again on the target, each as target:group.
+        type: raw
+        default: []
+      kafka_confirm_source_lost:
+        description: The mirror to switch over without the messages that it has not copied, as target:name.
+        type: raw
+        default: []
+      kafka_confirm_mirror:
+        description: The mirrors whose target may differ from their source, each as target:name.
+        type: raw
+        default: []
