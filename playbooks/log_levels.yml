@@ -1,6 +1,6 @@
 ---
 # Set declared or temporary log levels on running nodes without a restart. Nodes change step by step; nodes that are down are skipped
-# and reported. See docs/log_levels.md.
+# and reported. Connect workers get their declared levels, always live. See docs/log_levels.md.
 #
 # Options, for the command line (-e), with their defaults:
 #   kafka_log_level_override  temporary levels by logger, as JSON: {"kafka.server": "DEBUG"}; {} removes all active overrides
@@ -55,6 +55,24 @@
         name: kraftops.kafka.kafka_log_levels
         tasks_from: set.yml
 
+- name: Set the levels of the Connect workers
+  hosts: "{{ groups['kafka_connect'] | default([]) }}"
+  become: true
+  gather_facts: false
+  strategy: linear
+  ignore_unreachable: true
+  tasks:
+    - name: Set the levels, or go on without this worker
+      block:
+        - name: Set the levels
+          ansible.builtin.include_role:
+            name: kraftops.kafka.kafka_connect
+            tasks_from: log_levels.yml
+      rescue:
+        - name: Log levels | Record the failure
+          ansible.builtin.set_fact:
+            __kafka_worker_skipped: true
+
 # Chosen from the command line when this file is parsed, because plays with only skipped tasks would take longer than the change.
 # validate.yml refuses any other value.
 - name: Verify, after a restart if asked
@@ -71,3 +89,15 @@
       ansible.builtin.import_role:
         name: kraftops.kafka.kafka_log_levels
         tasks_from: report.yml
+
+- name: Report on the Connect workers
+  hosts: "{{ groups['kafka_connect'] | default([]) }}"
+  gather_facts: false
+  strategy: linear
+  tasks:
+    - name: Log levels | Fail if this worker was skipped
+      kraftops.kafka.refuse:
+        msg: "{{ inventory_hostname }}: the Connect worker was skipped (details above)."
+        next_steps:
+          - {text: "Set up and start the worker, which also sets its levels", playbook: connect}
+      when: __kafka_worker_skipped is defined

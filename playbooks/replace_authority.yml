@@ -30,6 +30,15 @@
       run_once: true
       when: __kafka_clusters | length == 0 or __kafka_clusters | selectattr('refused') | length > 0
 
+    # Without run_once, which would end the play at the first unreachable worker.
+    - name: Check that the workers of Connect trust the present authorities
+      ansible.builtin.include_role:
+        name: kraftops.kafka.kafka_connect
+        tasks_from: check_trust.yml
+      loop: "{{ __kafka_clusters | selectattr('step') | map(attribute='authority') | list }}"
+      loop_control: {loop_var: __kafka_authority, label: "{{ __kafka_authority.cluster }}"}
+      when: __kafka_model.workers | length > 0 and inventory_hostname == ansible_play_hosts[0]
+
 - name: Lock the clusters
   ansible.builtin.import_playbook: stages/lock.yml
 

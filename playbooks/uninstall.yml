@@ -1,6 +1,7 @@
 ---
 # Remove Kafka and its exporters from all hosts of a cluster: -e kafka_uninstall=<cluster>. Keeps the data, unless -e
 # kafka_uninstall_data=<cluster> is given too. See docs/nodes.md.
+# The cluster's Connect workers go too. To remove only workers, add --tags connect, or a --limit without nodes.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
 
@@ -48,6 +49,7 @@
         next_steps: "{{ [__kafka_whole] + ([__kafka_part] if ansible_limit is defined and __kafka_present else []) }}"
       vars:
         __kafka_members: "{{ __kafka_model.clusters[kafka_uninstall].nodes }}"
+        __kafka_workers: "{{ __kafka_model.workers.values() | selectattr('cluster', 'eq', kafka_uninstall) | map(attribute='name') | list }}"
         __kafka_missing: "{{ __kafka_members | reject('in', ansible_play_hosts_all) | list }}"
         __kafka_present: "{{ __kafka_members | select('in', ansible_play_hosts_all) | list }}"
         __kafka_whole:
@@ -55,7 +57,7 @@
             Only to uninstall the whole cluster{{ ' and delete its data' if __kafka_erased else '' }}, when all its hosts answer, and those that
             are gone are deleted from the inventory
           playbook: again
-          limit: "{{ __kafka_members | join(',') if ansible_limit is defined else '' }}"
+          limit: "{{ (__kafka_members + __kafka_workers) | join(',') if ansible_limit is defined else '' }}"
         __kafka_part:
           text: To remove only the nodes of this run, after their replicas have moved
           playbook: remove
@@ -79,6 +81,34 @@
       loop: "{{ __kafka_model.clusters[kafka_uninstall].nodes | difference(__kafka_model.clusters[kafka_uninstall].brokers) }}"
       changed_when: false
       run_once: true
+
+# Before the brokers stop, so that the tasks can store their offsets.
+- name: Remove the Connect workers
+  hosts: "{{ groups['kafka_connect'] | default([]) }}"
+  become: true
+  gather_facts: false
+  strategy: linear
+  any_errors_fatal: true
+  tags: [connect]
+  vars:
+    __kafka_retired: "{{ lookup('kraftops.kafka.confirmed', 'kafka_uninstall') }}"
+    __kafka_served: "{{ ansible_play_hosts_all | map('extract', __kafka_model.workers, 'cluster') | unique | list }}"
+  tasks:
+    - name: Uninstall | Check the request for only the workers
+      ansible.builtin.assert:
+        that: __kafka_retired in __kafka_served and not lookup('kraftops.kafka.confirmed', 'kafka_uninstall_data')
+        fail_msg: >-
+          To remove only Connect workers, set kafka_uninstall to their cluster ({{ __kafka_served | join(', ') }}), and leave out
+          kafka_uninstall_data. Nothing was changed.
+        quiet: true
+      run_once: true
+      when: groups['kafka_retired_first'] is not defined
+
+    - name: Uninstall
+      ansible.builtin.include_role:
+        name: kraftops.kafka.kafka_uninstall
+        tasks_from: worker.yml
+      when: __kafka_model.workers[inventory_hostname].cluster == __kafka_retired
 
 - name: Remove the canary
   hosts: "{{ (groups['kafka_retired_first'] | default([]))[:1] }}"
@@ -139,9 +169,10 @@
         name: kraftops.kafka.kafka_uninstall
       vars:
         __kafka_with_storage: false # the manifest and the data stay
-        # A host that is also a monitoring host keeps the components that both kinds of host have.
+        # A host that is also a monitoring host or a worker keeps the components that both kinds of host have.
         __kafka_kept: >-
-          {{ 'monitoring' | kraftops.kafka.tagged_components(['all']) if inventory_hostname in groups['monitoring'] | default([]) else [] }}
+          {{ 'monitoring' | kraftops.kafka.tagged_components(['all']) if inventory_hostname in groups['monitoring'] | default([])
+             else ['monitoring', 'node_exporter'] if __kafka_keeps_worker | bool else [] }}
         __kafka_installed: >-
           {{ lookup('kraftops.kafka.component_steps', *('kafka' | kraftops.kafka.tagged_components(['all'])))
              | kraftops.kafka.installed_items(__kafka_kept) }}

@@ -64,6 +64,19 @@ options:
     type: list
     elements: str
     default: []
+  service_acls:
+    version_added: 0.3.0
+    description:
+      - ACLs that something else manages, in the form of O(acls). They are neither granted nor reported, and O(remove_acls) keeps them.
+      - The denials that the playbook C(kraftops.kafka.switch_over) has left are always treated this way.
+    type: list
+    elements: dict
+    default: []
+  report_undeclared:
+    version_added: 0.3.0
+    description: Whether RV(lines) names what is not declared. Set it to V(false) in a task that manages only some of the users.
+    type: bool
+    default: true
   remove_acls:
     description: Whether to remove undeclared ACLs of declared users.
     type: bool
@@ -135,6 +148,7 @@ problems: {description: "All problems.", returned: failure, type: list, elements
 """
 
 
+from dataclasses import replace
 from typing import Optional
 
 from ..module_utils._access.apply import LOGINS, apply_access, find_login_ports, read_access, read_plain_users
@@ -165,11 +179,14 @@ def read_declared(module: KafkaModule) -> Access:
     """Return the declared users; fail with all problems."""
     users, acls, quotas = module.unlogged, module.params["acls"], module.params["quotas"]
     problems = find_problems(users, acls, quotas)
+    problems += [
+        text.replace("kafka_acls", "service_acls") for text in find_problems({}, module.params["service_acls"])
+    ]
     if problems:
         module.fail_json(
             msg=f"nothing was changed, {len(problems)} problem(s): {'; '.join(problems)}", problems=problems
         )
-    return parse_access(users, acls, quotas)
+    return replace(parse_access(users, acls, quotas), service_acls=parse_access({}, module.params["service_acls"]).acls)
 
 
 def protect_nodes(plan: AccessPlan) -> None:
@@ -204,7 +221,9 @@ def keep_users(module: KafkaModule) -> UsersResult:
             apply_access(node, plan, ports)
     service_users = {canary.USER, *params["service_users"], *(login.user for login in read_logins().values())}
     left = find_leftovers(declared, seen, plan, service_users)
-    notes = describe_passwords(declared, seen, read_plain_users()) + describe_leftovers(left, seen.has_scram)
+    notes = describe_passwords(declared, seen, read_plain_users())
+    if params["report_undeclared"]:
+        notes += describe_leftovers(left, seen.has_scram)
     if plan.last:
         notes += list_kept_acls("everyone could use the resource without it", plan.last)
         notes += ["  Only to open these resources to everyone, add -e kafka_confirm_security=<cluster>."]
@@ -232,6 +251,8 @@ def main() -> None:
         "acls": {"type": "list", "elements": "dict", "default": []},
         "quotas": {"type": "list", "elements": "dict", "default": []},
         "service_users": {"type": "list", "elements": "str", "default": []},
+        "service_acls": {"type": "list", "elements": "dict", "default": []},
+        "report_undeclared": {"type": "bool", "default": True},
         "remove_acls": {"type": "bool", "default": False},
         "plain": {"type": "bool", "default": False},
         "acl_default": {"type": "str", "choices": ["deny", "allow"], "default": "deny"},

@@ -17,6 +17,7 @@ options:
   _input: {description: The cluster model., type: dict, required: true}
   host: {description: The host's inventory name., type: str, required: true}
   leaving: {description: The nodes that leave their cluster in this run., type: list, elements: str, default: []}
+  without_worker: {description: Whether this run uninstalls the Connect worker of the host., type: bool, default: false}
 """
 
 EXAMPLES = r"""
@@ -32,16 +33,21 @@ _value: {description: C(ports) and C(users)., type: dict}
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
-from ansible_collections.kraftops.kafka.plugins.module_utils._firewall.openings import find_openings, list_services
+from ansible_collections.kraftops.kafka.plugins.module_utils._firewall.openings import (
+    drop_worker,
+    find_openings,
+    list_services,
+)
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 
 if TYPE_CHECKING:
     from ansible_collections.kraftops.kafka.plugins.module_utils._steps.firewall_rules import WantedPorts
 
 
-def firewall_ports(model: Any, host: str, leaving: Any = ()) -> WantedPorts:
+def firewall_ports(model: Any, host: str, leaving: Any = (), without_worker: bool = False) -> WantedPorts:
     """Return the options; see DOCUMENTATION."""
-    where = (from_plain(model), str(host), untag_value(leaving))
+    typed = drop_worker(from_plain(model), str(host)) if without_worker else from_plain(model)
+    where = (typed, str(host), untag_value(leaving))
     return {
         "ports": [
             {"port": item.port, "protocol": item.protocol, "sources": item.sources} for item in find_openings(*where)

@@ -127,6 +127,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.nodes im
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.roles import check_handover
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.security import (
     check_course,
+    check_workers,
     describe_course,
     describe_next,
     find_voter_endpoints,
@@ -285,6 +286,7 @@ class Verdict:
             self.security["voters"][name] = []
             return
         self.add(check_course(cluster, course, reports, self.outside, confirmed))
+        self.problems += check_workers(self.model, cluster, course)
         self.security["voters"][name] = find_voter_endpoints(cluster, course, self.model.controllers_of(name))
         if secure:
             self.security["lines"] += describe_course(cluster, course)

@@ -104,11 +104,14 @@ class Access:
     quotas: Mapping[QuotaEntity, Mapping[str, float]] = field(default_factory=dict)
     """The quotas that are not declared in `users`; empty for an entity whose quotas are to be removed."""
     absent_acls: frozenset[Acl] = frozenset()
+    service_acls: frozenset[Acl] = frozenset()
+    """The ACLs that something else manages, such as those of Connect."""
 
     @property
     def principals(self) -> set[str]:
         """The principals whose ACLs are declared here, including users without any ACL."""
-        return {f"User:{user.name}" for user in self.users} | {acl.principal for acl in self.acls}
+        services = {acl.principal for acl in self.service_acls if acl.permission == ALLOW}
+        return {f"User:{user.name}" for user in self.users} | {acl.principal for acl in self.acls} | services
 
 
 class DeclaredReading(TypedDict, total=False):

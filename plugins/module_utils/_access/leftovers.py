@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from .._base.text import shorten_changes, shorten_names
 from .declared import ABSENT, ALLOW, PRESENT, Access, Acl, is_declarable
-from .plan import AccessPlan, Seen, find_managed_quotas
+from .plan import AccessPlan, Seen, find_managed_quotas, find_service_acls
 
 SHOWN = 6
 
@@ -36,7 +36,7 @@ def find_leftovers(declared: Access, seen: Seen, plan: AccessPlan, service_users
     # Principals of other types belong to an authorizer from a plug-in, and cannot be declared.
     unknown = [
         acl
-        for acl in seen.acls - declared.absent_acls
+        for acl in seen.acls - declared.absent_acls - find_service_acls(declared, seen.acls)
         if acl.principal.startswith("User:") and acl.principal not in explained
     ]
     allowed = {acl.principal.removeprefix("User:") for acl in unknown if acl.permission == ALLOW}

@@ -18,6 +18,8 @@ from .._base.text import shorten_changes, shorten_names
 from .declared import ABSENT, CLUSTER, DENY, PREFIXED, PRESENT, Access, Acl, User
 
 Quotas = Mapping[str, float]
+# switch_over marks each of its denials for User:* with a twin for such a principal.
+SWITCH_OVER = "User:kraftops-switch-over-"
 
 
 @dataclass(frozen=True)
@@ -141,6 +143,7 @@ def plan_access(declared: Access, seen: Seen, remove_acls: bool = False) -> Acce
     of_gone = {acl for acl in seen.acls - declared.acls if acl.principal in locked_out}
     unwanted = of_gone | (seen.acls & declared.absent_acls)
     extra = {acl for acl in seen.acls - declared.acls if acl.principal in principals} - unwanted
+    extra -= find_service_acls(declared, seen.acls)
     revoked = unwanted | (extra if remove_acls else set())
     return AccessPlan(
         create=tuple(user for user in present if user.name not in seen.users),
@@ -155,6 +158,12 @@ def plan_access(declared: Access, seen: Seen, remove_acls: bool = False) -> Acce
         extra=() if remove_acls else tuple(sorted(extra)),
         why_untried=seen.why_untried,
     )
+
+
+def find_service_acls(declared: Access, acls: Collection[Acl]) -> set[Acl]:
+    """Return the ACLs that something else manages, including the denials of a switch-over, which outlast their mirror."""
+    twins = {acl for acl in acls if acl.permission == DENY and acl.principal.startswith(SWITCH_OVER)}
+    return {*declared.service_acls, *twins, *(replace(acl, principal="User:*") for acl in twins)}
 
 
 def find_managed_quotas(declared: Access, seen: Iterable[QuotaEntity]) -> dict[QuotaEntity, Quotas]:

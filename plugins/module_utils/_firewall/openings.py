@@ -5,17 +5,19 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
 from .._config.listener import BROKERS, CONTROLLERS
 from .._config.listeners import list_listeners
+from .._model.connect_clients import find_client_workers
 from .._model.model import Model
 from .._model.service import Service
 from .._model.settings import FirewallSettings
 from .._results.health import ClusterSummary
 
 ROLE = "kafka_firewall"
+CONNECT = "kafka_connect"
 CLIENTS: Final = "clients"
 VIEWERS: Final = "viewers"
 SCRAPERS: Final = "scrapers"
@@ -47,12 +49,20 @@ def is_managed(model: Model, host: str) -> bool:
 
 
 def list_services(model: Model, host: str, leaving: Collection[str] = ()) -> list[Service]:
-    """Return the services that the collection runs on a host. A node that is removed keeps only its services as a monitoring host."""
+    """Return the services that the collection runs on a host. A node that is removed keeps those of a monitoring host and of a worker."""
     services = [service for service in model.services[host] if service.installed]
     if host not in leaving:
         return services
-    staying = [service for service in services if service.on_monitoring]
-    return staying if host in model.monitoring else []
+    staying = [service for service in services if service.on_monitoring or service.component == CONNECT]
+    return staying if host in model.monitoring or host in model.workers else []
+
+
+def drop_worker(model: Model, host: str) -> Model:
+    """Return the model from which the openings of a host follow once its worker is uninstalled."""
+    is_shared = host in model.nodes or host in model.monitoring
+    services = [service for service in model.services[host] if is_shared and service.component != CONNECT]
+    workers = {name: worker for name, worker in model.workers.items() if name != host}
+    return replace(model, workers=workers, services={**model.services, host: services})
 
 
 def find_openings(model: Model, host: str, leaving: Collection[str] = ()) -> list[Opening]:
@@ -61,7 +71,12 @@ def find_openings(model: Model, host: str, leaving: Collection[str] = ()) -> lis
     monitors = [model.monitoring_nodes[name].address for name in model.monitoring if name != host]
     found = list(_open_listeners(model, host, leaving)) if host in model.nodes and host not in leaving else []
     for service in list_services(model, host, leaving):
-        if service.component != "kafka" and service.open_ports:
+        if service.component == CONNECT:
+            worker = model.workers[host]
+            peers = [model.workers[name].address for name in model.connect[worker.cluster].workers if name != host]
+            found.append(Opening(worker.port, "tcp", peers, declared.get(NODES, [])))
+            found.append(Opening(worker.jmx_port, "tcp", monitors, declared.get(SCRAPERS, [])))
+        elif service.component != "kafka" and service.open_ports:
             local = bool(service.cluster) and model.lag_exporter_local
             found += _open_service(service, monitors, declared, service.scraped and not local)
     return found
@@ -75,14 +90,18 @@ def _open_listeners(model: Model, host: str, leaving: Collection[str]) -> Iterat
     # The lag exporter and the canary run on the first monitoring host.
     readers = [model.monitoring_nodes[name].address for name in model.monitoring[:1] if name != host]
     inside, clients = declared.get(NODES, []), declared.get(CLIENTS, [])
+    used = find_client_workers(model, node.cluster)
+    workers = {model.workers[name].address: ports for name, ports in used.items() if name != host}
     for listener in list_listeners(model.clusters[node.cluster], node):
         port = listener.bound.port
         if listener.audience == CONTROLLERS:
             yield Opening(port, "tcp", peers, inside)
         elif listener.audience == BROKERS:
-            yield Opening(port, "tcp", peers + readers, inside)
+            # A found cluster may serve its clients on the brokers' listener.
+            users = [address for address, ports in workers.items() if port in ports]
+            yield Opening(port, "tcp", peers + readers + users, inside)
         else:
-            yield Opening(port, "tcp", peers + readers, inside + clients, CLIENTS, bool(clients))
+            yield Opening(port, "tcp", [*peers, *readers, *workers], inside + clients, CLIENTS, bool(clients))
 
 
 def _open_service(

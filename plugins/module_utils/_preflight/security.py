@@ -27,7 +27,8 @@ from .._config.listeners import (
     find_step,
     target_step,
 )
-from .._model.model import Cluster, Node
+from .._model.connect import ABSENT
+from .._model.model import Cluster, Model, Node
 from .._results.host_report import HostReport
 from .._results.preflight import VoterListeners
 
@@ -139,6 +140,26 @@ def check_course(
     if cluster.name not in split_items(confirmed):
         problems += _ask(cluster, course, after, reports)
     return problems, []
+
+
+def check_workers(model: Model, cluster: Cluster, course: Course) -> list[Problem]:
+    """Refuse a step under Connect, whose logins follow the inventory, and not the steps."""
+    problems: list[Problem] = []
+    for connect in model.connect.values() if course.moves else ():
+        mirrors = connect.mirrors.values()
+        if connect.cluster == cluster.name:
+            why = f"the Connect workers on {list_hosts(connect.workers)} cannot follow the steps"
+            fix = "Uninstall the workers, and then take them out of the group kafka_connect until the last step is done"
+            text = f"{fix}. Kafka keeps their connectors and offsets"
+            step = NextStep(text, "uninstall", {"kafka_uninstall": cluster.name}, tags="connect")
+        elif names := [item.name for item in mirrors if item.source_cluster == cluster.name and item.state != ABSENT]:
+            why = f"{connect.cluster} mirrors this cluster, and its mirrors cannot follow the steps"
+            fix = f"Take {', '.join(names)} out of kafka_mirrors until the last step is done. The offsets are kept"
+            step = NextStep(fix, AGAIN)
+        else:
+            continue
+        problems.append(Obstacle(cluster.name, VARIABLE, cluster.security, why, fix, step))
+    return problems
 
 
 def _include(missing: list[str], course: Course, reports: Mapping[str, HostReport]) -> NextStep:

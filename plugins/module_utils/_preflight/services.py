@@ -17,9 +17,9 @@ COCKPIT = 9090
 
 def find_installed(model: Model, host: str, monitoring: bool = False) -> list[Service]:
     """Return the services on a host as a Kafka node, or as a monitoring host; it may be both."""
-    return [
-        service for service in model.services[host] if service.installed and (service.group == MONITORING) == monitoring
-    ]
+    # A worker has its own preflight, because its problems must not stop work on Kafka.
+    services = [service for service in model.services[host] if service.component != "kafka_connect"]
+    return [service for service in services if service.installed and (service.group == MONITORING) == monitoring]
 
 
 def port_owners(services: Iterable[Service]) -> dict[int, Service]:

@@ -21,7 +21,9 @@
 - name: Uninstall | Remove the programs and the certificates
   kraftops.kafka.installed_files:
     # The canaries of other clusters may need the client library on a monitoring host.
-    directories: "{{ __kafka_installed.programs | difference(['/opt/kafka_python'] if __kafka_keeps_canary | bool else []) }}"
+    directories: >-
+      {{ __kafka_installed.programs | difference(['/opt/kafka_python'] if __kafka_keeps_canary | bool else [])
+         | difference(__kafka_worker_programs if __kafka_keeps_worker | bool else []) }}
     certificates: "{{ ['/etc/kafka/tls'] + ([] if 'monitoring' in __kafka_kept else ['/etc/monitoring_tls']) }}"
     keep: "{{ __kafka_data_directories + [__kafka_node.app_log_dir] }}"
 

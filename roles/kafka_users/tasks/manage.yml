@@ -13,7 +13,8 @@
       {{ (__kafka_users_acls if __kafka_users_with_monitor | bool else [])
          + (__kafka_users_canary_acls if __kafka_users_with_canary | bool else []) + kafka_acls }}
     quotas: "{{ kafka_quotas }}"
-    service_users: "{{ [__kafka_users_monitor] }}"
+    service_users: "{{ [__kafka_users_monitor] + __kafka_users_connect.users }}"
+    service_acls: "{{ __kafka_users_connect.acls }}"
     remove_acls: "{{ lookup('kraftops.kafka.confirmed', 'kafka_acls_remove', cluster=__kafka_cluster.name) }}"
   register: __kafka_users_done
   failed_when: __kafka_users_done is failed and __kafka_users_done.closing is not defined

@@ -15,4 +15,6 @@ __kafka_users_canary_acls:
 __kafka_users_with_canary: "{{ __kafka_cluster.canary and __kafka_cluster.client_protocol == 'SSL' }}"
 # In a found cluster, the exporter may have no user. Where resources without ACLs are open, ACLs on * would close all of them.
 __kafka_users_with_monitor: "{{ __kafka_users_monitor | length > 0 and __kafka_cluster.acl_default == 'deny' }}"
+# The role kafka_connect manages these.
+__kafka_users_connect: "{{ (__kafka_model | kraftops.kafka.connect_access(__kafka_cluster.name)).kept }}"
 __kafka_users_confirmed: "{{ (lookup('kraftops.kafka.confirmed', 'kafka_confirm_security') or '').split(',') | map('trim') | list }}"

@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._connect import layout
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import storage as _storage
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.storage import meta_properties
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import kafka_storage as _kafka_storage
@@ -140,3 +141,12 @@ def test_the_secrets_of_another_installation_stay_on_the_host(host: Host) -> Non
     with tarfile.open(Path(host.save()["folder"]) / "files.tar.gz") as archive:
         names = {Path(name).name for name in archive.getnames()}
     assert names & {"server.properties", "admin.properties", "old_jaas.conf"} == {"server.properties"}
+
+
+def test_the_secrets_of_a_worker_on_the_host_are_not_saved(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    own, secret = (Path(f"{tmp_path}{folder}/a.properties") for folder in (kafka_backup.CONFIG, layout.SECRETS))
+    for path in (own, secret):
+        path.parent.mkdir(parents=True)
+        path.write_text("text")
+    monkeypatch.setattr(kafka_backup, "CONFIG", str(own.parent))
+    assert {str(own), str(secret)} & {*kafka_backup.find_config_files([])} == {str(own)}

@@ -260,3 +260,20 @@ def test_many_changes_do_not_hide_those_that_take_access_away(run):
         "revoke",
         "lock out 400 users",
     ]
+
+
+@pytest.mark.parametrize("declared", [[], [{"principal": "*", "operation": "read", "topic": "news"}]])
+def test_what_connect_manages_is_neither_reported_nor_removed(run, broker, declared):
+    denial = {"principal": "*", "permission": "deny", "operation": "write", "topic": "orders-*"}
+    twin = {**denial, "principal": "kraftops-switch-over-west.old"}
+    sink, mirror = ({"principal": name, "operation": "read", "group": "g"} for name in ("shop", "mirror"))
+    run(users={"shop": SHOP, "mirror": {"password": NEW}}, acls=[denial, twin, sink, mirror, *declared])
+    options = {"users": {"shop": SHOP}, "service_users": ["mirror"], "remove_acls": True}
+    options["service_acls"] = [sink, mirror, {**mirror, "group": "not-yet"}]
+    assert run(acls=declared, **options) == ""
+
+    assert "shop" not in run(acls=[{**mirror, "group": "former"}], report_undeclared=False)
+    assert run(acls=[*declared, {**denial, **ABSENT}], **options).splitlines() == [
+        "revoke: User:mirror may read group former",
+        "revoke: User:* may not write topic orders-*",
+    ]
