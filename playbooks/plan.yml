@@ -22,8 +22,13 @@
 - name: Compare the monitoring hosts
   ansible.builtin.import_playbook: stages/compare_monitoring.yml
 
+- name: Plan Kafka Connect
+  ansible.builtin.import_playbook: stages/connect.yml
+  vars:
+    __kafka_only_plan: true
+
 - name: Say that nothing was changed
-  hosts: kafka:monitoring
+  hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_connect'] | default([]) }}"
   gather_facts: false
   strategy: linear
   become: false
@@ -36,8 +41,11 @@
 
     - name: Plan | Show the ways out of refused changes
       kraftops.kafka.refuse:
-        next_steps: "{{ __kafka_plan.next_steps }}"
+        next_steps: "{{ (__kafka_plan.next_steps if __kafka_plan.refused | default(false) else []) + __kafka_worker_steps }}"
         again: site
         fail: false
+      vars:
+        __kafka_worker_steps: >-
+          {{ groups['kafka_connect'] | default([]) | map('extract', hostvars) | map(attribute='__kafka_connect_steps', default=[]) | flatten }}
       run_once: true
-      when: __kafka_plan.refused | default(false)
+      when: __kafka_plan.refused | default(false) or __kafka_worker_steps | length > 0

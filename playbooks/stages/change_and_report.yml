@@ -19,6 +19,9 @@
 - name: Compare the hosts again
   ansible.builtin.import_playbook: compare_again.yml
 
+- name: Set up Kafka Connect
+  ansible.builtin.import_playbook: connect.yml
+
 - name: Release the locks
   ansible.builtin.import_playbook: unlock.yml
 

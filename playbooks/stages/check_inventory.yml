@@ -26,7 +26,8 @@
 - name: Check the inventory without contacting a host
   # A filter in a play keyword is loaded once by the main process. Otherwise every worker of every task would load all filters of the
   # collection again, which takes 0.2 s of CPU time.
-  hosts: "{{ (['kafka', 'monitoring'] + groups['kafka_external'] | default([])) | kraftops.kafka.running_first({}) }}"
+  hosts: >-
+    {{ (['kafka', 'monitoring'] + groups['kafka_external'] | default([]) + groups['kafka_connect'] | default([])) | kraftops.kafka.running_first({}) }}
   gather_facts: false
   strategy: linear
   become: false

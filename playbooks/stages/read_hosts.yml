@@ -28,7 +28,7 @@
 
 # On all hosts, because a run may be limited to monitoring hosts.
 - name: Check the hosts
-  hosts: kafka:monitoring
+  hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_connect'] | default([]) }}"
   gather_facts: false
   strategy: linear
   become: false

@@ -1,6 +1,6 @@
 ---
 - name: Unlock the clusters
-  hosts: kafka:monitoring
+  hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_connect'] | default([]) }}"
   become: true
   gather_facts: false
   strategy: linear

@@ -17,6 +17,7 @@ options:
   _input: {description: The hosts., type: list, elements: str, required: true}
   hostvars: {description: The variables of all hosts., type: dict, required: true}
   model: {description: "The cluster model. With it, the lines also say what memory and disk space Prometheus needs.", type: dict}
+  workers: {description: Describe the hosts as workers of Kafka Connect., type: bool, default: false}
 """
 
 EXAMPLES = r"""
@@ -35,15 +36,18 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.components import (
     compare_components,
+    describe_worker,
     format_components,
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.prometheus_size import describe_needs
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps.prometheus_usage import Usage
 
 
-def component_lines(hosts: Any, hostvars: Any, model: Any = None) -> list[str]:
+def component_lines(hosts: Any, hostvars: Any, model: Any = None, workers: Any = False) -> list[str]:
     """Return a line for each difference; see DOCUMENTATION."""
     results = read_results(hostvars, hosts)
+    if workers:
+        return [line for host, result in results.items() for line in describe_worker(host, result)]
     lines = format_components({host: compare_components(result) for host, result in results.items()})
     for host, result in results.items():
         usage = result.compared.get("components", {}).get("prometheus", {}).get("usage")

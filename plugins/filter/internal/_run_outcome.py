@@ -42,7 +42,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._run.closing import
 def run_outcome(model: Any, hostvars: Any, report: Any) -> list[str]:
     """Return the lines; see DOCUMENTATION."""
     typed = from_plain(model)
-    results = read_results(hostvars, [*typed.nodes, *typed.monitoring])
+    results = read_results(hostvars, [*typed.nodes, *typed.monitoring, *typed.workers])
     return describe_run(typed, untag_value(report, templated=False), results)
 
 

@@ -63,6 +63,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._run.report import 
     beside_lines,
     find_silent,
     find_unstarted,
+    find_worker_steps,
     lost_lines,
     pending_lines,
     silent_lines,
@@ -83,12 +84,13 @@ class Run:
     def __init__(self, model: dict[str, Any], hostvars: Any, check: bool) -> None:
         """Read the results of all nodes, and the decisions, which are the same on all hosts."""
         self.model, self.check = model, check
-        every = read_results(hostvars, [*model["nodes"], *model.get("monitoring", [])])
+        every = read_results(hostvars, [*model["nodes"], *model.get("monitoring", []), *model.get("workers", [])])
         self.results = {host: every[host] for host in model["nodes"]}
         self.plan = find_decision(self.results, "plan")
         self.turns = find_decision(self.results, "turns")
         self.left_alone: dict[str, str] = find_decision(self.results, "preflight").get("left_alone", {})
         self.beside = beside_lines(every)
+        self.worker_steps = find_worker_steps(every)
         self.levels = next((why for result in self.results.values() if (why := result.failure("levels"))), "")
         # A group, because the second turn of such a node overwrites the results of the first one.
         self.put_off = [host for host, result in self.results.items() if PUT_OFF in result.groups]
@@ -150,7 +152,8 @@ def run_report(
     stopped = [] if check else find_unstarted(nodes, host_reports, run.plan.get("restart", []))
     beside = [*([run.levels] if run.levels else []), *run.beside, *lost_lines(untag_value(lost), took_part)]
     beside += unsettled_lines(run.results)
-    steps = advise_rest(find_silent(host_reports), stopped, bool(beside), bool(requested))
+    steps = advise_rest(find_silent(host_reports), stopped, bool(beside) and not run.worker_steps, bool(requested))
+    steps += run.worker_steps
     if stopped_at:
         steps = advise_turn(run.results, model["clusters"][model["nodes"][stopped_at]["cluster"]]["nodes"])
     remarks: RunRemarks = {

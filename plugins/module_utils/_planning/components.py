@@ -65,6 +65,17 @@ def format_components(components: Mapping[str, Mapping[str, list[str]]]) -> list
     return text
 
 
+def describe_worker(host: str, results: HostResults) -> list[str]:
+    """Return what differs on the host of a Connect worker, and why the worker is started or restarted."""
+    compared, state = results.connect_compared["components"], results.connect_state
+    lines = format_components({host: {name: item["lines"] for name, item in compared.items() if item["changed"]}})
+    if state["need"]:
+        lines.append(f"{host}: {'start' if state['need'] == 'start' else 'restart'} the worker: {state['why']}")
+    for file in compared["kafka_connect"]["steps"].get("config_files", {}).get("held", []):
+        lines += [f"  {line}" for line in file["lines"]]
+    return lines
+
+
 def _summarize_new(components: Mapping[str, list[str]]) -> dict[str, list[str]]:
     """Return one line for a host that lacks the users of several components, with what is formatted; nothing for other hosts."""
     new_components, formats = 0, []

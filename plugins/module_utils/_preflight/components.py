@@ -6,6 +6,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
+from ansible.module_utils.parsing.convert_bool import boolean
+
 from .._base.problems import Problem
 from .._config.certificate_owners import EXPORTER
 from .._host.operating_systems import ARCHITECTURES
@@ -15,7 +17,7 @@ from .._results.host_report import HostCertificate
 from .access import cause_of
 from .external import check_agent_port, check_process
 from .firewall import check_firewall
-from .nodes import check_unread
+from .nodes import check_host_java, check_unread
 from .services import check_ports
 from .system import check_host
 from .users import check_other_users
@@ -49,6 +51,12 @@ def check_components(
     problems, warnings = problems + refused, warnings + warned
     if EXPORTER in roles:
         problems += check_trust(host, report.get("certificates", []))
+    if "kafka_connect" in roles:
+        installs = results.read_variable("host_install_java")
+        version = model.clusters[model.workers[host].cluster].version
+        refused, warned = check_firewall(model, host, report)
+        problems += refused + check_host_java(host, installs is None or boolean(installs), report, version)
+        warnings += warned
     if node := model.external_nodes.get(host):
         processes = results.installations.get("processes", [])
         for refused, warned in (check_process(node, processes), check_firewall(model, host, report)):

@@ -33,8 +33,13 @@ INSTALL_JAVA = "Install a supported Java version, and set kafka_java_home to it"
 
 
 def check_java(node: Node, report: HostReport, version: str) -> list[Problem]:
+    """Check the Java of a node."""
+    return check_host_java(node.name, node.install_java, report, version)
+
+
+def check_host_java(host: str, install_java: bool, report: HostReport, version: str) -> list[Problem]:
     """Check the existing Java; the one that the role installs is always in range."""
-    if not report["java_home"] and node.install_java:
+    if not report["java_home"] and install_java:
         return []
     home = report["java_home"] or system_java_home(report)
     if not home:
@@ -50,11 +55,11 @@ def check_java(node: Node, report: HostReport, version: str) -> list[Problem]:
     if report["java_home"]:
         fix = "Use another installation" if installed is not None else "Install Java there"
         fix = f"{fix}, or omit kafka_java_home to use the system's Java"
-        return [Problem(node.name, "kafka_java_home", home, why, fix)]
+        return [Problem(host, "kafka_java_home", home, why, fix)]
     others = [f"{path} (Java {number})" for path, number in versions.items() if low <= number <= high]
     name = f"Set kafka_java_home to {' or '.join(others)}" if others else INSTALL_JAVA
     why = f"{home}, which is used unless kafka_java_home is set: {why}"
-    return [Problem(node.name, "host_install_java", "false", why, f"{name}, or set host_install_java: true")]
+    return [Problem(host, "host_install_java", "false", why, f"{name}, or set host_install_java: true")]
 
 
 def check_java_options(node: Node, report: HostReport) -> list[Problem]:

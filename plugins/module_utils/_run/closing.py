@@ -30,6 +30,7 @@ def describe_run(model: Model, report: ReportDocument, results: RunResults) -> l
     for name, cluster in model.clusters.items():
         lines += describe_cluster(cluster, report["clusters"][name], results, check, not report["undone"])
         lines += describe_open_logins(model, cluster, results) + describe_unused_keys(model, cluster, results)
+        lines += describe_workers(model, name, results, check)
         if not check and is_first_start(cluster, report["clusters"][name], results):
             answers = find_decision(results, "check")["answers"][name]
             access += ["", *answers, "", *describe_access(cluster, results)]
@@ -70,6 +71,32 @@ def describe_cluster(
     if not parts:
         return [f"{cluster.name}: no node {'would be' if check else 'was'} set up or restarted."]
     return [f"{cluster.name}: {'without --check: ' if check else ''}{'; '.join(parts)}."]
+
+
+def describe_workers(model: Model, cluster: str, results: RunResults, check: bool) -> list[str]:
+    """Return what the run did to the workers of a cluster, and name those that work for it without being in the inventory."""
+    hosts = model.connect[cluster].workers if cluster in model.connect else []
+    read = [results[host] for host in hosts if host in results and "need" in results[host].connect_state]
+    if not read:
+        return []
+    counts: Counter[str] = Counter()
+    strangers = set()
+    for result in read:
+        strangers.update(result.connect_state["strangers"])
+        if (need := result.connect_state["need"]) and (check or result.read_part("connect_turn") == "done"):
+            counts[STARTED if need == "start" else RESTARTED] += 1
+        elif result.failure("connect"):
+            counts["not finished"] += 1
+    done = "; ".join(f"{count_things(count, 'worker')} {word}" for word, count in counts.items())
+    lines = [
+        f"{cluster}: Kafka Connect: {'without --check: ' if check and done else ''}{done or 'no worker needs a restart'}."
+    ]
+    if strangers:
+        lines.append(
+            f"{cluster}: not in the group kafka_connect, but running tasks: {shorten_names(sorted(strangers))}. "
+            "Run `systemctl disable --now kafka_connect kafka_connect_probe.timer` there."
+        )
+    return lines
 
 
 def describe_open_logins(model: Model, cluster: Cluster, results: RunResults) -> list[str]:

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
+from .._base.next_step import NextStep
 from .._model.results import RunResults
 from .._results.host_report import HostInfoResult
 from .._results.node_status import NodeReadyResult
@@ -23,6 +24,7 @@ BESIDE = {
     "firewall": "old firewall rules are not removed",
     "topics": "missing topics are not created",
     "shipping": "logs are not shipped",
+    "connect": "Kafka Connect is not up to date",
 }
 
 
@@ -88,6 +90,11 @@ def beside_lines(results: RunResults) -> list[str]:
         for stage, what in BESIDE.items()
         if (why := result.failure(stage))
     ]
+
+
+def find_worker_steps(results: RunResults) -> list[NextStep]:
+    """Return the ways out of the workers' failures."""
+    return [NextStep(**step) for result in results.values() for step in result.read_part("connect_steps") or ()]
 
 
 def unsettled_lines(results: RunResults) -> list[str]:

@@ -1,7 +1,7 @@
 ---
 __monitoring_textfile_dir: "{{ node_exporter_textfile_dir | default(__kafka_defaults.node_exporter_textfile_dir) }}"
 __monitoring_metrics: "{{ __monitoring_textfile_dir }}/monitoring_tls.prom"
-__monitoring_hosts: "{{ __kafka_model.nodes | combine(__kafka_model.external_nodes, __kafka_model.monitoring_nodes) }}"
+__monitoring_hosts: "{{ __kafka_model.workers | combine(__kafka_model.nodes, __kafka_model.external_nodes, __kafka_model.monitoring_nodes) }}"
 
 # The JMX exporter reads a key store only when Kafka starts, so if it served TLS itself, each renewal would need a rolling restart.
 __monitoring_has_proxy: >-

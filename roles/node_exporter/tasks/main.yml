@@ -2,7 +2,7 @@
 # For a play of the user's own; the playbooks do not come through here.
 - name: Check the play
   kraftops.kafka.role_check:
-    groups: [kafka, kafka_external, monitoring]
+    groups: [kafka, kafka_external, monitoring, kafka_connect]
 
 - name: Check this host
   ansible.builtin.import_role:

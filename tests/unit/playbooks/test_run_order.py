@@ -46,8 +46,11 @@ WORKING = {
         "ship_logs",
     ),
     "settle",
+    "connect",
 }
 CHANGING = {
+    "connect",
+    "switch_over",
     "load_test",
     "certificates",
     *("site", "kafka", "security", "replace_authority", "upgrade", "finalize", "rolling_restart", "monitoring"),
@@ -107,6 +110,8 @@ def test_a_front_door_begins_with_the_check_of_the_inventory(name: str) -> None:
 
 
 OTHERS = {
+    "connect",
+    "switch_over",
     "load_test",
     "what_if",
     "create_authority",
@@ -181,7 +186,7 @@ def test_what_changes_something_takes_the_lock_before_it_plans_and_gives_it_back
     assert "unlock" in order
     work = [stage for stage in order if stage in WORKING]
     own_plays = ("certificates", "topics", "users", "balance", "finalize", "remove", "uninstall", "recover_quorum")
-    assert work or name in (*own_plays, "load_test", "recover_partitions")
+    assert work or name in (*own_plays, "switch_over", "load_test", "recover_partitions")
     assert all(
         order.index("lock") < order.index(stage) < len(order) - 1 - order[::-1].index("unlock") for stage in work
     )

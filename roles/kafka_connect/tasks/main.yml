@@ -1,0 +1,4 @@
+---
+- name: Check the play
+  kraftops.kafka.role_check:
+    playbook: connect
