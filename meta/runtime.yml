@@ -13,6 +13,7 @@ action_groups:
     - kafka_topics
     - kafka_unclean_election
     - kafka_users
+    - kafka_write_denial
   nodes:
     - kafka_certificate_reload
     - kafka_cluster_info
@@ -61,6 +62,11 @@ plugin_routing:
     kafka_client_info: {redirect: kraftops.kafka.internal.kafka_client_info}
     kafka_cluster_lock: {redirect: kraftops.kafka.internal.kafka_cluster_lock}
     kafka_configs: {redirect: kraftops.kafka.internal.kafka_configs}
+    kafka_connect_log_levels: {redirect: kraftops.kafka.internal.kafka_connect_log_levels}
+    kafka_connect_secrets: {redirect: kraftops.kafka.internal.kafka_connect_secrets}
+    kafka_connect_trust_info: {redirect: kraftops.kafka.internal.kafka_connect_trust_info}
+    kafka_connect_worker: {redirect: kraftops.kafka.internal.kafka_connect_worker}
+    kafka_connectors: {redirect: kraftops.kafka.internal.kafka_connectors}
     kafka_cut_copies: {redirect: kraftops.kafka.internal.kafka_cut_copies}
     kafka_data_guard: {redirect: kraftops.kafka.internal.kafka_data_guard}
     kafka_description_info: {redirect: kraftops.kafka.internal.kafka_description_info}
@@ -78,6 +84,7 @@ plugin_routing:
     kafka_log_merge: {redirect: kraftops.kafka.internal.kafka_log_merge}
     kafka_metadata_info: {redirect: kraftops.kafka.internal.kafka_metadata_info}
     kafka_metadata_restore: {redirect: kraftops.kafka.internal.kafka_metadata_restore}
+    kafka_mirror_info: {redirect: kraftops.kafka.internal.kafka_mirror_info}
     kafka_missed_election: {redirect: kraftops.kafka.internal.kafka_missed_election}
     kafka_oauth_check: {redirect: kraftops.kafka.internal.kafka_oauth_check}
     kafka_offline_info: {redirect: kraftops.kafka.internal.kafka_offline_info}
@@ -95,9 +102,11 @@ plugin_routing:
     kafka_state_info: {redirect: kraftops.kafka.internal.kafka_state_info}
     kafka_stop: {redirect: kraftops.kafka.internal.kafka_stop}
     kafka_storage: {redirect: kraftops.kafka.internal.kafka_storage}
+    kafka_switch_over: {redirect: kraftops.kafka.internal.kafka_switch_over}
     kafka_symptom_info: {redirect: kraftops.kafka.internal.kafka_symptom_info}
     kafka_unclean_election: {redirect: kraftops.kafka.internal.kafka_unclean_election}
     kafka_voter_endpoints: {redirect: kraftops.kafka.internal.kafka_voter_endpoints}
+    kafka_write_denial: {redirect: kraftops.kafka.internal.kafka_write_denial}
     option_check: {redirect: kraftops.kafka.internal.option_check}
     prometheus_reload: {redirect: kraftops.kafka.internal.prometheus_reload}
     refuse: {redirect: kraftops.kafka.internal.refuse}
@@ -198,6 +207,9 @@ plugin_routing:
     cluster_status: {redirect: kraftops.kafka.internal._cluster_status}
     component_lines: {redirect: kraftops.kafka.internal._component_lines}
     component_verdict: {redirect: kraftops.kafka.internal._component_verdict}
+    connect_access: {redirect: kraftops.kafka.internal._connect_access}
+    connect_files: {redirect: kraftops.kafka.internal._connect_files}
+    connect_log_config: {redirect: kraftops.kafka.internal._connect_log_config}
     controller_listeners: {redirect: kraftops.kafka.internal._controller_listeners}
     current_model: {redirect: kraftops.kafka.internal._current_model}
     data_questions: {redirect: kraftops.kafka.internal._data_questions}
@@ -253,6 +265,7 @@ plugin_routing:
     stale_logins: {redirect: kraftops.kafka.internal._stale_logins}
     start_plan: {redirect: kraftops.kafka.internal._start_plan}
     status_hosts: {redirect: kraftops.kafka.internal._status_hosts}
+    switch_over_scope: {redirect: kraftops.kafka.internal._switch_over_scope}
     tagged_components: {redirect: kraftops.kafka.internal._tagged_components}
     tools: {redirect: kraftops.kafka.internal._tools}
     unfinished_hosts: {redirect: kraftops.kafka.internal._unfinished_hosts}

@@ -47,6 +47,7 @@ internal:
     - kafka_balance
     - kafka_canary
     - kafka_common
+    - kafka_connect
     - kafka_doctor
     - kafka_external
     - kafka_features
@@ -63,6 +64,7 @@ internal:
     - kafka_roll
     - kafka_start
     - kafka_status
+    - kafka_switch_over
     - kafka_tls
     - kafka_uninstall
     - kafka_what_if
@@ -99,6 +101,11 @@ internal:
     - kafka_client_info
     - kafka_cluster_lock
     - kafka_configs
+    - kafka_connect_log_levels
+    - kafka_connect_secrets
+    - kafka_connect_trust_info
+    - kafka_connect_worker
+    - kafka_connectors
     - kafka_cut_copies
     - kafka_data_guard
     - kafka_description_info
@@ -116,6 +123,7 @@ internal:
     - kafka_log_merge
     - kafka_metadata_info
     - kafka_metadata_restore
+    - kafka_mirror_info
     - kafka_missed_election
     - kafka_oauth_check
     - kafka_offline_info
@@ -133,9 +141,11 @@ internal:
     - kafka_state_info
     - kafka_stop
     - kafka_storage
+    - kafka_switch_over
     - kafka_symptom_info
     - kafka_unclean_election
     - kafka_voter_endpoints
+    - kafka_write_denial
     - option_check
     - prometheus_reload
     - refuse
@@ -158,6 +168,9 @@ internal:
     - cluster_status
     - component_lines
     - component_verdict
+    - connect_access
+    - connect_files
+    - connect_log_config
     - controller_listeners
     - current_model
     - data_questions
@@ -213,6 +226,7 @@ internal:
     - stale_logins
     - start_plan
     - status_hosts
+    - switch_over_scope
     - tagged_components
     - tools
     - unfinished_hosts
@@ -226,6 +240,7 @@ internal:
   lookup:
     - component_steps
     - confirmed
+    - connect_declaration
     - deprecation
     - digest_key
     - grafana_dashboards

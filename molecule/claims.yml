@@ -49,6 +49,8 @@ clusters:
   K32: {hosts: "`molecule/full/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
   K33: {hosts: "`molecule/smoke/inventory`, Debian 13, with TLS, logins and ACLs"}
   K34: {hosts: "`inventories/example` with the canary, Debian 13, hardened"}
+  K35: {hosts: "`molecule/connect/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K36: {hosts: "`molecule/mirror/inventory`, Debian 13, with TLS, logins and ACLs"}
   K40: {hosts: "`inventories/one_host`, Debian 13, with TLS, logins and ACLs"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
@@ -495,3 +497,20 @@ claims:
       upgrade to 4.x; a wrong digest and JVM options that Java refuses stop no node; a plug-in that Kafka cannot load is rolled back; when copying
       fails, the alert fires and the panels show it; no node stops while a file of its start is missing; a revert is refused, and the printed
       commands switch tiered storage off under traffic, with only the confirmed loss
+  connect:
+    cluster: K35
+    minutes: 20
+    limit: 45
+    affected_by: [plugins/module_utils/_connect/*, roles/kafka_connect/*, templates/*/connect.yml]
+    shows: >-
+      every row goes from PostgreSQL through Debezium into a file, through a roll, a killed run, a killed worker, a database restart and new
+      passwords; a bad config and a worker that cannot start are rolled back; only workers reach the REST API; no password is in an output, a log or a
+      topic; a failed task is named and restarted; a deleted connector keeps its offsets
+  mirror:
+    cluster: K36
+    minutes: 18
+    limit: 45
+    affected_by: [plugins/module_utils/_connect/*, plugins/module_utils/_switch_over/*, roles/kafka_switch_over/*]
+    shows: >-
+      only committed messages are copied; a mirror that may not read raises an alert; no consumer skips a message in a planned switch-over, a killed
+      one, one from Kafka 3.9 on ZooKeeper, or one from a dead source; a shorter retention on the target needs a confirmation

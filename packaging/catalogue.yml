@@ -28,7 +28,7 @@ components:
     recipe:
       type: maven
       folder: kafka_2.13-{version}/libs
-      coordinates: ["org.apache.kafka:kafka_2.13:{version}", "org.apache.kafka:kafka-tools:{version}"]
+      coordinates: ["org.apache.kafka:kafka_2.13:{version}", "org.apache.kafka:kafka-tools:{version}", "org.apache.kafka:connect-mirror:{version}"]
     # Apache's own server says the digest of each release here, in its own form; packaging/README.md says when that is read.
     published: https://archive.apache.org/dist/kafka/{version}/kafka_2.13-{version}.tgz.sha512
     versions:
@@ -38,12 +38,13 @@ components:
       # gradle/dependencies.gradle of the release.
       "4.4.0":
         digests: {}  # in no public table yet
-        recipe: &log4j2_25_5
-          extra_coordinates: ["org.apache.logging.log4j:log4j-slf4j-impl:2.25.5", "org.apache.logging.log4j:log4j-1.2-api:2.25.5"]
+        recipe:  # The registry lacks connect-mirror in this version.
+          coordinates: ["org.apache.kafka:kafka_2.13:{version}", "org.apache.kafka:kafka-tools:{version}"]
+          extra_coordinates: &log4j2_25_5 ["org.apache.logging.log4j:log4j-slf4j-impl:2.25.5", "org.apache.logging.log4j:log4j-1.2-api:2.25.5"]
       "4.3.2":  # three unrelated public projects that pin it
         digests:
           any: sha512:c2063485f90312bba795052df3e49b8eea337adf97f1111b946c60771c7a2f088055d2ccc7221d72fe30bd6a3f7a58348f14e14240eaddfe60446ea1c033618b
-        recipe: *log4j2_25_5
+        recipe: {extra_coordinates: *log4j2_25_5}
       "4.3.1":  # strimzi-kafka-operator, kafka-versions.yaml; Scoop, bucket/kafka.json; as SHA-256: Homebrew, nixpkgs
         digests:
           any: sha512:c7d7b2318cb51aa0c61d3246a51c349210073c5c9b754947ef965a439f2f939e8600f204e134a75ac31faf3829c9370960ef7c6a9886c8a1dbf0339a21f4c54c
@@ -51,7 +52,7 @@ components:
           extra_coordinates: ["org.apache.logging.log4j:log4j-slf4j-impl:2.25.4", "org.apache.logging.log4j:log4j-1.2-api:2.25.4"]
       "4.2.2":
         digests: {}  # in no public table yet
-        recipe: *log4j2_25_5
+        recipe: {extra_coordinates: *log4j2_25_5}
       "4.2.1":  # strimzi-kafka-operator, kafka-versions.yaml; as SHA-256: nixpkgs
         digests:
           any: sha512:f643e31266268e920aa98ead9a061026c98dac2886932ad468565ba59bcb7fb4f98a4c4f62727367e1bd87515f3b016e6f6ccccad8b12bdef8b091b0fb577170

@@ -142,15 +142,18 @@ def playbook(*arguments: str, artifacts: bool = True, env: dict[str, str] | None
 class Live:
     """The hosts of the inventory in ANSIBLE_INVENTORY."""
 
-    def __init__(self) -> None:
-        """Read the inventory and where each host is."""
+    def __init__(self, cluster: str = "") -> None:
+        """Read the inventory and where each host is. If it has several clusters, name the one to look at."""
         command = ["ansible-inventory", "--list"]
         listing = json.loads(subprocess.run(command, capture_output=True, text=True, check=True).stdout)
         variables = listing["_meta"]["hostvars"]
         self.model = read_model(listing)
         self.monitors: list[str] = listing.get("monitoring", {}).get("hosts", [])
+        self.workers: list[str] = listing.get("kafka_connect", {}).get("hosts", [])
         self.names = [*self.model.nodes, *self.monitors]
-        ((self.cluster, self.settings),) = self.model.clusters.items()
+        self.names += [name for name in self.workers if name not in self.names]
+        (self.cluster,) = [cluster] if cluster else self.model.clusters
+        self.settings = self.model.clusters[self.cluster]
         self.ips = {name: _ip(name, variables[name]["ansible_ssh_common_args"]) for name in self.names}
         self.nodes = {name: _describe_node(node, self.ips[name]) for name, node in self.model.nodes.items()}
         self.hosts = {name: testinfra.get_host(f"ansible://{name}") for name in self.names}

@@ -51,7 +51,8 @@ def test_every_rule_is_evaluated_without_an_error(prometheus: Prometheus) -> Non
     groups = prometheus.api("rules")["groups"]
     rules = [rule for group in groups for rule in group["rules"]]
     assert [rule["name"] for rule in rules if rule["health"] == "err"] == []
-    assert {rule["name"] for rule in rules if rule["type"] == "alerting"} == set(rule_render.declared()) - {
+    without_workers = {name for name, rule in rule_render.declared().items() if rule["file"] != "connect.yml"}
+    assert {rule["name"] for rule in rules if rule["type"] == "alerting"} == without_workers - {
         "KafkaTopicTrafficStopped"  # nobody watches a topic
     }
     spent = sum(group["evaluationTime"] for group in groups)
@@ -62,6 +63,7 @@ def test_grafana_gets_the_dashboards_as_they_are(live: Live) -> None:
     output = live.run(live.monitors[0], "sha256sum /etc/grafana/dashboards/kafka/*.json")
     found = {Path(line.split()[1]).name: line.split()[0] for line in output.splitlines()}
     shipped = {path.name: hashlib.sha256(path.read_bytes()).hexdigest() for path in FOLDER.glob("*.json")}
+    del shipped["kafka-connect.json"]  # the inventory has no workers
     # The role derives the runbooks, and adds the ids of their panels to the tables of alerts.
     completed = {"kafka-monitoring.json", "kafka-overview.json", "kafka-runbooks.json"}
     assert found.keys() == shipped.keys() | completed

@@ -100,9 +100,13 @@ class ClusterClient:
 
     def read_offsets(self, partitions: Iterable[Name], moment: int, committed: bool = False) -> dict[Name, int]:
         """Return the first offsets at or after a time (ms); -1 where all messages are older."""
+        return self.find_by_time(dict.fromkeys(partitions, moment), committed)
+
+    def find_by_time(self, moments: Mapping[Name, int], committed: bool = False) -> dict[Name, int]:
+        """Return the same with a time for each partition."""
         offsets: dict[Name, int] = {}
-        for node, led in self._split_by_leader(partitions):
-            offsets |= node.find_offsets(dict.fromkeys(led, moment), committed)
+        for node, led in self._split_by_leader(moments):
+            offsets |= node.find_offsets({name: moments[name] for name in led}, committed)
             if missing := [name for name in led if name not in offsets]:
                 raise AdminError(f"{node.endpoint} did not report the offsets of {name_partitions(missing)}")
         return offsets

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping
 from pathlib import PurePath
 
@@ -13,6 +12,7 @@ from .._base.endpoint import Endpoint
 from .._connect import layout
 from .._connect.connector_config import is_literal_secret
 from .._files.directories import is_within
+from .._connect.worker_config import advise_managed, is_managed
 from .._model.connect import Worker
 from .._model.model import Cluster, Model
 from .._model.settings import Plugin
@@ -22,16 +22,6 @@ from .reader import HostReader
 
 PROPERTIES, PLUGINS, DIRECTORIES = "kafka_connect_properties", "kafka_connect_plugins", "kafka_connect_plugin_dirs"
 # The properties that the collection sets, each with what to do instead.
-MANAGED = {
-    r"(admin\.)?listeners(\..*)?|rest\.(advertised\..*|port|host\.name)": "Set kafka_connect_port or kafka_address instead",
-    r"((producer|consumer|admin)\.)?(bootstrap\.servers|security\.protocol|sasl\.(mechanism|jaas\.config)|ssl\.(key|trust)store\..*)": (
-        "Remove it: the connection follows from the cluster, or from kafka_connect_connection"
-    ),
-    r"plugin\.path": f"Set {PLUGINS} instead",
-    r"config\.providers(\..*)?": "Use the key secrets of a connector instead",
-    r"group\.id|(config|offset|status)\.storage\..*|connector\.client\.config\.override\.policy": "Remove it",
-    r"scheduled\.rebalance\.max\.delay\.ms": "Remove it: with a delay, tasks would stand still during each restart",
-}
 
 
 def read_worker(model: Model, cluster: Cluster, reader: HostReader) -> Worker:
@@ -73,8 +63,8 @@ def _place_plugin(plugin: Plugin, reader: HostReader) -> Plugin:
 
 def _find_property_problems(properties: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
     for key, value in properties.items():
-        if fix := next((fix for pattern, fix in MANAGED.items() if re.fullmatch(pattern, key)), ""):
-            yield key, "managed by the collection", fix
+        if is_managed(key):
+            yield key, "managed by the collection", advise_managed(key)
         elif is_literal_secret(key, value):
             yield key, "a secret, which plans would show", "Move it to the secrets of each connector that needs it"
         elif not values.PROPERTY_KEY.fullmatch(key):

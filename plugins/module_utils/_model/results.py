@@ -14,6 +14,7 @@ from .._base.untag import untag_value
 from .._results.certificate_requests import RequestLoop
 from .._results.components import ComponentInfoResult, ComponentResult
 from .._results.config_files import ConfigFilesResult
+from .._results.connect_worker import WorkerResult
 from .._results.doctor import BundleFetchResult, StateInfoResult, SymptomInfoResult
 from .._results.gates import GateResult
 from .._results.health import (
@@ -144,6 +145,9 @@ class HostResults:
     status_node = Registered[NodeInfoResult]()
     status_cluster = Registered[ClusterInfoResult]()
     status_waiting = Registered[dict[str, list[str]]]()
+    # The workers of Kafka Connect.
+    connect_compared = Registered[ComponentInfoResult]()
+    connect_state = Registered[WorkerResult]()
     # The load test.
     load_options = Registered[LoadOptions]()
     load_cleaned = Registered[LoadTestResult]()

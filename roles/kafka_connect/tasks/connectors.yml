@@ -48,4 +48,4 @@
 - name: Connectors | Remove the secret files that nothing refers to
   kraftops.kafka.kafka_connect_secrets:
     declared: "{{ __kafka_connect_declared.files | list }}"
-    folders: [/etc/kafka_connect, /run/kafka_connect/loaded]
+    folders: [/etc/kafka_connect, /run/kafka_connect]

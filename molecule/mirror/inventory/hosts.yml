@@ -1,0 +1,35 @@
+---
+kafka:
+  children:
+    kafka_controllers:
+      hosts: &nodes
+        east-1: { kafka_cluster_name: east }
+        west-1: { kafka_cluster_name: west }
+    kafka_brokers:
+      hosts: *nodes
+  vars:
+    kafka_node_id: 1
+    kafka_quorum_sizes: [1]
+    kafka_replication_factor: 1
+    kafka_min_insync_replicas: 1
+    kafka_broker_properties: { offsets.topic.num.partitions: 3, transaction.state.log.num.partitions: 3, group.initial.rebalance.delay.ms: 0 }
+    kafka_users:
+      shop:
+        password: "{{ lookup('ansible.builtin.password', inventory_dir ~ '/.kafka_tls/shop.password', length=24) }}"
+        produce: ["*"]
+        consume: { topics: ["*"], groups: ["*"] }
+        transactional: ["*"]
+# The worker shares its host with the target's broker. The tests declare the mirrors.
+kafka_connect:
+  hosts: { west-1: {} }
+  vars:
+    kafka_connect_password: "{{ lookup('ansible.builtin.password', inventory_dir ~ '/.kafka_tls/connect.password', length=24) }}"
+    kafka_connect_heap: 384m
+    kafka_connect_java_options: ["-XX:TieredStopAtLevel=1"]
+monitoring:
+  hosts: { monitor-1: {} }
+  vars:
+    grafana_install: false
+    prometheus_time_scale: 0.05
+    prometheus_scrape_interval: 60s
+    prometheus_scrape_timeout: 60s

@@ -1,0 +1,236 @@
+"""Messages and the offsets of groups reach a second cluster, and no consumer skips a message when it moves there."""
+
+from __future__ import annotations
+
+import json
+import shlex
+import time
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+
+import pytest
+
+from tests.lab.advice import follow_advice
+from tests.lab.change import Background, docker, words
+from tests.lab.clients import write
+from tests.lab.connect import ask_worker, find_private_folder, read_passwords, run_book, wait_for_alert
+from tests.lab.doctor import ask_doctor
+from tests.lab.live import Live, figure, wait_for
+from tests.lab.metrics import Prometheus
+
+testinfra_hosts = ["ansible://west-1"]
+CLIENTS, WORKER, OLD = "monitor-1", "west-1", "monitor-1:19092"
+JAVA = "java -Xmx384m -XX:TieredStopAtLevel=1 -cp '/opt/kafka/kafka-3.9.2/libs/*'"
+OLD_BROKER = f"""
+zookeeper.connect=127.0.0.1:2181
+listeners=PLAINTEXT://{OLD}
+log.dirs=/run/old-kafka
+log.retention.ms=-1
+num.partitions=2
+offsets.topic.replication.factor=1
+offsets.topic.num.partitions=1
+group.initial.rebalance.delay.ms=0
+"""
+
+
+@dataclass
+class Application:
+    """A client of one cluster. Its topic, its groups and the mirror have the same name."""
+
+    live: Live
+    kcat: str
+    name: str
+
+    def send(self, first, last, options=""):
+        """Write numbers, each with itself as its key; return whether all were acknowledged."""
+        command = (
+            f"seq {first} {last} | sed 's/.*/&:&/' | {self.kcat} -P -K: -X message.timeout.ms=20000 -t {self.name}"
+        )
+        return self.live.hosts[CLIENTS].run(f"{command} {options}").rc == 0
+
+    def read(self, options=""):
+        """Return all committed numbers; none if the topic does not exist."""
+        return sorted(
+            map(int, self.live.run(CLIENTS, f"{self.kcat} -C -q -e -t {self.name} {options} || true").split())
+        )
+
+    def consume(self, group, options="", reset="earliest"):
+        """Return the next numbers of a group, and commit."""
+        command = f"{self.kcat} -q -e -X auto.offset.reset={reset} {options} -G {self.name}-{group} {self.name}"
+        return list(map(int, self.live.run(CLIENTS, f"timeout 200 {command}").split()))
+
+
+@pytest.fixture(scope="module")
+def live():
+    return Live("west")
+
+
+@pytest.fixture
+def name(live):
+    unique = f"m{uuid.uuid4().hex[:6]}"
+    yield unique
+    for connector in ask_worker(live, WORKER, "/connectors"):
+        ask_worker(live, WORKER, f"/connectors/{connector}", "DELETE")
+
+
+def connect(live, cluster, name):
+    write(live, f"/root/{cluster}.crt", (find_private_folder() / cluster / "ca.crt").read_bytes())
+    settings = ["security.protocol=SASL_SSL", "sasl.mechanism=SCRAM-SHA-512", f"ssl.ca.location=/root/{cluster}.crt"]
+    settings += ["sasl.username=shop", f"sasl.password={read_passwords()['shop']}"]
+    write(live, f"/root/{cluster}.conf", "\n".join(settings) + "\n")
+    return Application(live, f"kcat -F /root/{cluster}.conf -b {cluster}-1:9094", name)
+
+
+@pytest.fixture
+def east(live, name):
+    live.run("east-1", f"kafka-topics --create --topic {name} --partitions 2 --config cleanup.policy=compact")
+    return connect(live, "east", name)
+
+
+@pytest.fixture
+def west(live, name):
+    return connect(live, "west", name)
+
+
+@pytest.fixture
+def old(live, name):
+    write(live, "/root/old.properties", OLD_BROKER)
+    programs = {
+        "old-zookeeper": "-Dzookeeper.admin.enableServer=false org.apache.zookeeper.server.ZooKeeperServerMain 2181 /run/old-zookeeper",
+        "old-kafka": "kafka.Kafka /root/old.properties",
+    }
+    for unit, program in programs.items():
+        live.run(
+            CLIENTS,
+            f"systemd-run --collect --unit={unit} -p RuntimeDirectory={unit} -p KillSignal=KILL {JAVA} {program}",
+        )
+    wait_for("the old broker", 30, lambda: live.hosts[CLIENTS].run(f"kcat -L -b {OLD}").rc == 0)
+    yield Application(live, f"kcat -b {OLD}", name)
+    live.run(CLIENTS, f"systemctl stop {' '.join(programs)}")
+
+
+@pytest.fixture
+def declare(name, tmp_path):
+    def write_variables(source="east", **more):
+        mirror = {
+            "from": source,
+            "password": read_passwords()["connect"],
+            "topics": [f"{name}*"],
+            "groups": [f"{name}-*"],
+        }
+        (tmp_path / "mirror.json").write_text(json.dumps({"kafka_mirrors": {name: {**mirror, **more}}}), "utf-8")
+        return "-e", f"@{tmp_path}/mirror.json"
+
+    return write_variables
+
+
+def wait_for_copy(target, last):
+    wait_for("the copy", 30, lambda: set(target.read()) == set(range(1, last + 1)))
+
+
+def check_group(what, target, group, seen, last):
+    """Let a group go on, and return how many messages it gets twice. Without an offset, it would skip to the end."""
+    seen = seen + target.consume(group, reset="latest")
+    assert set(seen) == set(range(1, last + 1))
+    figure(f"{what}, group {group}: {last} messages acknowledged, none lost, {len(seen) - last} repeated")
+    return len(seen) - last
+
+
+def test_committed_messages_arrive_and_the_lag_is_true(live, name, east, west, declare):
+    transaction, prometheus = f"-X transactional.id={name}", Prometheus(live)
+    assert east.send(1, 100, transaction)
+    aborted = f"(seq 9000 9999; sleep 8) | timeout 6 {east.kcat} -P -k aborted -t {name} {transaction}"
+    live.run(CLIENTS, f"sh -c {shlex.quote(aborted)} || true")
+    assert 9000 in east.read("-X isolation.level=read_uncommitted")
+    run_book("connect", *declare())
+    wait_for_copy(west, 100)
+    lag = f'sum(kafka_mirror_lag_messages{{mirror="{name}"}})'
+    wait_for("a lag of zero", 20, lambda: prometheus.number(lag) == 0)
+    assert ask_doctor(*declare()).report["problems"] == []
+    assert run_book("site", *declare(), short=False).total("changed") == 0
+
+    denial = f"--force --deny-principal User:kraftops-mirror-west-{name} --operation Read --topic {name}"
+    live.run("east-1", f"kafka-acls --add {denial}")
+    assert east.send(101, 200)
+    wait_for_alert(live, "KafkaMirrorBehind")
+    assert prometheus.number(lag) != 0
+    assert ask_doctor(*declare()).find("mirror_behind")
+    live.run("east-1", f"kafka-acls --remove {denial}")
+    wait_for_copy(west, 200)
+
+    run_book("connect", *declare(state="absent"))
+    assert east.send(201, 300)
+    run_book("connect", *declare())
+    wait_for_copy(west, 300)
+    assert len(west.read()) == 300
+
+
+def send_until_denied(source, last, running):
+    while not running.done() and source.send(last + 1, last + 1):
+        last += 1
+        time.sleep(0.5)
+    return last, time.monotonic()
+
+
+def test_a_planned_switch_over_while_a_producer_writes(east, west, declare):
+    assert east.send(1, 1000)
+    seen = east.consume("billing")
+    arguments = declare()
+    run_book("connect", *arguments)
+    run_book("switch_over", "--check", *arguments)
+    assert east.send(1001, 1001)
+    with ThreadPoolExecutor() as pool:
+        running = pool.submit(follow_advice, "switch_over", *arguments)
+        last, denied = send_until_denied(east, 1001, running)
+        assert "west-1:9094" in running.result().said
+    figure(f"a planned switch-over: writes paused for {time.monotonic() - denied:.0f} s")
+    assert not east.send(0, 0)
+    assert west.send(last + 1, last + 10)
+    check_group("planned", west, "billing", seen, last + 10)
+
+
+def test_a_killed_switch_over_is_resumed_and_site_does_not_undo_it(live, name, east, west, declare):
+    assert east.send(1, 1000)
+    seen = east.consume("billing")
+    run_book("connect", *declare())
+    killed = Background(*declare(), book="kraftops.kafka.switch_over", tags="all")
+    killed.until("Switch-over | Commit the offsets on the target")
+    killed.kill()
+    run_book("switch_over", *declare())
+    assert west.send(1001, 1100)
+    run_book("site", *declare())
+    assert run_book("switch_over", *declare(), short=False).total("changed") == 0
+    assert not east.send(0, 0)
+    assert ask_worker(live, WORKER, f"/connectors/mirror-{name}-source/status")["connector"]["state"] == "STOPPED"
+    assert check_group("killed", west, "billing", seen, 1100) == 0
+
+
+def test_a_source_on_zookeeper_with_more_history_and_a_lagging_group(old, west, declare):
+    assert old.send(1, 1000)
+    seen = {"billing": old.consume("billing"), "slow": old.consume("slow", "-c 300")}
+    arguments = declare({"bootstrap": [OLD]})
+    way = follow_advice("connect", *arguments)
+    assert way.playbooks == ["connect", "connect"]
+    assert "retention" in words(way.plays[0].output)
+    wait_for_copy(west, 1000)
+    assert follow_advice("switch_over", *arguments).playbooks == ["switch_over", "switch_over"]
+    assert west.send(1001, 1100)
+    assert check_group("from ZooKeeper", west, "billing", seen["billing"], 1100) == 0
+    check_group("from ZooKeeper", west, "slow", seen["slow"], 1100)
+
+
+def test_a_dead_source_needs_a_confirmation(live, name, east, west, declare):
+    assert east.send(1, 1000)
+    seen = east.consume("billing", "-c 700")
+    run_book("connect", *declare())
+    wait_for("a lag of zero", 20, lambda: Prometheus(live).number(f'kafka_mirror_lag_messages{{mirror="{name}"}}') == 0)
+    container = docker("ps", "--quiet", "--filter", "name=mirror.*east-1").strip()
+    docker("pause", container)
+    try:
+        way = follow_advice("switch_over", *declare())
+    finally:
+        docker("unpause", container)
+    assert way.plays[0].code != 0
+    assert "lag" in words(way.plays[0].output)
+    check_group("a dead source", west, "billing", seen, 1000)
