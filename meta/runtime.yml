@@ -210,6 +210,7 @@ plugin_routing:
     connect_access: {redirect: kraftops.kafka.internal._connect_access}
     connect_files: {redirect: kraftops.kafka.internal._connect_files}
     connect_log_config: {redirect: kraftops.kafka.internal._connect_log_config}
+    connect_workers: {redirect: kraftops.kafka.internal._connect_workers}
     controller_listeners: {redirect: kraftops.kafka.internal._controller_listeners}
     current_model: {redirect: kraftops.kafka.internal._current_model}
     data_questions: {redirect: kraftops.kafka.internal._data_questions}

@@ -171,6 +171,7 @@ internal:
     - connect_access
     - connect_files
     - connect_log_config
+    - connect_workers
     - controller_listeners
     - current_model
     - data_questions

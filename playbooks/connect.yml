@@ -4,7 +4,7 @@
   ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Check that the run has a worker
-  hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_connect'] | default([]) }}"
+  hosts: "{{ ['kafka', 'monitoring'] + groups | kraftops.kafka.connect_workers(hostvars | default({})) }}"
   gather_facts: false
   strategy: linear
   any_errors_fatal: true
@@ -12,11 +12,11 @@
   tasks:
     - name: Connect | Stop if the run has no worker
       kraftops.kafka.refuse:
-        msg: This run has no host of the group kafka_connect. Nothing was changed.
+        msg: This run has no worker. Nothing was changed.
         next_steps:
-          - {text: "Put the workers into the group kafka_connect, and run again with them", playbook: again, limit: all}
+          - {text: "Put the workers into the group kafka_connect, set kafka_connect_password, and run again with them", playbook: again, limit: all}
       run_once: true
-      when: ansible_play_hosts_all | intersect(groups['kafka_connect'] | default([])) | length == 0
+      when: ansible_play_hosts_all | intersect(groups | kraftops.kafka.connect_workers(hostvars | default({}))) | length == 0
 
 - name: Lock the clusters
   ansible.builtin.import_playbook: stages/lock.yml

@@ -5,7 +5,7 @@
   ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Examine the hosts and the clusters
-  hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_connect'] | default([]) }}"
+  hosts: "{{ ['kafka', 'monitoring'] + groups | kraftops.kafka.connect_workers(hostvars | default({})) }}"
   become: true
   gather_facts: false
   strategy: linear

@@ -56,7 +56,7 @@
         tasks_from: set.yml
 
 - name: Set the levels of the Connect workers
-  hosts: "{{ groups['kafka_connect'] | default([]) }}"
+  hosts: "{{ groups | kraftops.kafka.connect_workers(hostvars | default({})) }}"
   become: true
   gather_facts: false
   strategy: linear
@@ -91,7 +91,7 @@
         tasks_from: report.yml
 
 - name: Report on the Connect workers
-  hosts: "{{ groups['kafka_connect'] | default([]) }}"
+  hosts: "{{ groups | kraftops.kafka.connect_workers(hostvars | default({})) }}"
   gather_facts: false
   strategy: linear
   tasks:

@@ -28,7 +28,7 @@
     __kafka_only_plan: true
 
 - name: Say that nothing was changed
-  hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_connect'] | default([]) }}"
+  hosts: "{{ ['kafka', 'monitoring'] + groups | kraftops.kafka.connect_workers(hostvars | default({})) }}"
   gather_facts: false
   strategy: linear
   become: false
@@ -46,6 +46,7 @@
         fail: false
       vars:
         __kafka_worker_steps: >-
-          {{ groups['kafka_connect'] | default([]) | map('extract', hostvars) | map(attribute='__kafka_connect_steps', default=[]) | flatten }}
+          {{ groups | kraftops.kafka.connect_workers(hostvars | default({})) | map('extract', hostvars)
+             | map(attribute='__kafka_connect_steps', default=[]) | flatten }}
       run_once: true
       when: __kafka_plan.refused | default(false) or __kafka_worker_steps | length > 0

@@ -4,7 +4,7 @@
   ansible.builtin.import_playbook: stages/check_inventory.yml
 
 - name: Choose the mirror
-  hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_connect'] | default([]) }}"
+  hosts: "{{ ['kafka', 'monitoring'] + groups | kraftops.kafka.connect_workers(hostvars | default({})) }}"
   gather_facts: false
   strategy: linear
   any_errors_fatal: true
@@ -28,7 +28,7 @@
     __kafka_lock_optional: ["{{ __kafka_switch.source }}"]
 
 - name: Switch over
-  hosts: "{{ groups['kafka_connect'] | default([]) + ['kafka_brokers'] }}"
+  hosts: "{{ groups | kraftops.kafka.connect_workers(hostvars | default({})) + ['kafka_brokers'] }}"
   gather_facts: false
   strategy: linear
   become: true

@@ -84,7 +84,7 @@
 
 # Before the brokers stop, so that the tasks can store their offsets.
 - name: Remove the Connect workers
-  hosts: "{{ groups['kafka_connect'] | default([]) }}"
+  hosts: "{{ groups | kraftops.kafka.connect_workers(hostvars | default({})) }}"
   become: true
   gather_facts: false
   strategy: linear

@@ -7,7 +7,7 @@
     __kafka_takes_external: true
 
 - name: Say that the inventory is valid
-  hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_external'] | default([]) + groups['kafka_connect'] | default([]) }}"
+  hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_external'] | default([]) + groups | kraftops.kafka.connect_workers(hostvars | default({})) }}"
   gather_facts: false
   strategy: linear
   become: false

@@ -31,7 +31,7 @@
         stdin: |
           alter system set wal_level = logical;
           alter system set listen_addresses = '*';
-          create user debezium superuser password '{{ database_password }}';
+          create user debezium superuser replication password '{{ database_password }}';
           create database shop;
           \connect shop
           create table numbers (id serial primary key);

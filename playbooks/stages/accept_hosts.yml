@@ -1,7 +1,7 @@
 ---
 # Stop if read_hosts.yml has found problems. Otherwise, the group kafka_checked has the nodes that the run may change.
 - name: Preflight
-  hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_connect'] | default([]) }}"
+  hosts: "{{ ['kafka', 'monitoring'] + groups | kraftops.kafka.connect_workers(hostvars | default({})) }}"
   gather_facts: false
   strategy: linear
   become: false

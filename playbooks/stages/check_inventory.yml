@@ -27,7 +27,8 @@
   # A filter in a play keyword is loaded once by the main process. Otherwise every worker of every task would load all filters of the
   # collection again, which takes 0.2 s of CPU time.
   hosts: >-
-    {{ (['kafka', 'monitoring'] + groups['kafka_external'] | default([]) + groups['kafka_connect'] | default([])) | kraftops.kafka.running_first({}) }}
+    {{ (['kafka', 'monitoring'] + groups['kafka_external'] | default([]) + groups | kraftops.kafka.connect_workers(hostvars | default({})))
+       | kraftops.kafka.running_first({}) }}
   gather_facts: false
   strategy: linear
   become: false

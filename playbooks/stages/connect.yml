@@ -2,7 +2,7 @@
 # Set up the workers of Kafka Connect, and what they run. This comes after all work on Kafka, so that no worker can stop that. A failure is
 # recorded, and the report at the end fails and prints the ways out. The role is included, so a run without workers does not load it.
 - name: Check the workers
-  hosts: "{{ groups['kafka_connect'] | default([]) }}"
+  hosts: "{{ groups | kraftops.kafka.connect_workers(hostvars | default({})) }}"
   become: true
   gather_facts: false
   strategy: linear
@@ -18,7 +18,8 @@
 
 - name: Set up the workers
   hosts: >-
-    {{ groups['kafka_connect'] | default([]) | map('extract', hostvars | default({})) | rejectattr('__kafka_connect_undone', 'defined')
+    {{ groups | kraftops.kafka.connect_workers(hostvars | default({})) | map('extract', hostvars | default({}))
+       | rejectattr('__kafka_connect_undone', 'defined')
        | map(attribute='inventory_hostname') | list }}
   become: true
   gather_facts: false
@@ -36,7 +37,8 @@
 # `resume` sorts after `restart`. That worker goes first, because its files may be broken.
 - name: Restart one worker at a time
   hosts: >-
-    {{ groups['kafka_connect'] | default([]) | map('extract', hostvars | default({})) | rejectattr('__kafka_connect_undone', 'defined')
+    {{ groups | kraftops.kafka.connect_workers(hostvars | default({})) | map('extract', hostvars | default({}))
+       | rejectattr('__kafka_connect_undone', 'defined')
        | selectattr('__kafka_connect_state.need', 'defined') | selectattr('__kafka_connect_state.need', 'in', ['resume', 'restart'])
        | sort(attribute='__kafka_connect_state.need', reverse=true) | map(attribute='inventory_hostname') | list }}
   become: true
@@ -55,7 +57,8 @@
 
 - name: Apply log levels, connectors and mirrors
   hosts: >-
-    {{ groups['kafka_connect'] | default([]) | map('extract', hostvars | default({})) | rejectattr('__kafka_connect_undone', 'defined')
+    {{ groups | kraftops.kafka.connect_workers(hostvars | default({})) | map('extract', hostvars | default({}))
+       | rejectattr('__kafka_connect_undone', 'defined')
        | map(attribute='inventory_hostname') | list }}
   become: true
   gather_facts: false

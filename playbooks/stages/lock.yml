@@ -2,7 +2,7 @@
 # Only one run at a time may change a cluster. The lock is taken before planning, so that no other run changes the state that the plan is
 # based on. Every playbook that changes something imports this file, and no choice of tags skips it.
 - name: Lock the clusters
-  hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_connect'] | default([]) }}"
+  hosts: "{{ ['kafka', 'monitoring'] + groups | kraftops.kafka.connect_workers(hostvars | default({})) }}"
   become: true
   gather_facts: false
   strategy: linear

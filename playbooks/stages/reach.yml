@@ -1,7 +1,7 @@
 ---
 # Add the reachable brokers to the group kafka_reached, for playbooks that need only one of them and read no files.
 - name: Check that the limit has a broker
-  hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_connect'] | default([]) if ansible_limit is defined else [] }}"
+  hosts: "{{ ['kafka', 'monitoring'] + groups | kraftops.kafka.connect_workers(hostvars | default({})) if ansible_limit is defined else [] }}"
   gather_facts: false
   strategy: linear
   any_errors_fatal: true

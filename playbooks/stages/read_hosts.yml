@@ -28,7 +28,7 @@
 
 # On all hosts, because a run may be limited to monitoring hosts.
 - name: Check the hosts
-  hosts: "{{ ['kafka', 'monitoring'] + groups['kafka_connect'] | default([]) }}"
+  hosts: "{{ ['kafka', 'monitoring'] + groups | kraftops.kafka.connect_workers(hostvars | default({})) }}"
   gather_facts: false
   strategy: linear
   become: false

@@ -19,6 +19,7 @@ from ._role_steps import load_steps, load_variables
 
 # Those that run on every host.
 FILTERS = (
+    "connect_workers",
     "data_questions",
     "endpoint",
     "host_system",

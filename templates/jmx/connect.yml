@@ -9,6 +9,7 @@ includeObjectNames:
   - "kafka.connect:type=sink-task-metrics,*"
   - "kafka.connect:type=task-error-metrics,*"
 rules:
+  # kafka_connect_worker_connectors and kafka_connect_worker_tasks
   - pattern: '^kafka\.connect<type=connect-worker-metrics><>(connector|task)-count:'
     name: kafka_connect_worker_$1s
     type: GAUGE

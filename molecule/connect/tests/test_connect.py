@@ -20,7 +20,7 @@ from tests.lab.live import figure, wait_for
 
 testinfra_hosts = ["ansible://worker-1"]
 DATABASE, SINK, LOGGER = "monitor-1", "/srv/sink/numbers", "org.apache.kafka.connect.runtime.WorkerSinkTask"
-ODD, MISTYPED = 'a "new" \\ ${env:HOME} secret', "mistyped-secret"
+ODD, MISTYPED = 'a"new"\\${env:HOME}secret', "mistyped-secret"
 INSERT = "while echo 'insert into numbers default values;'; do sleep 0.2; done | psql -q shop"
 
 

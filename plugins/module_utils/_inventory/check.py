@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any
 
 from .._base.grouping import SEE_ALL, add_similar, group_many
-from .._base.problems import Findings, format_finding, merge_findings
+from .._base.problems import Findings, format_finding, list_hosts, merge_findings
 from .._base.untag import untag_value
 from .._config.properties import share_properties
 from .._logging.config import check_json_logs, describe_log_limits
@@ -30,7 +30,7 @@ from . import users as _users_input
 from . import variable_types as _variable_types
 from .authority_folders import check_folders
 from .canary import check_canary
-from .components import CONNECT, EXTERNAL, KAFKA, MONITORING
+from .components import CONNECT, EXTERNAL, KAFKA, MONITORING, select_workers
 from .fault_tolerance import describe_tolerance
 from .grafana_additions import check_grafana
 from .logins import check_logins, with_plain_logins
@@ -66,6 +66,8 @@ def inventory_check(
     `components` returns the artifact catalogue merged with the user's own. `play_variables` are set by the playbook, not by the inventory.
     With `short`, many findings of one kind share a line.
     """
+    run, other = Findings(), Findings()
+    groups = _drop_foreign_workers(groups, hostvars, run)
     # Ansible recomputes all variables of a host on every access.
     hosts: dict[str, None] = {}
     for group in _topology.GROUPS:
@@ -74,7 +76,6 @@ def inventory_check(
         return _refuse_size(len(hosts))
     hostvars, defaults = {str(host): hostvars[host] for host in hosts}, untag_value(defaults)
     model, topology, readers = _topology.build_model(groups, hostvars, defaults)
-    run, other = Findings(), Findings()
     options = _variable_types.options_of(specs)
     known = {*defaults, *options, *UNSET, "kafka_model"}
     _unread_variables.refuse_play_variables(known.intersection(play_variables), run)
@@ -115,6 +116,18 @@ def inventory_check(
         "answers": notes,
         "lines": _lines(problems, warnings, notes, short),
     }
+
+
+def _drop_foreign_workers(groups: Any, hostvars: Mapping[str, Any], findings: Findings) -> Any:
+    workers = select_workers(groups, hostvars)
+    foreign = [str(host) for host in groups.get(CONNECT) or [] if host not in workers]
+    if not foreign:
+        return groups
+    why = f"not set, and neither are connectors or mirrors, so the group {CONNECT} is ignored for these hosts"
+    findings.warning(
+        (list_hosts(foreign), "kafka_connect_password"), None, why, "Set it if the collection is to run their workers"
+    )
+    return {**groups, CONNECT: workers}
 
 
 def _merge_all(*checks: Findings) -> tuple[list[dict[str, str]], list[dict[str, str]]]:
@@ -164,9 +177,11 @@ def _check_variables(
     readable = {name: how for name, how in readable.items() if name not in _log_levels_input.OPTIONS}
     members = {name: set(groups.get(name) or []) for name in (KAFKA, MONITORING, CONNECT)}
     members[KAFKA].update(groups.get(EXTERNAL) or [])
+    # On other hosts, variables with this prefix may belong to another tool.
+    outside_workers = {name: how for name, how in readable.items() if not name.startswith(f"{CONNECT}_")}
     for host, reader in readers.items():
         reader.check_types(
-            readable,
+            readable if host in members[CONNECT] else outside_workers,
             partial(_variable_types.is_used, groups=[name for name, hosts in members.items() if host in hosts]),
             findings,
         )

@@ -233,6 +233,16 @@ COMPONENTS = (
 )
 
 
+def select_workers(groups: Mapping[str, list[str]], hostvars: Mapping[str, Any]) -> list[str]:
+    """Return the workers. cp-ansible has a group of the same name, so a host also needs a variable that only this collection has."""
+    workers = []
+    for host in groups.get(CONNECT) or []:
+        variables = hostvars.get(host) or {}
+        if any(name in variables for name in ("kafka_connect_password", *CONNECT_ENTRIES)):
+            workers.append(str(host))
+    return workers
+
+
 def find_roles(group: str) -> dict[str, tuple[str, ...]]:
     """Return the roles that set up the hosts of a group, with their tags. On a monitoring host, the tag monitoring selects every role."""
     everywhere = (MONITORING,) if group == MONITORING else ()

@@ -11,8 +11,8 @@ from .._base import values
 from .._base.endpoint import Endpoint
 from .._connect import layout
 from .._connect.connector_config import is_literal_secret
-from .._files.directories import is_within
 from .._connect.worker_config import advise_managed, is_managed
+from .._files.directories import is_within
 from .._model.connect import Worker
 from .._model.model import Cluster, Model
 from .._model.settings import Plugin

@@ -38,6 +38,7 @@ from .components import (
     KAFKA,
     Settings,
     find_services,
+    select_workers,
 )
 from .exporter_ports import VARIABLE as EXPORTER_PORT
 from .exporter_ports import number_clusters
@@ -76,6 +77,7 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
     """Return the model, as complete as possible, its problems, and the readers of all hosts."""
     findings, defaults = Findings(), untag_value(defaults)
     members = {name: [str(host) for host in untag_value(groups.get(name) or [])] for name in GROUPS}
+    members[CONNECT] = select_workers(members, hostvars)
     _check_groups(members, findings)
     hosts: dict[str, None] = {}
     for group in GROUPS:

@@ -10,7 +10,7 @@ __kafka_lock_silent: >-
      if (__kafka_preflight | default({'nodes': {}})).nodes else [] }}
 # A run that changes no node or worker is blocked only by another run, not by dead controllers, so that monitoring can always be set up.
 __kafka_lock_majority: >-
-  {{ ansible_play_hosts_all | intersect(__kafka_model.nodes | list + groups['kafka_connect'] | default([])) | length > 0 }}
+  {{ ansible_play_hosts_all | intersect(__kafka_model.nodes | list + groups | kraftops.kafka.connect_workers(hostvars | default({}))) | length > 0 }}
 __kafka_lock_broken_clusters: "{{ kafka_break_lock if lookup('kraftops.kafka.confirmed', 'kafka_break_lock') else false }}"
 __kafka_lock_verdict: >-
   {{ __kafka_model | kraftops.kafka.lock_verdict(

@@ -17,6 +17,7 @@ ROLES = sorted(path.name for path in (ROOT / "roles").iterdir() if path.is_dir()
 WITHOUT_DEFAULT = {
     "grafana": {"grafana_admin_password"},
     "kafka": {"kafka_address", "kafka_cluster_name", "kafka_node_id", "kafka_rack"},
+    "kafka_connect": {"kafka_connect_password"},
     "kafka_external": {"kafka_external_data_dirs", "kafka_external_password", "kafka_external_roles"},
     # Unset is not the same as empty: an empty dict ends the temporary levels.
     "kafka_log_levels": {"kafka_log_level_override", "kafka_log_report_file"},

@@ -209,3 +209,13 @@ def test_each_group_has_its_own_authority_even_if_clusters_share_one(tmp_path: P
         f"{tmp_path}/_connect-east@west",
         f"{tmp_path}/_connect-west",
     ]
+
+
+@pytest.mark.parametrize("host", ["theirs", "west"])
+def test_the_group_of_another_tool_is_left_alone(host: str) -> None:
+    before, _problems, hostvars = check({}, "")
+    groups = {name: list(hostvars) for name in ("kafka", "kafka_brokers", "kafka_controllers")}
+    hostvars.setdefault(host, {})["kafka_connect_plugins"] = ["maker/connector:1.0"]
+    result = inventory_check({**groups, "kafka_connect": [host]}, hostvars)
+    assert (result["problems"], from_plain(result["model"])) == ([], before)
+    assert "kafka_connect_password" in str(result["warnings"])
