@@ -99,7 +99,8 @@ def test_a_healthy_group_has_figures_and_no_problem(live):
         visit = ask_doctor()
         panels = Boards(live).now("kafka-connect")
     assert (visit.report["problems"], visit.report["unchecked"]) == ([], [])
-    figure(f"empty: {[name for panel in panels for name in panel.empty]}")
+    empty = [panel.title for panel in panels if not panel.series]
+    assert [title for title in empty if not re.search("(?i)mirror|source retention|stale", title)] == []
 
 
 def test_a_level_is_set_and_taken_out_without_a_restart(live):

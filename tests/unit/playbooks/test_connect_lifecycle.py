@@ -28,7 +28,10 @@ ANSWERS = [
 
 @pytest.fixture
 def run(replay, tmp_path):
-    group = {"hosts": {"worker-1": {}, "broker-3": {}}, "vars": {"kafka_cluster_name": "orders"}}
+    group = {
+        "hosts": {"worker-1": {}, "broker-3": {}},
+        "vars": {"kafka_cluster_name": "orders", "kafka_connectors": {}},
+    }
     (tmp_path / "workers.json").write_text(json.dumps({"kafka_connect": group}))
     return lambda *words, **more: replay(*words, f"--inventory={tmp_path}/workers.json", added=ANSWERS, **more)
 

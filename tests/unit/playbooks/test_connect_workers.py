@@ -26,7 +26,7 @@ ANSWERS = {
 
 @pytest.fixture
 def run(replay, tmp_path):
-    variables = {"kafka_cluster_name": "orders", "kafka_connect_java_options": ["-Dname=a b"]}
+    variables = {"kafka_cluster_name": "orders", "kafka_connectors": {}, "kafka_connect_java_options": ["-Dname=a b"]}
     group = {"hosts": {"worker-1": {}, "worker-2": {}}, "vars": variables}
     (tmp_path / "workers.json").write_text(json.dumps({"kafka_connect": group}))
     host = next(item for item in read_recording(NEWEST)[1] if item.module == "host_info" and "monitor-1" in item.hosts)
@@ -90,4 +90,4 @@ def test_the_plan_changes_nothing(run):
 def test_a_run_without_a_worker_is_refused(run):
     done = run("connect", "--limit=broker-1")
     assert (done.code, done.calls) == (2, []), done.output
-    assert "This run has no host of the group kafka_connect" in done.said
+    assert "This run has no worker" in done.said
