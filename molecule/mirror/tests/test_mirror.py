@@ -142,6 +142,8 @@ def test_committed_messages_arrive_and_the_lag_is_true(live, name, east, west, d
     assert east.send(1, 100, transaction)
     aborted = f"(seq 9000 9999; sleep 8) | timeout 6 {east.kcat} -P -k aborted -t {name} {transaction}"
     live.run(CLIENTS, f"sh -c {shlex.quote(aborted)} || true")
+    # A new producer with the same id aborts the open transaction.
+    live.run(CLIENTS, f"true | {east.kcat} -P -t {name} {transaction}")
     assert 9000 in east.read("-X isolation.level=read_uncommitted")
     run_book("connect", *declare())
     wait_for_copy(west, 100)
