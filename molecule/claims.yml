@@ -499,7 +499,7 @@ claims:
       commands switch tiered storage off under traffic, with only the confirmed loss
   connect:
     cluster: K35
-    minutes: 20
+    minutes: 15
     limit: 45
     affected_by: [plugins/module_utils/_connect/*, roles/kafka_connect/*, templates/*/connect.yml]
     shows: >-
@@ -508,7 +508,7 @@ claims:
       topic; a failed task is named and restarted; a deleted connector keeps its offsets
   mirror:
     cluster: K36
-    minutes: 18
+    minutes: 13
     limit: 45
     affected_by: [plugins/module_utils/_connect/*, plugins/module_utils/_switch_over/*, roles/kafka_switch_over/*]
     shows: >-
