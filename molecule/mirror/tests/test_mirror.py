@@ -145,7 +145,7 @@ def test_committed_messages_arrive_and_the_lag_is_true(live, name, east, west, d
     # A new producer with the same id aborts the open transaction.
     live.run(CLIENTS, f"true | {east.kcat} -P -t {name} {transaction}")
     assert 9000 in east.read("-X isolation.level=read_uncommitted")
-    run_book("connect", *declare())
+    run_book("site", *declare())
     wait_for_copy(west, 100)
     lag = f'sum(kafka_mirror_lag_messages{{mirror="{name}"}})'
     wait_for("a lag of zero", 20, lambda: prometheus.number(lag) == 0)

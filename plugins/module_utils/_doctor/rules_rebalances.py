@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 from .._base.text import count_things
 from .._base.units import format_duration
+from .._connect import layout
 from .._results.logs import Rebalances
 from .case import Case
 from .rule import Finding, Stage, Subject, make_rule
@@ -48,7 +49,8 @@ def find_group_rebalancing(case: Case) -> Iterator[Finding]:
         for figures in host.logs.get("rebalances") or []:
             name, now = figures["group"], host.symptoms["time"]
             policy = case.policy_of(name)
-            if policy.ignore or (policy.max_pause and not figures["poll_timeouts"]):
+            # Workers rebalance at each change of a connector, and have a rule of their own.
+            if name == layout.GROUP or policy.ignore or (policy.max_pause and not figures["poll_timeouts"]):
                 continue
             if is_looping(case, figures, now):
                 advice = (

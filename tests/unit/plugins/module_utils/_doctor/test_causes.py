@@ -232,3 +232,7 @@ def test_what_the_exporter_does_not_tell_is_listed():
         "the log cleaner on broker-1: the JMX exporter has no series for it",
         "requests, quotas and the log cleaner on broker-2: no JMX exporter listens on port 9404",
     ]
+
+
+def test_changes_of_connectors_are_no_rebalance_loop():
+    assert examine([rebalance(group="kraftops-connect", count=62, changes=1, rounds=0)])["risks"] == []
