@@ -1,4 +1,6 @@
 ---
+# kafka_connect_password has no default, because it is a secret.
+
 # Port of the REST API.
 kafka_connect_port: 8083
 # Port of a worker's metrics.

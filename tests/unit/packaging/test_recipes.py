@@ -115,7 +115,8 @@ def test_pom(tmp_path: Path) -> None:
     """Kafka's logging jars are asked for beside Kafka itself."""
     made = recipes.build(wanted("kafka", "3.9.2"), tmp_path, FakeTools(tmp_path))
     pom = (tmp_path / "pom.xml").read_text()
-    assert pom.count("<dependency>") == 4
+    assert pom.count("<dependency>") == 5
+    assert "<artifactId>connect-mirror</artifactId><version>3.9.2</version>" in pom
     assert "<artifactId>slf4j-reload4j</artifactId><version>1.7.36</version>" in pom
     assert made.origin.startswith("Maven: org.apache.kafka:kafka_2.13:3.9.2, org.apache.kafka:kafka-tools:3.9.2, ")
 

@@ -51,6 +51,12 @@ def check(on_kafka: dict[str, Any], on_monitoring: dict[str, Any] | None = None)
     own = {"kafka_cluster_name": "orders", "kafka_node_id": 1, "kafka_quorum_sizes": [1]}
     own |= {"kafka_replication_factor": 1, "kafka_min_insync_replicas": 1}
     hostvars = {"k1": {**own, **on_kafka}, "m1": on_monitoring or {}}
+    # These variables are read only on workers.
+    groups["kafka_connect"] = [
+        host for host in hostvars if any(key.startswith("kafka_connect_") for key in hostvars[host])
+    ]
+    for host in groups["kafka_connect"]:
+        hostvars[host] = {"kafka_cluster_name": "orders", "kafka_connectors": {}, **hostvars[host]}
     defaults = {name: value for name, value in DEFAULTS.items() if name not in RUN}
     return inventory_check(groups, hostvars, defaults, SPECS, components)
 

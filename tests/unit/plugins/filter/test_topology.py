@@ -40,6 +40,8 @@ def test_empty_inventory(defaults: Any) -> None:
     found = topology({"all": []}, {}, defaults)
     assert read_plain(found["model"]) == {
         "declared_partitions": 0,
+        "connect": {},
+        "workers": {},
         "external_clusters": {},
         "found_exporters": {},
         "numbered_exporters": [],
