@@ -508,7 +508,7 @@ claims:
       topic; a failed task is named and restarted; a deleted connector keeps its offsets
   mirror:
     cluster: K36
-    minutes: 13
+    minutes: 15
     limit: 45
     affected_by: [plugins/module_utils/_connect/*, plugins/module_utils/_switch_over/*, roles/kafka_switch_over/*]
     shows: >-
