@@ -27,9 +27,7 @@ def find_lacks(
     lacks: dict[str, list[str]] = {}
     for host, url in workers.items() if changes else ():
         try:
-            classes = [
-                plugin["class"] for plugin in Rest(url, 30).call("GET", "/connector-plugins?connectorsOnly=false")
-            ]
+            classes = Rest(url, 30).read_plugins()
         except RestError as error:
             for change in changes:
                 lacks.setdefault(change.name, []).append(f"the worker on {host} is not available ({error})")

@@ -56,7 +56,7 @@ def summarize_state(live: Optional[rest.LiveConnector]) -> str:
 def plan_connectors(
     declared: list[DeclaredConnector], live: Mapping[str, rest.LiveConnector], marks: Mapping[str, Mapping[str, str]]
 ) -> tuple[list[Change], list[str]]:
-    """Return the changes, and notes about the connectors that are left alone."""
+    """Return the changes, and notes about the connectors that stay unchanged."""
     changes, notes = [], []
     for connector in declared:
         name, state = connector["name"], connector["state"]

@@ -121,6 +121,10 @@ class Rest:
                 )
         return connectors
 
+    def read_plugins(self) -> list[str]:
+        """Return the classes of the plug-ins that the worker was able to load."""
+        return [plugin["class"] for plugin in self.call("GET", "/connector-plugins?connectorsOnly=false")]
+
     def _make_context(self) -> Optional[ssl.SSLContext]:
         if not self.url.startswith("https:"):
             return None

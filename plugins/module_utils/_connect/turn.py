@@ -96,11 +96,6 @@ def list_classes(folders: Iterable[str]) -> set[str]:
     return classes
 
 
-def read_offered(rest: Rest) -> list[str]:
-    """Return the classes of the plug-ins that a worker was able to load."""
-    return [plugin["class"] for plugin in rest.call("GET", "/connector-plugins?connectorsOnly=false")]
-
-
 def describe_journal(invocation: str) -> str:
     """Return the last things that one start has printed, without stack frames."""
     lines = read_messages(layout.UNIT, f"_SYSTEMD_INVOCATION_ID={invocation}").splitlines()
@@ -151,7 +146,7 @@ class Turn:
         # The previous turn may have left a rebalance behind, which must not open the gate.
         if not Wait(min(self.timeout, REQUEST)).poll(check_health, lambda why: not why or not read_url()):
             rest = Rest(read_url(), REQUEST)
-            record["classes"] = read_offered(rest)
+            record["classes"] = rest.read_plugins()
             # Kafka no longer accepts the password of the other workers either, so waiting for them would never end.
             if LOGIN not in find_outdated():
                 if obstacle := Wait(min(self.timeout, PATIENCE)).poll(self._check_gate, lambda why: not why):
@@ -204,7 +199,7 @@ class Turn:
         rest = Rest(read_url(), REQUEST)
         live: roll.Connectors = rest.read_connectors()
         # The jobs may all be on other workers now, and would fail only at the next turn.
-        if orphans := roll.find_orphans(live, self.declared, record["classes"], read_offered(rest)):
+        if orphans := roll.find_orphans(live, self.declared, record["classes"], rest.read_plugins()):
             raise TurnError(
                 f"The worker could not load the plug-ins of {shorten_names(orphans)}. See {layout.LOGS}/connect.log."
             )

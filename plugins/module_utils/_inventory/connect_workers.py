@@ -21,7 +21,6 @@ from .connect_variables import Entry
 from .reader import HostReader
 
 PROPERTIES, PLUGINS, DIRECTORIES = "kafka_connect_properties", "kafka_connect_plugins", "kafka_connect_plugin_dirs"
-# The properties that the collection sets, each with what to do instead.
 
 
 def read_worker(model: Model, cluster: Cluster, reader: HostReader) -> Worker:
