@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Decide which replication factors change: the declared ones, and those of Kafka's own topics and the canary's."""
+"""Decide which replication factors change: the declared ones, and those of the internal topics."""
 
 from __future__ import annotations
 

@@ -6,6 +6,8 @@ from __future__ import annotations
 
 from typing import TypedDict
 
+from .._base.internal_topics import CONNECT_TOPICS
+
 ACCOUNT, UNIT = "kafka_connect", "kafka_connect.service"
 FOLDER, HOME, STATE, LOGS = (
     "/etc/kafka_connect",
@@ -20,7 +22,7 @@ CERTIFICATE_FILE, TRUST_FILE = f"{FOLDER}/tls/worker.pem", f"{FOLDER}/tls/trust.
 PROVIDER = "kraftops"
 
 USER = GROUP = "kraftops-connect"
-TOPICS = CONFIGS, OFFSETS, STATUS = "__connect_configs", "__connect_offsets", "__connect_status"
+TOPICS = CONFIGS, OFFSETS, STATUS = CONNECT_TOPICS
 
 # Keys of a connector's config that record what has happened to it. The inventory neither sets nor removes them.
 MARK = "kraftops.mark."

@@ -92,9 +92,9 @@ def balance(run):
 
 
 def test_balance_clears_what_a_higher_minimum_would_weaken(cluster, run, balance):
-    for topic in (OFFSETS, "__transaction_state", "two", CANARY):
+    for topic in (OFFSETS, "__transaction_state", "__connect_offsets", "two", CANARY):
         cluster.put(topic, (11, 12), (12, 13), (13, 11), (14, 12))
-    assert len(run(kafka_replication_info, replicas=2)["topics"]) == 4
+    assert len(run(kafka_replication_info, replicas=2)["topics"]) == 5
     said = balance(replication_factor=3, topics=[{"name": "two", "replication_factor": 3}])
     assert f"{OFFSETS} has 2 replicas, and kafka_replication_factor is 3; the plan adds the missing ones" in said
     assert "acks=all" not in said
