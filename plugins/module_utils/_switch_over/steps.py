@@ -298,4 +298,8 @@ def describe_last_lag(lags: Sequence[MirrorLag]) -> str:
     lag = max(lags, key=lambda measured: measured["time"])
     messages = count_things(sum(topic["messages"] for topic in lag["topics"].values()), "message")
     seconds = max((topic["seconds"] for topic in lag["topics"].values()), default=0)
-    return f"The last known lag was {messages} and {seconds:.0f} s, at {time.strftime('%Y-%m-%d %H:%M:%S UTC', time.gmtime(lag['time']))}."
+    moment = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(lag["time"]))
+    text = f"The last known lag was {messages} and {seconds:.0f} s, at {moment}."
+    if lag["stale_groups"]:
+        text += f" These groups had old or no offsets on the target: {shorten_names(lag['stale_groups'])}."
+    return text

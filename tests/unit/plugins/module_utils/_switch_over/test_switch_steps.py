@@ -254,8 +254,12 @@ def test_offsets_are_read_back(sites):
 
 def test_a_dead_source_needs_one_confirmation(sites):
     sites.source.is_dead = True
-    lags = [{"time": moment, "topics": {"orders": {"messages": moment, "seconds": 4}}} for moment in (2, 7, 5)]
+    lags = [
+        {"time": moment, "topics": {"orders": {"messages": moment, "seconds": 4}}, "stale_groups": ["late"]}
+        for moment in (2, 7, 5)
+    ]
     refused = sites.run(source={}, secured=True, lags=lags)
+    assert "no offsets on the target: late." in refused["msg"]
     assert ("7 messages and 4 s" in refused["msg"], sites.writes) == (True, 0)
     assert (sites.run(refused=refused, source={}, secured=True)["phase"], sites.read()[0]) == ("done", 2)
 
