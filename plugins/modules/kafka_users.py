@@ -132,6 +132,7 @@ summary:
   type: list
   elements: str
 users: {description: The declared users that may log in., returned: success, type: list, elements: str}
+new_passwords: {description: The existing users whose password changes., returned: success, type: list, elements: str}
 has_notes: {description: Whether RV(lines) has such notes., returned: success, type: bool}
 undeclared:
   description: All that stays although it is not declared.
@@ -235,6 +236,7 @@ def keep_users(module: KafkaModule) -> UsersResult:
         "summary": plan.summary + notes,
         "has_notes": bool(notes),
         "users": users,
+        "new_passwords": [user.name for user in plan.change],
         "undeclared": {kind: list(map(str, items)) for kind, items in left._asdict().items()},
         "removable": list(map(str, plan.extra)),
         "diff": diff,

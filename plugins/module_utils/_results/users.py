@@ -14,6 +14,7 @@ class UsersResult(TaskResult, total=False):
     summary: list[str]
     has_notes: bool
     users: list[str]
+    new_passwords: list[str]
     undeclared: dict[str, list[str]]
     removable: list[str]
     closing: list[str]

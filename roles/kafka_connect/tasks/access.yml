@@ -6,6 +6,7 @@
     __kafka_access_needed: "{{ (__kafka_model | kraftops.kafka.connect_access(__kafka_worker.cluster)).needed }}"
     __kafka_access: "{{ __kafka_access_needed[__kafka_access_name] }}"
     __kafka_access_cluster: "{{ __kafka_model.clusters[__kafka_access_name] }}"
+    __kafka_access_missing: "{{ __kafka_connect_hosts | reject('in', ansible_play_hosts_all) | list }}"
     __kafka_access_running: >-
       {{ __kafka_connect_brokers.results | selectattr('stat', 'defined') | selectattr('stat.exists') | map(attribute='item') | list }}
   loop: "{{ __kafka_access_needed | list }}"

@@ -23,8 +23,8 @@
       failed_when: false
       when: __kafka_access.topics | length > 0
 
-    - name: Connect | Keep the users and their permissions
-      kraftops.kafka.kafka_users:
+    - name: Connect | Compare the passwords, if a worker is missing
+      kraftops.kafka.kafka_users: &users
         bootstrap: "{{ __kafka_access_cluster.bootstrap }}"
         clients: "{{ __kafka_access_cluster.login_servers }}"
         logins: "{{ __kafka_model.nodes[__kafka_access_running | first].logins }}"
@@ -33,6 +33,24 @@
              ).needed[__kafka_access_name].users }}
         acls: "{{ __kafka_access.acls }}"
         report_undeclared: false
+      delegate_to: "{{ __kafka_access_running | first | default(inventory_hostname) }}"
+      check_mode: true
+      register: __kafka_connect_tried
+      changed_when: false
+      failed_when: false
+      when: __kafka_access.users | length > 0 and __kafka_access_missing | length > 0
+
+    - name: Connect | Refuse a password that would lock a worker out
+      kraftops.kafka.refuse:
+        msg: >-
+          The password of {{ __kafka_connect_tried.new_passwords | join(', ') }} was not changed, because {{ __kafka_access_missing | join(', ') }}
+          would not get it in this run, and Kafka accepts only the newest one.
+        next_steps:
+          - {text: "Run with all workers; take a lost one out of the group kafka_connect first", playbook: connect, limit: all}
+      when: __kafka_connect_tried.new_passwords | default([]) | length > 0
+
+    - name: Connect | Keep the users and their permissions
+      kraftops.kafka.kafka_users: *users
       delegate_to: "{{ __kafka_access_running | first | default(inventory_hostname) }}"
       register: __kafka_connect_users
       failed_when: false
