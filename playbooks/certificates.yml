@@ -19,7 +19,7 @@
       kraftops.kafka.show_text:
         lines: "{{ __kafka_preflight.certificates.values() | map(attribute='lines') | flatten + ([__kafka_note] if __kafka_workers else []) }}"
       vars:
-        __kafka_workers: "{{ __kafka_model.workers.values() | selectattr('authority') | map(attribute='name') | list }}"
+        __kafka_workers: "{{ __kafka_model.workers | list }}"
         __kafka_note: >-
           {{ __kafka_workers | join(', ') }}: a Connect worker loads its certificate only when it starts, so this playbook does not renew it.
           Run kraftops.kafka.connect, which renews those that are due with a rolling restart of the workers.

@@ -94,13 +94,23 @@ def describe_change(change: Change) -> list[str]:
     return lines or [f"{change.name}: store the result of its mirror's checks"]
 
 
-def find_missing_plugins(config: Mapping[str, str], classes: Iterable[str]) -> list[str]:
-    """Return the plug-ins that a config names, and that are not among `classes`. Connect also accepts short names."""
-    known = set()
+def add_aliases(classes: Iterable[str]) -> set[str]:
+    """Return the classes, and the short names that Connect accepts for them."""
+    names = set()
     for name in classes:
         short = re.split(r"[.$]", name)[-1]
-        known |= {name, short, _PLUGIN_KIND.sub("", short)}
+        names |= {name, short, _PLUGIN_KIND.sub("", short)}
+    return names
+
+
+def list_plugins(config: Mapping[str, str]) -> set[str]:
+    """Return the plug-ins that a config uses."""
     keys = [CLASS, "key.converter", "value.converter", "header.converter"]
     for chain in ("transforms", "predicates"):
         keys += [f"{chain}.{alias.strip()}.type" for alias in config.get(chain, "").split(",")]
-    return sorted({config[key].strip() for key in keys if config.get(key)} - known)
+    return {config[key].strip() for key in keys if config.get(key)}
+
+
+def find_missing_plugins(config: Mapping[str, str], classes: Iterable[str]) -> list[str]:
+    """Return the plug-ins that a config uses, and that are not among `classes`."""
+    return sorted(list_plugins(config) - add_aliases(classes))

@@ -4,16 +4,15 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterable, Mapping
 
 from .._model import connect as model
 from .._results.connect import DeclaredConnector
+from .connector_plan import add_aliases, list_plugins
 from .logins import list_files
 from .rest import PAUSED, RUNNING, STOPPED, LiveConnector, Status
 
 Connectors = Mapping[str, LiveConnector]
-CLASS_KEY = re.compile(r"connector\.class|(key|value|header)\.converter|(transforms|predicates)\.[^.]+\.type")
 
 
 def select_watched(live: Connectors, declared: Iterable[DeclaredConnector]) -> Connectors:
@@ -51,20 +50,12 @@ def find_orphans(
 ) -> list[str]:
     """Return the connectors that stay and name a class that a worker had `before` but lacks `after`, each with that class."""
     leaving = {connector["name"] for connector in declared if connector["state"] == model.ABSENT}
-    gone = _add_aliases(before) - _add_aliases(after)
+    gone = add_aliases(before) - add_aliases(after)
     orphans = []
     for name in sorted(live.keys() - leaving):
-        used = {value.strip() for key, value in live[name].config.items() if CLASS_KEY.fullmatch(key)}
+        used = list_plugins(live[name].config)
         orphans += [f"{name} ({missing})" for missing in sorted(used & gone)]
     return orphans
-
-
-def _add_aliases(classes: Iterable[str]) -> set[str]:
-    names = set()
-    for name in classes:
-        simple = name.rpartition(".")[2]
-        names |= {name, simple, re.sub("(Connector|Converter|Transformation|Predicate)$", "", simple)}
-    return names
 
 
 def find_strangers(live: Connectors, urls: Iterable[str]) -> list[str]:

@@ -101,6 +101,5 @@ def list_questions(model: Model, host: str) -> HostQuestions:
         questions["worker"] = {"address": worker.address, "jmx_port": worker.jmx_port}
         questions["directories"].append(layout.LOGS)
         questions["metrics"][CONNECT] = worker.jmx_port
-        if worker.authority:
-            certificates.append({"path": layout.CERTIFICATE_FILE, "trust": layout.TRUST_FILE, "host": worker.address})
+        certificates.append({"path": layout.CERTIFICATE_FILE, "trust": layout.TRUST_FILE, "host": worker.address})
     return questions

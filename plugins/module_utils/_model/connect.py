@@ -45,7 +45,7 @@ class Worker:
     """Each `folder` is <PLUGINS>/<version>/plugin/plugin-<version>. Its parent holds nothing else, and so suits plugin.path."""
     plugin_dirs: list[str] = field(default_factory=list)
     authority: str = ""
-    """The folder of the REST API's certificate authority on the control node; empty if the API has no TLS."""
+    """The folder of the REST API's certificate authority on the control node."""
 
 
 @dataclass(frozen=True)

@@ -35,6 +35,7 @@ lines: {description: What was changed., returned: success, type: list, elements:
 
 from typing import Any
 
+from ...module_utils._access.plan import SWITCH_OVER
 from ...module_utils._admin.access import AccessNode
 from ...module_utils._admin.module import BOOTSTRAP, KafkaModule
 from ...module_utils._admin.node import first_current
@@ -54,7 +55,7 @@ OPTIONS: dict[str, Any] = {
 
 def change_denial(module: KafkaModule) -> SwitchResult:
     """Create or delete the ACLs."""
-    owner = f"User:kraftops-switch-over-{module.params['mirror'].replace(':', '.')}"
+    owner = SWITCH_OVER + module.params["mirror"].replace(":", ".")
     denies = module.params["state"] == "present"
     with first_current(AccessNode, module.read_bootstrap()) as node:
         acls = node.acls()
