@@ -51,6 +51,7 @@ clusters:
   K34: {hosts: "`inventories/example` with the canary, Debian 13, hardened"}
   K35: {hosts: "`molecule/connect/inventory`, Debian 13, with TLS, logins and ACLs"}
   K36: {hosts: "`molecule/mirror/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K37: {hosts: "`molecule/workers/inventory`, Debian 12 and 13, with TLS, logins, ACLs and firewalls"}
   K40: {hosts: "`inventories/one_host`, Debian 13, with TLS, logins and ACLs"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
@@ -500,17 +501,31 @@ claims:
   connect:
     cluster: K35
     minutes: 15
+    long_minutes: 6
     limit: 45
     affected_by: [plugins/module_utils/_connect/*, roles/kafka_connect/*, templates/*/connect.yml]
     shows: >-
       every row goes from PostgreSQL through Debezium into a file, through a roll, a killed run, a killed worker, a database restart and new
       passwords; a bad config and a worker that cannot start are rolled back; only workers reach the REST API; no password is in an output, a log or a
-      topic; a failed task is named and restarted; a deleted connector keeps its offsets
+      topic; a failed task is named and restarted; a deleted connector keeps its offsets; *long:* a broken plug-in is rolled back; fifty
+      connectors come through a roll
   mirror:
     cluster: K36
     minutes: 15
+    long_minutes: 6
     limit: 45
     affected_by: [plugins/module_utils/_connect/*, plugins/module_utils/_switch_over/*, roles/kafka_switch_over/*]
     shows: >-
       only committed messages are copied; a mirror that may not read raises an alert; no consumer skips a message in a planned switch-over, a killed
-      one, one from Kafka 3.9 on ZooKeeper, or one from a dead source; a shorter retention on the target needs a confirmation
+      one, one from Kafka 3.9 on ZooKeeper, or one from a dead source; a shorter retention on the target needs a confirmation; *long:* a prefix,
+      a cancelled switch-over, and 1,000 topics
+  workers:
+    cluster: K37
+    minutes: 15
+    long_minutes: 9
+    limit: 50
+    fresh: true
+    affected_by: [roles/kafka_connect/*, roles/kafka_uninstall/*, playbooks/replace_authority.yml, plugins/module_utils/_firewall/*]
+    shows: >-
+      two workers of Kafka 3.9.2 run a mirror behind firewalls; no message is missing after a new certificate, an upgrade, or an uninstall and a new
+      set-up; *long:* the authorities of both clusters are replaced, but only while the workers keep up

@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+import hashlib
+import json
 import re
 import shlex
+import tarfile
 import threading
 import time
+import zipfile
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 import pytest
 
+from tests.lab.advice import follow_advice
 from tests.lab.change import Background, words
 from tests.lab.clients import write
 from tests.lab.connect import ask_worker, read_passwords, read_pids, run_book, wait_for_alert
@@ -94,13 +99,17 @@ def test_only_workers_get_in_and_no_topic_has_a_secret(live):
     assert [name for name, password in read_passwords().items() if password in stored] == []
 
 
-def test_a_healthy_group_has_figures_and_no_problem(live):
+def test_a_healthy_group_has_figures_and_no_problem(live, tmp_path):
     with rows(live, "undisturbed"):
-        visit = ask_doctor()
+        visit = ask_doctor("-e", f"kafka_doctor_bundle={tmp_path}/bundle.tar.gz")
         panels = Boards(live).now("kafka-connect")
     assert (visit.report["problems"], visit.report["unchecked"]) == ([], [])
     empty = [panel.title for panel in panels if not panel.series]
     assert [title for title in empty if not re.search("(?i)mirror|source retention|stale", title)] == []
+    with tarfile.open(tmp_path / "bundle.tar.gz") as archive:
+        assert any("worker-1/" in name for name in archive.getnames())
+        bundled = "".join(archive.extractfile(item).read().decode() for item in archive)
+    assert [name for name, password in read_passwords().items() if password in bundled] == []
 
 
 def test_a_level_is_set_and_taken_out_without_a_restart(live):
@@ -111,10 +120,14 @@ def test_a_level_is_set_and_taken_out_without_a_restart(live):
     assert read_pids(live) == before
 
 
-def test_a_roll_with_a_new_password_and_its_killed_revert(live):
+def test_a_roll_with_a_new_password_and_its_killed_revert(live, tmp_path):
+    (tmp_path / "new.json").write_text(json.dumps({"kafka_connect_heap": "400m", "kafka_connect_password": ODD}))
     before = read_pids(live)
     with rows(live, "a roll"):
-        run_book("connect", kafka_connect_heap="400m", kafka_connect_password=ODD)
+        way = follow_advice("connect", "--limit", "worker-1", "-e", f"@{tmp_path}/new.json")
+    assert way.playbooks == ["connect", "connect"]
+    assert "worker-2 would not get it" in way.said
+    assert ODD not in way.said
     assert not read_pids(live).items() & before.items()
     with rows(live, "a killed roll"):
         killed = Background(book="kraftops.kafka.connect", tags="all")
@@ -187,3 +200,34 @@ def test_what_leaves_the_inventory_keeps_its_offsets(live):
         assert ask_worker(live, "worker-1", "/connectors") == ["shop-db"]
         run_book("connect")
     assert read_sink(live).count(first) == copies
+
+
+@pytest.mark.long
+def test_a_broken_plugin_is_rolled_back(live, tmp_path):
+    jar, before = tmp_path / "connect-file-broken.jar", read_pids(live)
+    with zipfile.ZipFile(jar, "w") as archive:
+        archive.writestr("org/apache/kafka/connect/file/FileStreamSinkConnector.class", "not a class")
+    broken = {
+        "file": jar.name,
+        "digest": f"sha256:{hashlib.sha256(jar.read_bytes()).hexdigest()}",
+        "source": str(tmp_path),
+    }
+    with rows(live, "a broken plug-in"):
+        failed = run_book("connect", code=2, kafka_connect_plugins=["{{ plugins[0] }}", broken])
+    assert "Rolled back worker-" in words(failed.output)
+    run_book("connect")
+    assert len(read_pids(live).items() & before.items()) == 1
+
+
+@pytest.mark.long
+def test_fifty_connectors_are_applied_and_rolled(live):
+    sink = "{{ connectors.archive | combine({'config': {'file': '/dev/null'}}, recursive=true) }}"
+    many = {f"sink-{number}": sink for number in range(50)}
+    try:
+        figure(f"50 connectors were created in {run_book('connect', changes=many).wall:.0f} s")
+        with rows(live, "a roll with 52 connectors"):
+            run_book("connect", changes=many, kafka_connect_heap="400m")
+        found = ask_worker(live, "worker-1", "/connectors?expand=status")
+        assert [found[name]["status"]["tasks"][0]["state"] for name in many] == ["RUNNING"] * 50
+    finally:
+        run_book("connect", changes={name: {"state": "absent"} for name in many})

@@ -7,20 +7,21 @@ import shlex
 import time
 import uuid
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import replace
 
 import pytest
 
 from tests.lab.advice import follow_advice
 from tests.lab.change import Background, docker, words
 from tests.lab.clients import write
-from tests.lab.connect import ask_worker, find_private_folder, read_passwords, run_book, wait_for_alert
+from tests.lab.connect import ask_worker, read_passwords, run_book, wait_for_alert
 from tests.lab.doctor import ask_doctor
 from tests.lab.live import Live, figure, wait_for
 from tests.lab.metrics import Prometheus
+from tests.lab.mirrors import CLIENTS, Application, connect, wait_for_copy
 
 testinfra_hosts = ["ansible://west-1"]
-CLIENTS, WORKER, OLD = "monitor-1", "west-1", "monitor-1:19092"
+WORKER, OLD = "west-1", "monitor-1:19092"
 JAVA = "java -Xmx384m -XX:TieredStopAtLevel=1 -cp '/opt/kafka/kafka-3.9.2/libs/*'"
 OLD_BROKER = f"""
 zookeeper.connect=127.0.0.1:2181
@@ -34,33 +35,6 @@ group.initial.rebalance.delay.ms=0
 """
 
 
-@dataclass
-class Application:
-    """A client of one cluster. Its topic, its groups and the mirror have the same name."""
-
-    live: Live
-    kcat: str
-    name: str
-
-    def send(self, first, last, options=""):
-        """Write numbers, each with itself as its key; return whether all were acknowledged."""
-        command = (
-            f"seq {first} {last} | sed 's/.*/&:&/' | {self.kcat} -P -K: -X message.timeout.ms=20000 -t {self.name}"
-        )
-        return self.live.hosts[CLIENTS].run(f"{command} {options}").rc == 0
-
-    def read(self, options=""):
-        """Return all committed numbers; none if the topic does not exist."""
-        return sorted(
-            map(int, self.live.run(CLIENTS, f"{self.kcat} -C -q -e -t {self.name} {options} || true").split())
-        )
-
-    def consume(self, group, options="", reset="earliest"):
-        """Return the next numbers of a group, and commit."""
-        command = f"{self.kcat} -q -e -X auto.offset.reset={reset} {options} -G {self.name}-{group} {self.name}"
-        return list(map(int, self.live.run(CLIENTS, f"timeout 200 {command}").split()))
-
-
 @pytest.fixture(scope="module")
 def live():
     return Live("west")
@@ -72,14 +46,6 @@ def name(live):
     yield unique
     for connector in ask_worker(live, WORKER, "/connectors"):
         ask_worker(live, WORKER, f"/connectors/{connector}", "DELETE")
-
-
-def connect(live, cluster, name):
-    write(live, f"/root/{cluster}.crt", (find_private_folder() / cluster / "ca.crt").read_bytes())
-    settings = ["security.protocol=SASL_SSL", "sasl.mechanism=SCRAM-SHA-512", f"ssl.ca.location=/root/{cluster}.crt"]
-    settings += ["sasl.username=shop", f"sasl.password={read_passwords()['shop']}"]
-    write(live, f"/root/{cluster}.conf", "\n".join(settings) + "\n")
-    return Application(live, f"kcat -F /root/{cluster}.conf -b {cluster}-1:9094", name)
 
 
 @pytest.fixture
@@ -123,10 +89,6 @@ def declare(name, tmp_path):
         return "-e", f"@{tmp_path}/mirror.json"
 
     return write_variables
-
-
-def wait_for_copy(target, last):
-    wait_for("the copy", 30, lambda: set(target.read()) == set(range(1, last + 1)))
 
 
 def check_group(what, target, group, seen, last):
@@ -236,3 +198,47 @@ def test_a_dead_source_needs_a_confirmation(live, name, east, west, declare):
     assert way.plays[0].code != 0
     assert "lag" in words(way.plays[0].output)
     check_group("a dead source", west, "billing", seen, 1000)
+
+
+@pytest.mark.long
+def test_a_prefix_leads_past_a_used_topic_and_a_switch_over_is_cancelled(live, name, east, west, declare):
+    live.run(WORKER, f"kafka-topics --create --topic {name}")
+    assert west.send(5000, 5000)
+    assert east.send(1, 100)
+    seen = east.consume("billing")
+    assert "prefix" in words(run_book("connect", *declare(), code=2).output)
+    arguments, copy = declare(prefix="east"), replace(west, prefix="east.")
+    run_book("connect", *arguments)
+    wait_for_copy(copy, 100)
+
+    killed = Background(*arguments, book="kraftops.kafka.switch_over", tags="all")
+    killed.until("Switch-over | Commit the offsets on the target")
+    killed.kill()
+    assert not east.send(0, 0)
+    run_book("switch_over", *arguments, kafka_switch_over_cancel="west")
+    assert east.send(101, 200)
+    wait_for_copy(copy, 200)
+
+    follow_advice("switch_over", *arguments)
+    check_group("with a prefix", copy, "billing", seen, 200)
+    assert west.read() == [5000]
+
+
+@pytest.mark.long
+def test_a_thousand_topics_are_measured_and_switched_over(live, name, east, west, declare):
+    topics = [{"name": f"{name}-{number}", "partitions": 1} for number in range(999)]
+    try:
+        run_book("topics", "--limit", "east-1", kafka_topics=topics)
+        assert east.send(1, 1000)
+        seen = east.consume("billing")
+        run_book("connect", *declare())
+        measured = f'count(kafka_mirror_lag_messages{{mirror="{name}"}} == 0)'
+        wait_for("the lag of each topic", 40, lambda: Prometheus(live).number(measured) == 1000)
+        done = run_book("switch_over", *declare())
+        figure(f"the switch-over of 1,000 topics took {done.wall:.0f} s")
+        assert len(done.output.splitlines()) < 50
+        assert not replace(east, name=f"{name}-998").send(0, 0)
+        assert west.send(1001, 1100)
+        assert check_group("1,000 topics", west, "billing", seen, 1100) == 0
+    finally:
+        live.everywhere(f"kafka-topics --delete --if-exists --topic '{name}-.*'", live.nodes)

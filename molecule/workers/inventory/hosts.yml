@@ -1,0 +1,37 @@
+---
+all:
+  vars:
+    kafka_firewall_enabled: true
+kafka:
+  children:
+    kafka_controllers:
+      hosts: &nodes
+        east-1: { kafka_cluster_name: east, kafka_topics: [{ name: orders, partitions: 2 }] }
+        west-1: { kafka_cluster_name: west }
+    kafka_brokers:
+      hosts: *nodes
+  vars:
+    kafka_version: 3.9.2
+    kafka_node_id: 1
+    kafka_quorum_sizes: [1]
+    kafka_replication_factor: 1
+    kafka_min_insync_replicas: 1
+    kafka_broker_properties: { offsets.topic.num.partitions: 3, transaction.state.log.num.partitions: 3, group.initial.rebalance.delay.ms: 0 }
+    kafka_users:
+      shop:
+        password: "{{ lookup('ansible.builtin.password', inventory_dir ~ '/.kafka_tls/shop.password', length=24) }}"
+        produce: ["*"]
+        consume: { topics: ["*"], groups: ["*"] }
+kafka_connect:
+  hosts: { worker-1: {}, worker-2: {} }
+  vars:
+    kafka_cluster_name: west
+    kafka_connect_password: "{{ lookup('ansible.builtin.password', inventory_dir ~ '/.kafka_tls/connect.password', length=24) }}"
+    kafka_connect_heap: 384m
+    kafka_connect_java_options: ["-XX:TieredStopAtLevel=1"]
+    kafka_mirrors:
+      orders: { from: east, password: "{{ kafka_connect_password }}", topics: [orders], groups: [orders-*] }
+monitoring:
+  hosts: { monitor-1: {} }
+  vars:
+    grafana_install: false
