@@ -27,7 +27,7 @@ class ClientNode(GroupsNode):
         from kafka.protocol.broker_version_data import BrokerVersionData
         from kafka.protocol.metadata import ApiVersionsRequest
 
-        self.endpoint, self._client = endpoint, login
+        self.endpoint, self._client, self.timeout_ms = endpoint, login, int(timeout * 1000)
         self._connection: Optional[ClientConnection] = None
         with self._explain_failures():
             self._connection = ClientConnection(endpoint, timeout)

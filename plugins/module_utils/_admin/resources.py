@@ -4,14 +4,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional, TypeVar
 
 from .topics import BATCH, BrokerNode
 
 SET, DELETE = 0, 1
-# The controller allows 10,000 records per request (ReplicationControlManager): one for each partition and each config.
-PARTITIONS_AT_ONCE = 2000
+# The controller rejects a request that needs more than 10,000 records: one for each topic, partition and config.
+RECORDS_AT_ONCE = 4000
+# What a topic counts for if num.partitions decides.
+ASSUMED_PARTITIONS = 40
 
 Item = TypeVar("Item")
 # {key: value}; no value removes the key
@@ -37,7 +39,8 @@ class ResourcesNode(BrokerNode):
         from kafka.protocol.admin import IncrementalAlterConfigsRequest
 
         refused = {}
-        for batch in split_batches(sorted(name for name, wanted in changes.items() if wanted), BATCH):
+        names = sorted(name for name, wanted in changes.items() if wanted)
+        for batch in _split_by_records(names, lambda name: len(changes[name])):
             resources = [
                 (kind, name, [(key, DELETE if value is None else SET, value) for key, value in changes[name].items()])
                 for name in batch
@@ -53,7 +56,7 @@ class ResourcesNode(BrokerNode):
         from kafka.protocol.admin import CreateTopicsRequest
 
         refused = {}
-        for batch in _by_partitions(topics):
+        for batch in _split_by_records(topics, _count_records):
             wanted: list[Any] = [
                 (topic.name, topic.partitions, topic.factor, [*enumerate(topic.replicas)], [*topic.configs.items()])
                 for topic in batch
@@ -72,7 +75,7 @@ class ResourcesNode(BrokerNode):
         from kafka.protocol.admin import CreatePartitionsRequest
 
         refused, chosen = {}, {name: [(list(ids),) for ids in new] for name, new in (replicas or {}).items()}
-        for batch in split_batches(sorted(counts), BATCH):
+        for batch in _split_by_records(sorted(counts), lambda name: counts[name]):
             wanted: list[Any] = [(name, counts[name], chosen.get(name)) for name in batch]
             request = CreatePartitionsRequest(topics=wanted, timeout_ms=self.timeout_ms, validate_only=validate_only)
             refused.update({result.name: _said(result) for result in self._ask(request).results if result.error_code})
@@ -106,14 +109,19 @@ def split_batches(items: list[Item], most: int) -> Iterator[list[Item]]:
         yield items[start : start + most]
 
 
-def _by_partitions(topics: Iterable[NewTopic]) -> Iterator[list[NewTopic]]:
-    batch: list[NewTopic] = []
-    partitions = 0
-    for topic in topics:
-        if batch and partitions + max(topic.partitions, 1) > PARTITIONS_AT_ONCE:
+def _count_records(topic: NewTopic) -> int:
+    partitions = max(topic.partitions, len(topic.replicas)) or ASSUMED_PARTITIONS
+    return 1 + partitions + len(topic.configs)
+
+
+def _split_by_records(items: Iterable[Item], count: Callable[[Item], int]) -> Iterator[list[Item]]:
+    batch: list[Item] = []
+    records = 0
+    for item in items:
+        if batch and records + count(item) > RECORDS_AT_ONCE:
             yield batch
-            batch, partitions = [], 0
-        batch.append(topic)
-        partitions += max(topic.partitions, 1)
+            batch, records = [], 0
+        batch.append(item)
+        records += count(item)
     if batch:
         yield batch

@@ -150,14 +150,21 @@ def test_alter(asked: dict[str, Any], node: MovesNode) -> None:
 def test_create(asked: dict[str, Any], node: MovesNode, monkeypatch: pytest.MonkeyPatch) -> None:
     """Requests are cut so that a controller takes them."""
     asked["answer"] = Answer(topics=[Answer(name="a", error_code=17, error_message=None)])
-    monkeypatch.setattr(_admin_resources, "PARTITIONS_AT_ONCE", 10)
+    monkeypatch.setattr(_admin_resources, "RECORDS_AT_ONCE", 50)
     wanted = [NewTopic("a", 6, 3, {"retention.ms": "5"}), NewTopic("b", 6), NewTopic("c")]
     assert node.create(wanted) == {"a": "InvalidTopicError"}
-    assert [[one["name"] for one in request["topics"]] for request in asked["requests"]] == [["a"], ["b", "c"]]
-    first, last = asked["requests"][0]["topics"][0], asked["requests"][1]["topics"][1]
+    assert [[one["name"] for one in request["topics"]] for request in asked["requests"]] == [["a", "b"], ["c"]]
+    first, last = asked["requests"][0]["topics"][0], asked["requests"][1]["topics"][0]
     assert (first["num_partitions"], first["replication_factor"], first["assignments"]) == (6, 3, [])
     assert [(one["name"], one["value"]) for one in first["configs"]] == [("retention.ms", "5")]
     assert (last["num_partitions"], last["replication_factor"]) == (-1, -1)
+
+
+def test_many_configs_or_partitions_take_several_requests(asked, node):
+    asked["answer"], names = Answer(results=[], responses=[]), list(map(str, range(600)))
+    node.grow(dict.fromkeys(names, 20))
+    node.alter(2, dict.fromkeys(names, dict.fromkeys(names[:20], "1")))
+    assert [len(request.get("topics") or request["resources"]) for request in asked["requests"]] == [200] * 6
 
 
 def test_grow_and_delete(asked: dict[str, Any], node: MovesNode) -> None:
