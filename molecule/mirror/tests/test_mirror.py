@@ -231,6 +231,10 @@ def test_a_thousand_topics_are_measured_and_switched_over(live, name, east, west
         run_book("topics", "--limit", "east-1", kafka_topics=topics)
         assert east.send(1, 1000)
         seen = east.consume("billing")
+        assert "cannot be created" in words(
+            run_book("connect", *declare(config={"replication.factor": 2}), code=2).output
+        )
+        assert ask_worker(live, WORKER, "/connectors") == []
         run_book("connect", *declare())
         measured = f'count(kafka_mirror_lag_messages{{mirror="{name}"}} == 0)'
         wait_for("the lag of each topic", 40, lambda: Prometheus(live).number(measured) == 1000)

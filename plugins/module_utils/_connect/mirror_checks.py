@@ -72,6 +72,12 @@ class Verdict:
     steps: list[NextStep] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     marks: dict[str, str] = field(default_factory=dict)
+    lacks_topics: bool = False
+
+
+def select_copied(source: Settings) -> dict[str, Setting]:
+    """Return what MirrorMaker gives a new topic: all values but those from the source's server.properties."""
+    return {key: setting for key, setting in source.items() if not setting.is_static}
 
 
 def compare_history(source: Settings, target: Settings, any_policy: bool = False) -> list[str]:
@@ -114,6 +120,7 @@ def judge_mirror(mirror: RunningMirror, survey: Survey, is_confirmed: bool) -> V
     verdict.is_held = bool(verdict.problems)
     if not verdict.is_held:
         verdict.marks = {SOURCE_ID: source_id}
+        verdict.lacks_topics = len(survey.target.topics) < len(survey.source.topics)
         if new:
             digests = accepted - {""} | {_digest(topic, text) for topic, text in new}
             verdict.marks[ACCEPTED] = ",".join(sorted(digests))
@@ -151,9 +158,7 @@ def _find_losses(mirror: RunningMirror, survey: Survey) -> Iterator[tuple[str, s
             yield LATER, "without describe_configs on the source cluster, its retention is unknown"
     sources |= {mirror.name_target(topic): dict(config) for topic, config in survey.source.topics.items()}
     for topic, source in sources.items():
-        # MirrorMaker gives a new topic all values but those from the source's server.properties.
-        created = defaults | {key: setting for key, setting in source.items() if not setting.is_static}
-        target = survey.target.topics.get(topic, created)
+        target = survey.target.topics.get(topic, defaults | select_copied(source))
         for key in compare_history(source, target, any_policy=topic == LATER):
             yield topic, _describe(key, source, target)
 

@@ -14,7 +14,7 @@ from .._admin.groups import EARLIEST
 from .._admin.mirror_node import FETCH_BYTES, Fetched, Group, MirrorNode, Setting
 from .._admin.moves import Name
 from .._admin.node import LIBRARY, AdminError
-from .._admin.resources import split_batches
+from .._admin.resources import NewTopic, split_batches
 from .._admin.topics import BATCH, BROKER, LATEST, TOPIC, Metadata
 from .._base.endpoint import Endpoint
 from .._base.text import shorten_names
@@ -85,6 +85,12 @@ class ClusterClient:
         """Return some properties of the first broker."""
         first = min(self._brokers, default=-1)
         return self._find_broker(first, "the cluster").read_settings(BROKER, [str(first)], keys)[str(first)]
+
+    def create_topics(self, topics: Iterable[NewTopic]) -> None:
+        """Create topics, unless a running mirror has been quicker."""
+        refused = self._connect(self._bootstrap).create(topics)
+        if errors := [f"{name}: {error}" for name, error in refused.items() if "already exists" not in error]:
+            raise AdminError(shorten_names(errors, 3))
 
     def read_earliest(self, partitions: Iterable[Name]) -> dict[Name, int]:
         """Return the first offsets."""

@@ -32,6 +32,18 @@ class MirrorsChecked(TypedDict):
     changed: bool
     marks: dict[str, dict[str, str]]
     held: list[str]
+    incomplete: list[str]
     notes: list[str]
     problems: list[str]
     next_steps: list[PlainNextStep]
+
+
+class CopiesCreated(TypedDict):
+    """The result of kafka_mirror_topics."""
+
+    changed: bool
+    held: list[str]
+    lines: list[str]
+    problems: list[str]
+    next_steps: list[PlainNextStep]
+    diff: dict[str, str]

@@ -30,6 +30,7 @@ EXAMPLES = r"""
 RETURN = r"""
 marks: {description: "The keys to add to the configs, by connector.", returned: success, type: dict}
 held: {description: The connectors that must be left unchanged., returned: success, type: list, elements: str}
+incomplete: {description: The source connectors whose target lacks topics., returned: success, type: list, elements: str}
 notes: {description: Findings that refuse nothing., returned: success, type: list, elements: str}
 problems: {description: Why mirrors are refused., returned: success, type: list, elements: str}
 next_steps: {description: The ways out of the refusals., returned: success, type: list, elements: dict}
@@ -129,7 +130,15 @@ def check_mirror(module: KafkaModule, mirror: RunningMirror, state: str) -> Verd
 def check_mirrors(module: KafkaModule) -> MirrorsChecked:
     """Return the verdicts on all mirrors."""
     declared: list[DeclaredConnector] = module.params["connectors"]
-    result: MirrorsChecked = {"changed": False, "marks": {}, "held": [], "notes": [], "problems": [], "next_steps": []}
+    result: MirrorsChecked = {
+        "changed": False,
+        "marks": {},
+        "held": [],
+        "incomplete": [],
+        "notes": [],
+        "problems": [],
+        "next_steps": [],
+    }
     steps: list[NextStep] = []
     for connector in declared:
         if mirror := RunningMirror.from_config(connector["config"]):
@@ -137,6 +146,8 @@ def check_mirrors(module: KafkaModule) -> MirrorsChecked:
             subject = f"Mirror {mirror.name} into {mirror.config[f'{TARGET}alias']}"
             result["marks"][connector["name"]] = verdict.marks
             result["held"] += layout.name_mirror_connectors(mirror.name) if verdict.is_held else ()
+            if verdict.lacks_topics and connector["state"] == RUNNING:
+                result["incomplete"].append(connector["name"])
             result["notes"] += [f"{subject}: {note}." for note in verdict.notes]
             result["problems"] += [f"{subject}: {problem}." for problem in verdict.problems]
             steps += verdict.steps

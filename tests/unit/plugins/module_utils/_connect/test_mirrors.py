@@ -20,7 +20,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._connect.logins imp
 from ansible_collections.kraftops.kafka.plugins.module_utils._connect.mirror_lag import measure_lag
 from ansible_collections.kraftops.kafka.plugins.module_utils._connect.rest import LiveConnector, Rest, Status
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.connect import ConnectGroup, Connection, Mirror
-from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_mirror_info
+from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_mirror_info, kafka_mirror_topics
 
 pytestmark = pytest.mark.filterwarnings("ignore:(read|open)_text is deprecated:DeprecationWarning")
 OWN, STATIC, DEFAULT, DENIED, DAY = 1, 4, 5, 29, 86400
@@ -37,6 +37,7 @@ APIS = {
     15: (admin, "DescribeGroups"),
     16: (admin, "ListGroups"),
     18: (metadata, "ApiVersions"),
+    19: (admin, "CreateTopics"),
     32: (admin, "DescribeConfigs"),
 }
 
@@ -115,6 +116,14 @@ class Cluster(ThreadingTCPServer):
                 {"resource_name": name, "configs": configs, "error_code": 31 * (name in self.denied & {"1"})}
             )
         return {"results": results}
+
+    def createtopics(self, request):
+        if sum(1 + topic.num_partitions + len(topic.configs) for topic in request.topics) > 10_000 or self.denied:
+            return {"topics": [{"name": topic.name, "error_code": 44} for topic in request.topics]}
+        for topic in request.topics:
+            self.logs[topic.name] = []
+            self.configs[topic.name] = {item.name: (item.value, OWN) for item in topic.configs}
+        return {"topics": []}
 
     def listoffsets(self, request):
         topics = []
@@ -363,3 +372,23 @@ def test_a_dead_source_refuses_only_a_change_of_its_mirror(site):
     assert "read on topic more" in site.apply(topics=["more"])["problems"][1]
     assert "not checked" in site.apply(topics=["more"], check=True)["notes"][0]
     assert site.apply(state="stopped")["held"] == site.apply(state="absent")["held"] == []
+
+
+def test_many_topics_are_created_with_their_retention_before_the_mirror_starts(site):
+    site.source.logs = {f"orders-{number}": [] for number in range(1700)}
+    site.source.configs["orders-7"] = {"retention.ms": ("-1", OWN), "retention.bytes": ("5", STATIC)}
+    assert site.apply(check=True, state="stopped")["incomplete"] == []
+    assert site.apply(check=True)["incomplete"] == NAMES[:1]
+    arguments = {"connectors": site.declare()}
+    runs = [site.run_module(kafka_mirror_topics.main, arguments, check=check) for check in (True, False, False)]
+    assert [(run["changed"], run["problems"]) for run in runs] == [(True, []), (True, []), (False, [])]
+    assert site.target.configs["orders-7"]["retention.ms"] == ("-1", OWN)
+    assert "retention.bytes" not in site.target.configs["orders-7"]
+
+
+def test_a_mirror_whose_topic_is_rejected_is_held(site):
+    site.source.write("orders-new")
+    site.target.denied.add("orders-new")
+    result = site.run_module(kafka_mirror_topics.main, {"connectors": site.declare()})
+    assert result["held"] == NAMES
+    assert "orders-new: PolicyViolation" in result["problems"][0]
