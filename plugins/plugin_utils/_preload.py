@@ -12,7 +12,7 @@ import gc
 from contextlib import suppress
 
 from ansible.errors import AnsibleError
-from ansible.plugins.loader import filter_loader, lookup_loader
+from ansible.plugins.loader import filter_loader, lookup_loader, test_loader
 
 from ._role_specs import ROLES
 from ._role_steps import load_steps, load_variables
@@ -21,9 +21,12 @@ from ._role_steps import load_steps, load_variables
 FILTERS = (
     "connect_workers",
     "data_questions",
+    "differing_components",
+    "differing_hosts",
     "endpoint",
     "host_system",
     "java_properties",
+    "lock_hosts",
     "log_config",
     "named_by",
     "oauth_needs",
@@ -38,6 +41,7 @@ FILTERS = (
 LOOKUPS = (
     "ansible.builtin.file",
     "ansible.builtin.template",
+    "kraftops.kafka.confirmed",
     "kraftops.kafka.digest_key",
     "kraftops.kafka.host_library",
     "kraftops.kafka.template_text",
@@ -45,10 +49,11 @@ LOOKUPS = (
 
 
 def preload_plugins() -> None:
-    """Load lookups and filters."""
+    """Load lookups, tests and filters."""
     with suppress(AnsibleError, KeyError):  # the task that uses the plugin reports it
         for name in LOOKUPS:
             lookup_loader.get(name, class_only=True)
+        test_loader.get("defined")  # the first test loads all others
         # Ansible remembers only filters outside collections. For each use of one of ours, it would go through all files of their folder.
         known = getattr(filter_loader, "_cached_non_collection_wrappers", None)
         if isinstance(known, dict):

@@ -39,6 +39,9 @@ from typing import Any
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 
+# The main process loads the filters before the first action plugin, so _preload.py comes too late for the first tasks.
+gc.freeze()
+
 
 def running_first(hosts: Any, hostvars: Any, among: Any = None) -> list[str]:
     """Return the hosts; see DOCUMENTATION."""
