@@ -522,7 +522,7 @@ claims:
   workers:
     cluster: K37
     minutes: 15
-    long_minutes: 9
+    long_minutes: 14
     limit: 50
     fresh: true
     affected_by: [roles/kafka_connect/*, roles/kafka_uninstall/*, playbooks/replace_authority.yml, plugins/module_utils/_firewall/*]
