@@ -34,6 +34,7 @@ _value:
   elements: str
 """
 
+import gc
 from typing import Any
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
