@@ -13,7 +13,7 @@ description:
   - Runs on a worker, and creates the missing topics on the target as MirrorMaker would.
   - MirrorMaker asks for all topics in one request, which Kafka rejects if there are many. It then writes anyway, and the brokers
     create the topics with their own default retention.
-extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
+extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   connectors: {description: The source connectors of mirrors that have passed their checks., type: list, elements: dict, required: true}
 author: The kraftops.kafka maintainers (@kraftops)
