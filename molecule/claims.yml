@@ -500,8 +500,8 @@ claims:
       commands switch tiered storage off under traffic, with only the confirmed loss
   connect:
     cluster: K35
-    minutes: 15
-    long_minutes: 6
+    minutes: 18
+    long_minutes: 12
     limit: 45
     affected_by: [plugins/module_utils/_connect/*, roles/kafka_connect/*, templates/*/connect.yml]
     shows: >-
@@ -512,7 +512,7 @@ claims:
   mirror:
     cluster: K36
     minutes: 15
-    long_minutes: 6
+    long_minutes: 8
     limit: 45
     affected_by: [plugins/module_utils/_connect/*, plugins/module_utils/_switch_over/*, roles/kafka_switch_over/*]
     shows: >-
