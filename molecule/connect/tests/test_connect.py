@@ -128,6 +128,7 @@ def test_a_roll_with_a_new_password_and_its_killed_revert(live, tmp_path):
     assert way.playbooks == ["connect", "connect"]
     assert "worker-2 would not get it" in way.said
     assert ODD not in way.said
+    assert [name for name, password in read_passwords().items() if password in way.said] == []
     assert not read_pids(live).items() & before.items()
     with rows(live, "a killed roll"):
         killed = Background(book="kraftops.kafka.connect", tags="all")
