@@ -38,7 +38,7 @@ options:
   replication_factor:
     version_added: 0.2.0
     description:
-      - The plan raises the factor of Kafka's own topics and of the canary's topic to this one, and never lowers it.
+      - The plan raises the factor of the internal topics of Kafka, Connect and the canary to this one, and never lowers it.
       - A C(replication_factor) in O(topics) wins. V(0) raises none.
     type: int
     default: 0
