@@ -133,6 +133,7 @@ summary:
   elements: str
 users: {description: The declared users that may log in., returned: success, type: list, elements: str}
 new_passwords: {description: The existing users whose password changes., returned: success, type: list, elements: str}
+why_untried: {description: Why the passwords could not be compared. All then count as new., returned: success, type: str}
 has_notes: {description: Whether RV(lines) has such notes., returned: success, type: bool}
 undeclared:
   description: All that stays although it is not declared.
@@ -237,6 +238,7 @@ def keep_users(module: KafkaModule) -> UsersResult:
         "has_notes": bool(notes),
         "users": users,
         "new_passwords": [user.name for user in plan.change],
+        "why_untried": plan.why_untried,
         "undeclared": {kind: list(map(str, items)) for kind, items in left._asdict().items()},
         "removable": list(map(str, plan.extra)),
         "diff": diff,

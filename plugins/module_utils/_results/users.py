@@ -15,6 +15,7 @@ class UsersResult(TaskResult, total=False):
     has_notes: bool
     users: list[str]
     new_passwords: list[str]
+    why_untried: str
     undeclared: dict[str, list[str]]
     removable: list[str]
     closing: list[str]

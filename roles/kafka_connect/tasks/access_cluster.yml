@@ -45,6 +45,7 @@
         msg: >-
           The password of {{ __kafka_connect_tried.new_passwords | join(', ') }} was not changed, because {{ __kafka_access_missing | join(', ') }}
           would not get it in this run, and Kafka accepts only the newest one.
+          {{ 'Whether it differs is unknown: ' ~ __kafka_connect_tried.why_untried if __kafka_connect_tried.why_untried else '' }}
         next_steps:
           - {text: "Run with all workers; take a lost one out of the group kafka_connect first", playbook: connect, limit: all}
       when: __kafka_connect_tried.new_passwords | default([]) | length > 0
@@ -57,12 +58,13 @@
       when:
         - __kafka_access.users | length > 0 or __kafka_access.acls | length > 0
         - __kafka_connect_topics.msg is not defined
+        - __kafka_connect_tried.msg is not defined
 
 - name: Report on the cluster
   vars:
     __kafka_access_error: >-
-      {{ __kafka_connect_topics.msg | default(__kafka_connect_users.msg | default('')) if __kafka_access_running
-         else 'no running broker answered' }}
+      {{ __kafka_connect_topics.msg | default(__kafka_connect_tried.msg | default(__kafka_connect_users.msg | default('')))
+         if __kafka_access_running else 'no running broker answered' }}
     __kafka_access_lines: >-
       {{ __kafka_connect_topics.created | default([]) | map('regex_replace', '^', 'create topic ') | list
          + __kafka_connect_users.summary | default([]) + (['not checked: ' ~ __kafka_access_error] if __kafka_access_error else []) }}

@@ -16,7 +16,7 @@ ANSWERS = [
     Record("kafka_connect_trust_info", ["*"], {"lines": ["the connector archive"]}),
     Record("find", ["*"], {"files": [{"path": "/opt/kafka_connect/plugins/abc/plugin"}]}),
     Record("stat", ["*"], {"stat": {"exists": True}}, {"path": "/run/kafka/loaded"}),
-    Record("kafka_users", ["*"], {"summary": ["create user kraftops-connect"]}),
+    Record("kafka_users", ["*"], {"summary": ["create user kraftops-connect"], "new_passwords": [], "why_untried": ""}),
     Record(
         "kafka_topics",
         ["*"],
@@ -92,6 +92,18 @@ def test_access_is_set_up_through_a_broker_that_answers(run, tmp_path):
     assert (done.code, done.hosts) == (0, {"broker-2"}), done.output
     assert done.orders("kafka_users")[0].arguments["users"] == {"kraftops-connect": {"password": password}}
     assert "create topic __connect_configs create user kraftops-connect" in done.said and password not in done.output
+
+
+@pytest.mark.parametrize(
+    "answer",
+    [{"failed": True, "msg": "It timed out."}, {"new_passwords": ["kraftops-connect"], "why_untried": "It timed out."}],
+)
+def test_a_password_that_cannot_be_compared_stays_while_a_worker_is_missing(run, tmp_path, answer):
+    secured = f"kafka_security=tls+scram kafka_connect_password=Zq8vN2xLr7Tk4w kafka_tls_dir={tmp_path}/ca"
+    trial = Record("kafka_users", ["*"], answer, {"task": "Connect | Compare the passwords, if a worker is missing"})
+    done = run(write_play(tmp_path, "worker-1", "access.yml"), "-e", secured, changes=[trial])
+    assert (done.code, done.orders("kafka_users")) == (2, []), done.output
+    assert "It timed out." in done.said
 
 
 def test_workers_that_are_behind_or_down_hold_up_a_new_authority(run, tmp_path):
