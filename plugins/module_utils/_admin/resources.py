@@ -11,8 +11,8 @@ from .topics import BATCH, BrokerNode
 
 SET, DELETE = 0, 1
 # The controller rejects a request that needs more than 10,000 records: one for each topic, partition and config.
-RECORDS_AT_ONCE = 4000
-# What a topic counts for if num.partitions decides.
+RECORDS_AT_ONCE = 2000
+# What a topic counts for if num.partitions decides. Requests stay within the limit up to a default of 200 partitions.
 ASSUMED_PARTITIONS = 40
 
 Item = TypeVar("Item")
@@ -40,7 +40,7 @@ class ResourcesNode(BrokerNode):
 
         refused = {}
         names = sorted(name for name, wanted in changes.items() if wanted)
-        for batch in _split_by_records(names, lambda name: len(changes[name])):
+        for batch in _split_by_records(names, lambda name: 1 + len(changes[name])):
             resources = [
                 (kind, name, [(key, DELETE if value is None else SET, value) for key, value in changes[name].items()])
                 for name in batch

@@ -163,8 +163,14 @@ def test_create(asked: dict[str, Any], node: MovesNode, monkeypatch: pytest.Monk
 def test_many_configs_or_partitions_take_several_requests(asked, node):
     asked["answer"], names = Answer(results=[], responses=[]), list(map(str, range(600)))
     node.grow(dict.fromkeys(names, 20))
-    node.alter(2, dict.fromkeys(names, dict.fromkeys(names[:20], "1")))
-    assert [len(request.get("topics") or request["resources"]) for request in asked["requests"]] == [200] * 6
+    node.alter(2, dict.fromkeys(names, dict.fromkeys(names[:19], "1")))
+    assert [len(request.get("topics") or request["resources"]) for request in asked["requests"]] == [100] * 12
+
+
+def test_a_large_default_of_partitions_stays_within_the_limit_of_the_controller(asked, node):
+    asked["answer"] = Answer(topics=[])
+    node.create(NewTopic(str(number)) for number in range(600))
+    assert max(len(request["topics"]) for request in asked["requests"]) * (1 + 200) <= 10_000
 
 
 def test_grow_and_delete(asked: dict[str, Any], node: MovesNode) -> None:
