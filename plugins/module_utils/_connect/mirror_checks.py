@@ -1,16 +1,17 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Decide whether a mirror may be applied."""
+"""Decide whether a mirror may be applied, and which topics it needs on the target."""
 
 from __future__ import annotations
 
 import hashlib
 import math
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from .._admin.mirror_node import Setting
+from .._admin.resources import NewTopic
 from .._base.next_step import AGAIN, NextStep
 from .._base.text import shorten_names
 from . import layout
@@ -78,6 +79,22 @@ class Verdict:
 def select_copied(source: Settings) -> dict[str, Setting]:
     """Return what MirrorMaker gives a new topic: all values but those from the source's server.properties."""
     return {key: setting for key, setting in source.items() if not setting.is_static}
+
+
+def plan_copies(
+    mirror: RunningMirror, partitions: Mapping[str, int], missing: Mapping[str, Settings]
+) -> list[NewTopic]:
+    """Return the target's topics for those of the source in `missing`, as MirrorMaker would create them."""
+    copies, factor = [], int(mirror.config["replication.factor"])
+    for topic, settings in missing.items():
+        configs = {key: setting.value for key, setting in select_copied(settings).items()}
+        copies.append(NewTopic(mirror.name_target(topic), partitions[topic], factor, configs))
+    return copies
+
+
+def find_uncopied(mirror: RunningMirror, source: Iterable[str], target: Container[str]) -> list[str]:
+    """Return the mirrored topics of the source that the target lacks."""
+    return [topic for topic in source if mirror.matches_topic(topic) and mirror.name_target(topic) not in target]
 
 
 def compare_history(source: Settings, target: Settings, any_policy: bool = False) -> list[str]:

@@ -34,12 +34,11 @@ next_steps: {description: The ways out., returned: success, type: list, elements
 
 from ...module_utils._admin.module import KafkaModule
 from ...module_utils._admin.node import AdminError
-from ...module_utils._admin.resources import NewTopic
 from ...module_utils._base.next_step import CORRECT, list_steps
 from ...module_utils._base.text import shorten_names
 from ...module_utils._connect import layout
 from ...module_utils._connect.logins import hide_secrets
-from ...module_utils._connect.mirror_checks import select_copied
+from ...module_utils._connect.mirror_checks import find_uncopied, plan_copies
 from ...module_utils._connect.mirror_client import ClusterClient
 from ...module_utils._connect.mirror_config import RunningMirror
 from ...module_utils._results.mirror import CopiesCreated
@@ -47,13 +46,9 @@ from ...module_utils._results.mirror import CopiesCreated
 
 def create_missing(mirror: RunningMirror, check_mode: bool) -> list[str]:
     """Create the topics that one target lacks, and return their names."""
-    copies, factor = [], int(mirror.config["replication.factor"])
     with ClusterClient.open_source(mirror) as source, ClusterClient.open_target(mirror) as target:
-        topics = filter(mirror.matches_topic, source.topics)
-        missing = [topic for topic in topics if mirror.name_target(topic) not in target.topics]
-        for topic, settings in source.read_configs(missing).items():
-            configs = {key: setting.value for key, setting in select_copied(settings).items()}
-            copies.append(NewTopic(mirror.name_target(topic), source.topics[topic], factor, configs))
+        missing = source.read_configs(find_uncopied(mirror, source.topics, target.topics))
+        copies = plan_copies(mirror, source.topics, missing)
         if not check_mode:
             target.create_topics(copies)
     return [copy.name for copy in copies]
