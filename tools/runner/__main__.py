@@ -1,7 +1,7 @@
 """Run the checks of the project and end with the time of each step and the line `N passed, N failed`.
 
 `make test` runs the main job; `more` adds as many other scenarios as fit into the time; `long` adds all of them, and skips what has
-passed on the same code. A failed step does not hide the others, but no cluster is set up once one of the cheap steps has failed. What a
+passed on the same code. A failed step does not hide the others, but no cluster is set up once one of the checks has failed. What a
 step prints is kept in a file; of a failed one all is shown, of the others what they measured (lines `figure: …`).
 """
 

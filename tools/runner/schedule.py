@@ -19,7 +19,6 @@ class Step:
     limit: float = 10
     needs: tuple[str, ...] = ()  # steps that must have passed before
     lane: str = ""  # steps of one lane never run at the same time
-    beside: str = ""  # a step that must have begun: this one uses the processors that it leaves idle
     expected: float = 0  # as molecule/claims.yml says; 0 where nothing is known
     can_wait: bool = False  # not part of the main job: without time for it, it waits for another run
     always: bool = False  # cleans up, so it runs also when there is no time left
@@ -97,9 +96,9 @@ def next_step(pending: Sequence[Step], running: Collection[Step]) -> Step | None
 
 
 def is_held(step: Step, pending: Sequence[Step], running: Iterable[Step]) -> bool:
-    """Return whether the step must wait: for its lane, for what it needs, or for the step beside which it runs."""
+    """Return whether the step must wait for its lane or for what it needs."""
     before = pending[: pending.index(step)]
     unfinished = (*before, *running)
     if step.lane and any(other.lane == step.lane for other in unfinished):
         return True
-    return any(other.name == step.beside for other in pending) or any(other.name in step.needs for other in unfinished)
+    return any(other.name in step.needs for other in unfinished)

@@ -16,9 +16,8 @@ PLAYBOOKS, SANITY, MORE, LONG = "playbooks", "sanity", "more", "long"
 SHARED = os.environ.get("KRAFTOPS_CLUSTER", "molecule")  # the name of the shared cluster's containers
 # The turns at which the unit tests also run on the newest or the oldest ansible-core. Every run has them on the version in between.
 CORE_TURNS, CORES = 9, {2: "newest", 5: "oldest"}
-NICE = ("nice", "-n", "10")
 # Steps of one lane never run at the same time. On two cores, two busy scenarios each take nearly three times as long.
-CLAIMS, BESIDE, DOCKER, PYTEST = "claims", "beside", "docker", "pytest"
+CLAIMS, DOCKER, PYTEST = "claims", "docker", "pytest"
 PLAYBOOK_TESTS = "tests/unit/playbooks"
 # By how many minutes the checks delay the scenarios that follow them. They run side by side, so their own times are longer.
 DELAYS = {"playbook tests": 14, "ansible-test sanity": 4, "oldest core": 15, "newest core": 15}
@@ -54,12 +53,11 @@ def find_main_parts(plan: Plan, groups: Collection[str]) -> list[Part]:
 
 def plan_steps(plan: Plan, groups: Collection[str], parts: Sequence[Part], turn: int) -> list[Step]:
     """Return the steps of the groups and the parts, in the order in which they begin when nothing holds them."""
-    checks = [*_cheap_steps(), *_sanity_steps(turn, every_core=LONG in groups)]
+    checks = [*_check_steps(), *_sanity_steps(turn, every_core=LONG in groups)]
     first = [*_set_up(groups, parts), *(step for step in checks if step.group in groups)]
-    slow = [step for step in _slow_steps(_name_set_up(plan)) if step.group in groups]
     claims = _claim_steps(plan, parts, needs=tuple(step.name for step in first))
-    waiting = (SANITY, "molecule") if MORE in groups and not find_main_parts(plan, groups) else ()
-    return [replace(step, can_wait=step.group in waiting) for step in (*first, *slow, *claims)]
+    waiting = (PLAYBOOKS, SANITY, "molecule") if MORE in groups and not find_main_parts(plan, groups) else ()
+    return [replace(step, can_wait=step.group in waiting) for step in (*first, *claims)]
 
 
 def venv_command(tool: str, *arguments: str) -> list[str]:
@@ -95,8 +93,8 @@ def _set_up(groups: Collection[str], parts: Sequence[Part]) -> list[Step]:
     return steps
 
 
-def _cheap_steps() -> list[Step]:
-    """Return the checks that must pass before a cluster is set up."""
+def _check_steps() -> list[Step]:
+    """Return the checks that must pass before a cluster is set up. Beside a cluster, they would hardly get a processor."""
     return [
         Step("ruff", "lint", venv_command("ruff", "check", ".", *PYTHON_SCRIPTS)),
         Step("ruff format", "lint", venv_command("ruff", "format", "--check", ".", *PYTHON_SCRIPTS)),
@@ -107,7 +105,9 @@ def _cheap_steps() -> list[Step]:
         Step("yamllint", "lint", venv_command("yamllint", "--strict", ".")),
         _pytest_step("unit tests", "unit", "tests/unit", f"--ignore={PLAYBOOK_TESTS}"),
         _pytest_step("playbook tests", PLAYBOOKS, PLAYBOOK_TESTS),
-        Step("dashboards in Grafana", CHECKS, venv_command("pytest", "tests/grafana")),
+        Step("ansible-lint", CHECKS, venv_command("ansible-lint", "--profile", "production", "--strict"), limit=45),
+        Step("promtool", CHECKS, venv_command("python", "tools/promtool-check"), 30, ("artifacts",)),
+        Step("dashboards in Grafana", CHECKS, venv_command("pytest", "tests/grafana"), limit=20),
         Step("antsibull-docs", PACKAGE, ["bash", "-c", LINT_DOCS]),
         Step("manual", PACKAGE, venv_command("python", "-m", "tools.generate.site")),
         Step("changelog", PACKAGE, venv_command("antsibull-changelog", "lint")),
@@ -117,7 +117,7 @@ def _cheap_steps() -> list[Step]:
 
 def _pytest_step(name: str, group: str, *arguments: str) -> Step:
     """Return a step that runs tests on both cores."""
-    return Step(name, group, venv_command("pytest", "-n", "2", *arguments), 40, ("artifacts",), PYTEST)
+    return Step(name, group, venv_command("pytest", "-n", "2", *arguments), 75, ("artifacts",), PYTEST)
 
 
 def _sanity_steps(turn: int, every_core: bool) -> list[Step]:
@@ -126,21 +126,8 @@ def _sanity_steps(turn: int, every_core: bool) -> list[Step]:
     check = venv_command("python", "tools/checks/core_versions.py")
     return [
         Step("ansible-test sanity", SANITY, venv_command("python", "tools/checks/sanity.py"), limit=30),
-        *(Step(f"{core} core", SANITY, [*check, core], 60, ("artifacts",), PYTEST) for core in cores),
+        *(Step(f"{core} core", SANITY, [*check, core], 90, ("artifacts",), PYTEST) for core in cores),
     ]
-
-
-def _slow_steps(set_up: str) -> list[Step]:
-    """Return the checks that run while the cluster is being set up, and while its tests wait for Kafka."""
-    steps = [
-        Step("ansible-lint", CHECKS, venv_command("ansible-lint", "--profile", "production", "--strict")),
-        Step("promtool", CHECKS, venv_command("python", "tools/promtool-check"), needs=("artifacts",)),
-    ]
-    return [replace(step, command=[*NICE, *step.command], limit=30, lane=BESIDE, beside=set_up) for step in steps]
-
-
-def _name_set_up(plan: Plan) -> str:
-    return f"set up {plan.shared.name}"
 
 
 def _claim_steps(plan: Plan, parts: Sequence[Part], needs: tuple[str, ...]) -> list[Step]:
@@ -151,7 +138,7 @@ def _claim_steps(plan: Plan, parts: Sequence[Part], needs: tuple[str, ...]) -> l
         if not part.claim.cluster.shared:
             steps += [_claim_step(part, needs), _remove_step(part.claim.containers, part.kind == LONG)]
         elif part == shared[0]:
-            set_up, command = _name_set_up(plan), ["tools/molecule", "converge", "-s", "cluster"]
+            set_up, command = f"set up {plan.shared.name}", ["tools/molecule", "converge", "-s", "cluster"]
             steps.append(Step(set_up, "molecule", command, 30, needs, CLAIMS, expected=plan.shared.minutes))
             ordered = sorted(shared, key=lambda other: (plan.claims.index(other.claim), KINDS.index(other.kind)))
             steps += [*(_claim_step(other, (set_up,)) for other in ordered), _remove_step(SHARED)]

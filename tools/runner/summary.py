@@ -12,7 +12,7 @@ LONGEST_REASON = 400
 TELLING = re.compile(r"^E  |^FAILED |^ERROR |fatal: \[|\[ERROR\]|: error: ")
 LEFT_OUT = {
     NO_TIME: "No time was left for: {}. Run them alone, or give more with --minutes.",
-    POSTPONED: "LEFT OUT for lack of time: {}. Run one alone: tools/molecule test -s <scenario>.",
+    POSTPONED: "LEFT OUT for lack of time: {}. Run one alone: tools/molecule test -s <scenario>. `make long` runs all.",
 }
 TOLERANCE = 0.3  # of the minutes in molecule/claims.yml
 

@@ -63,18 +63,7 @@ def test_what_needs_a_failed_step_is_skipped_and_the_rest_runs() -> None:
 
 
 def test_a_need_that_is_not_in_the_plan_holds_nobody() -> None:
-    assert run([step("a", ("elsewhere",), beside="elsewhere")], Log()) == {"a": PASSED}
-
-
-@pytest.mark.parametrize("place", [0, 2])
-def test_a_step_beside_another_begins_when_that_one_has_begun(place: int) -> None:
-    """`host` could not end before `guest` begins, and `early` could not be the one that it waits for."""
-    log = Log(slow={"host": "guest"})
-    steps = [step("early", lane="x"), step("host", lane="x")]
-    steps.insert(place, step("guest", beside="host"))
-    assert set(run(steps, log).values()) == {PASSED}
-    assert log.events[:2] == ["+early", "-early"]
-    assert log.events.index("+host") < log.events.index("+guest") < log.events.index("-host")
+    assert run([step("a", ("elsewhere",))], Log()) == {"a": PASSED}
 
 
 def test_a_step_that_cannot_end_in_time_is_not_begun() -> None:

@@ -59,10 +59,8 @@ def test_the_main_job_has_one_cluster_which_is_set_up_once_all_cheap_steps_have_
     assert not any(step.can_wait for step in steps.values())
 
 
-def test_what_computes_runs_one_after_the_other_while_the_cluster_waits():
-    beside = {name: step for name, step in steps_of(CHECKS, parts=MAIN_JOB).items() if step.beside}
-    assert {name: step.beside for name, step in beside.items()} == {"ansible-lint": SET_UP, "promtool": SET_UP}
-    assert len({step.lane for step in beside.values()} - {CLAIMS}) == 1
+def test_the_slow_checks_do_not_compete_with_a_cluster():
+    assert {"ansible-lint", "promtool"} <= set(steps_of(CHECKS, parts=MAIN_JOB)[SET_UP].needs)
 
 
 def test_the_playbook_tests_run_once_and_not_beside_the_unit_tests():
@@ -101,7 +99,7 @@ def test_ci_always_runs_the_checks_that_make_test_leaves_out():
     for groups in (GROUPS, *map(str.split, calls)):
         steps = steps_of(*groups, parts=find_main_parts(PLAN, groups))
         always |= {name for name, step in steps.items() if not step.can_wait}
-    assert always == set(steps_of(*set(ALL_GROUPS) - {SANITY}, parts=PLAN.find_parts(MAIN)))
+    assert always == set(steps_of(*set(ALL_GROUPS) - {PLAYBOOKS, SANITY}, parts=PLAN.find_parts(MAIN)))
 
 
 def test_the_time_of_every_check_before_the_other_scenarios_is_planned():
