@@ -32,6 +32,10 @@ EMPTY = {
     "kafka:topic_partition:last_stable": "no transaction is open",
     "kafka:group_partition:blocked": "no transaction is open",
     **dict.fromkeys(
+        ("kafka:broker:rejections_total", "kafka:broker:rejecting"),
+        "no write has been rejected; test_3_panels.py does that",
+    ),
+    **dict.fromkeys(
         ("kafka:node:over_limit", "kafka:node:witnessed", "kafka:scrape:near_limit"),
         "only while scrapes are slow; the scenario `full` does that",
     ),

@@ -110,6 +110,8 @@ def test_refused_messages_are_seen(live: Live, boards: Boards) -> None:
             wait_for(title, 120, lambda uid=uid, title=title: _refused(live, topic) and boards.above(uid, title))
         codes = {one["metric"]["error"] for one in boards.panel("kafka-brokers", "Errors by code").series}
         assert "INVALID_RECORD" in codes
+        rejecting = f'kafka:broker:rejecting{{kind="content", topic="{topic}"}}'
+        wait_for(rejecting, 120, lambda: _refused(live, topic) and boards.source.instant(rejecting))
     finally:
         with Wire(live.brokers[0].endpoint) as wire:
             wire.delete_topic(topic)
