@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator
+from itertools import pairwise
 
 import pytest
 
@@ -71,7 +72,11 @@ def test_messages_are_counted(prometheus: Prometheus, load: Load, record: str, s
     wait_for(f"{own} to end", 60, lambda: prometheus.number(own) == 0)
     history = f'{{topic="{load.topic}"}}[{time.time() - load.made:.0f}s]'
     expected = total - prometheus.number(f"sum(min_over_time({source}{history}))")
-    counted = prometheus.number(f"sum(sum_over_time({record}{history}))") * STEP
+    # By the samples' own times, because a busy Prometheus skips evaluations.
+    (line,) = prometheus.query(f"{record}{history}")
+    counted = 0
+    for (start, first), (end, last) in pairwise(line["values"]):
+        counted += (end - start) * (float(first) + float(last)) / 2
     figure(f"{record}: {counted:.0f} of {expected:.0f} messages")
     assert total - BEFORE <= expected <= total
     assert counted == pytest.approx(expected, rel=0.05)
