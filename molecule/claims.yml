@@ -6,7 +6,6 @@
 #   main          the tests that every CI run includes, as pytest's -k matches them; main_minutes is what they take.
 #                 `make test` runs those that do not need the shared cluster
 #   minutes       what the other tests take, except those marked `long`; long_minutes is what those take
-#   limit         minutes after which the scenario is stopped
 #   affected_by   patterns of files; if one of them or a file of the scenario has changed, CI runs the scenario before the others
 #   converge      true: the scenario adds hosts to the shared cluster, so it sets the cluster up again
 #   fresh         true: the scenario is about a first start or an irreversible step, so each repetition needs new containers
@@ -61,7 +60,6 @@ claims:
     main: [test_smoke]
     main_minutes: 4
     minutes: 0
-    limit: 20
     affected_by: []
     shows: >-
       three nodes and a monitoring host are set up; a second run changes nothing; a log level changes without a restart; the five graphs show a
@@ -72,7 +70,6 @@ claims:
     main_minutes: 2.5
     minutes: 6
     long_minutes: 4.5
-    limit: 20
     affected_by:
       [playbooks/site.yml, playbooks/stages/*, roles/host/*, roles/kafka/*, roles/kafka_common/*, roles/*_exporter/*, plugins/module_utils/_steps/*,
        plugins/module_utils/_preflight/*]
@@ -88,7 +85,6 @@ claims:
     main_minutes: 2
     minutes: 5.5
     long_minutes: 2.5
-    limit: 30
     affected_by: [playbooks/log_*, roles/kafka_log_levels/*, plugins/module_utils/_logging/*]
     shows: >-
       levels change live on all nodes step by step, are seen in the logs, and are back when removed; drift made with Kafka's own tool is
@@ -101,7 +97,6 @@ claims:
     main_minutes: 4
     minutes: 7.5
     long_minutes: 16.5
-    limit: 45
     affected_by:
       [playbooks/stages/change.yml, playbooks/stages/tasks/*, roles/kafka_plan/*, roles/kafka_roll/*, roles/kafka_lock/*,
        plugins/module_utils/_planning/*, plugins/module_utils/_rolling/*, plugins/module_utils/_run/*]
@@ -114,7 +109,6 @@ claims:
     cluster: K1
     minutes: 11
     long_minutes: 3
-    limit: 35
     affected_by: [templates/*, roles/prometheus/*, roles/alertmanager/*, roles/grafana/*, roles/*_exporter/*, plugins/module_utils/_monitoring/*]
     shows: >-
       at twenty times the usual pace: rules count right, with two lag exporters too; every query of every panel has data of this cluster
@@ -124,7 +118,6 @@ claims:
   outage:
     cluster: K1
     minutes: 20
-    limit: 40
     affected_by: [templates/rules/offsets.yml, templates/dashboards/*, roles/kafka_exporter/*]
     shows: >-
       while a broker is paused, killed and disconnected, and five minutes later, the graphs of lag, messages in and partitions show what Kafka
@@ -132,7 +125,6 @@ claims:
   logs:
     cluster: K1
     minutes: 12
-    limit: 35
     converge: true
     affected_by:
       [playbooks/logs.yml, roles/kafka_logs/*, roles/log_shipper/*, roles/mtail/*, plugins/module_utils/_logs/*, plugins/module_utils/_log_shipping/*]
@@ -142,7 +134,6 @@ claims:
   balance:
     cluster: K1
     minutes: 10
-    limit: 35
     converge: true
     affected_by:
       [playbooks/balance.yml, playbooks/topics.yml, roles/kafka_balance/*, roles/kafka_topics/*, plugins/module_utils/_balance/*,
@@ -154,7 +145,6 @@ claims:
   kafka39:
     cluster: K3
     minutes: 6
-    limit: 25
     affected_by: [roles/kafka/*, plugins/module_utils/_admin/*, plugins/module_utils/_config/*, plugins/module_utils/_logging/*]
     shows: >-
       Kafka 3.9.2, 1 + 1 on Java 17: tools, metrics, second run; levels are set and read back live, pending ones named, a stopped broker
@@ -164,7 +154,6 @@ claims:
   combined:
     cluster: K2
     minutes: 12
-    limit: 30
     fresh: true
     affected_by:
       [galaxy.yml, roles/kafka_preflight/*, plugins/module_utils/_preflight/*, plugins/module_utils/_host/*,
@@ -176,7 +165,6 @@ claims:
   secure:
     cluster: K5
     minutes: 19
-    limit: 45
     affected_by:
       [playbooks/certificates.yml, playbooks/*_authority.yml, playbooks/reboot.yml, roles/kafka_tls/*, roles/kafka_users/*,
        plugins/plugin_utils/_authority.py, plugins/module_utils/_access/*]
@@ -190,7 +178,6 @@ claims:
   five_controllers:
     cluster: K4
     minutes: 11
-    limit: 30
     fresh: true
     affected_by: [roles/kafka_roll/*, plugins/module_utils/_rolling/*, plugins/module_utils/_planning/bootstrap_servers.py]
     shows: >-
@@ -199,7 +186,6 @@ claims:
   one_host:
     cluster: K40
     minutes: 3
-    limit: 25
     affected_by: [inventories/one_host/*, plugins/module_utils/_logging/*, plugins/module_utils/_inventory/components.py]
     shows: >-
       Kafka and the monitoring run on one host, whose log files are sized for a file system of 6.8 GiB; JSON logs are switched on and off
@@ -207,7 +193,6 @@ claims:
   upgrade:
     cluster: K6
     minutes: 9
-    limit: 45
     fresh: true
     affected_by: [playbooks/upgrade.yml, playbooks/finalize.yml, roles/kafka_features/*, packaging/catalogue.yml, plugins/module_utils/_planning/upgrade*]
     shows: >-
@@ -219,7 +204,6 @@ claims:
     cluster: K7
     core: newest
     minutes: 15
-    limit: 60
     affected_by: [playbooks/security.yml, plugins/module_utils/_config/listeners.py, plugins/module_utils/_preflight/security.py]
     shows: >-
       a running cluster of Kafka 3.9.2 gets TLS, logins and ACLs in three rolls, two of them killed, and loses them again, while librdkafka,
@@ -229,7 +213,6 @@ claims:
     cluster: K8
     core: oldest
     minutes: 13
-    limit: 45
     fresh: true
     affected_by:
       [playbooks/remove.yml, playbooks/replace.yml, playbooks/uninstall.yml, roles/kafka_removal/*, roles/kafka_uninstall/*,
@@ -242,7 +225,6 @@ claims:
   recover:
     cluster: K9
     minutes: 6
-    limit: 45
     affected_by: [playbooks/backup.yml, playbooks/recover_quorum.yml, roles/kafka_backup/*, roles/kafka_recovery/*, plugins/module_utils/_recovery/*]
     shows: >-
       a backup, which only root can read, makes deleted topics and users again; two of three controllers lose their disks for good while
@@ -250,7 +232,6 @@ claims:
   adopt:
     cluster: K10
     minutes: 17
-    limit: 45
     fresh: true
     affected_by: [playbooks/adopt.yml, roles/kafka_adoption/*, plugins/module_utils/_adoption/*]
     shows: >-
@@ -264,7 +245,6 @@ claims:
     cluster: K27
     minutes: 12
     long_minutes: 14
-    limit: 60
     fresh: true
     affected_by:
       [plugins/module_utils/_adoption/*, plugins/module_utils/*/*found*.py, plugins/module_utils/_config/links.py,
@@ -277,7 +257,6 @@ claims:
   logins:
     cluster: K26
     minutes: 12
-    limit: 45
     fresh: true
     affected_by:
       [plugins/module_utils/_config/oauth*.py, plugins/module_utils/_config/security.py, plugins/module_utils/_access/*,
@@ -290,7 +269,6 @@ claims:
   alone:
     cluster: K17
     minutes: 7
-    limit: 30
     fresh: true
     affected_by:
       [README.md, docs/monitor_existing_cluster.md, playbooks/monitoring.yml, playbooks/stages/*_external.yml, roles/kafka_external/*, roles/*_exporter/*,
@@ -303,7 +281,6 @@ claims:
   clusters:
     cluster: K11
     minutes: 5
-    limit: 25
     affected_by: [playbooks/*.yml, plugins/module_utils/_model/*, plugins/module_utils/_inventory/topology.py]
     shows: >-
       one run sets up two clusters, and every playbook copes with both; clients of one log in with certificates;
@@ -312,14 +289,12 @@ claims:
   default:
     cluster: K12
     minutes: 4
-    limit: 30
     affected_by: [.config/molecule/*, molecule/shared/*, tools/containers, tools/image, tools/prepare]
     shows: >-
       what `molecule test` runs: set-up, Molecule's check of idempotence, a message, and a scrape of every node
   getting_started:
     cluster: K13
     minutes: 6
-    limit: 35
     fresh: true
     affected_by:
       [README.md, docs/getting_started.md, plugins/callback/*, plugins/plugin_utils/_output.py, plugins/module_utils/_run/closing.py,
@@ -330,7 +305,6 @@ claims:
   alerting:
     cluster: K14
     minutes: 10
-    limit: 25
     affected_by: [roles/alertmanager/*, roles/prometheus/*, roles/monitoring/*, roles/kafka_exporter/*, plugins/module_utils/_steps/systemd_units.py]
     shows: >-
       two monitoring hosts send an alert once, also while one of them is stopped; a service that ends at every start fails every run; a proxy
@@ -339,7 +313,6 @@ claims:
   accidents:
     cluster: K15
     minutes: 19
-    limit: 60
     fresh: true
     affected_by:
       [playbooks/remove.yml, playbooks/replace.yml, playbooks/uninstall.yml, playbooks/recover_partitions.yml, roles/kafka_removal/*,
@@ -353,7 +326,6 @@ claims:
     cluster: K24
     minutes: 22
     long_minutes: 20
-    limit: 75
     fresh: true
     affected_by:
       [roles/kafka_start/*, roles/kafka_recovery/*, playbooks/stages/tasks/add_directories.yml, plugins/module_utils/_guard/*,
@@ -369,7 +341,6 @@ claims:
   release:
     cluster: K16
     minutes: 8
-    limit: 35
     fresh: true
     affected_by:
       [meta/*.yml, tools/record/releases.py, plugins/module_utils/_deprecated/*, plugins/module_utils/_steps/*, plugins/doc_fragments/*,
@@ -382,7 +353,6 @@ claims:
   first_release:
     cluster: K30
     minutes: 8
-    limit: 35
     fresh: true
     affected_by: &stored [tools/record/releases.py, tests/lab/releases.py, plugins/module_utils/_steps/*, plugins/module_utils/_planning/*, roles/kafka/*]
     shows: >-
@@ -391,7 +361,6 @@ claims:
   second_release:
     cluster: K31
     minutes: 7
-    limit: 35
     fresh: true
     affected_by: *stored
     shows: >-
@@ -400,7 +369,6 @@ claims:
   doctor:
     cluster: K21
     minutes: 18
-    limit: 60
     affected_by:
       [playbooks/doctor.yml, playbooks/what_if.yml, roles/kafka_doctor/*, roles/kafka_what_if/*, plugins/module_utils/_doctor/*,
        plugins/module_utils/_admin/groups.py, plugins/module_utils/_host/journal.py]
@@ -411,7 +379,6 @@ claims:
     cluster: K25
     minutes: 15
     long_minutes: 23
-    limit: 60
     fresh: true
     affected_by:
       [templates/rules/consumers.yml, templates/rules/offsets.yml, plugins/module_utils/_doctor/*, plugins/module_utils/_admin/groups.py,
@@ -425,7 +392,6 @@ claims:
     cluster: K34
     minutes: 18
     long_minutes: 3
-    limit: 50
     affected_by:
       [plugins/module_utils/_doctor/*, plugins/module_utils/_usage/*, plugins/module_utils/_load_test/*, roles/kafka_load_test/*,
        templates/rules/producers.yml, templates/jmx/*]
@@ -435,7 +401,6 @@ claims:
   canary:
     cluster: K22
     minutes: 7
-    limit: 30
     affected_by:
       [playbooks/stages/set_up_canary.yml, playbooks/stages/tasks/take_turn.yml, roles/kafka_canary/*, roles/kafka_roll/*,
        plugins/module_utils/_canary/*, plugins/module_utils/_admin/client.py, plugins/modules/internal/kafka_canary*, templates/rules/canary.yml]
@@ -447,7 +412,6 @@ claims:
     cluster: K32
     minutes: 16
     long_minutes: 10
-    limit: 45
     affected_by:
       [roles/kafka_exporter/*, plugins/module_utils/_lag/*, plugins/module_utils/_admin/client*, plugins/module_utils/_admin/groups.py,
        templates/rules/availability.yml, roles/kafka/files/kafka-probe, templates/rules/offsets.yml, tests/lab/full.py,
@@ -461,7 +425,6 @@ claims:
   systems:
     cluster: K23
     minutes: 11
-    limit: 45
     fresh: true
     affected_by:
       [plugins/module_utils/_firewall/*, plugins/module_utils/_host/operating_systems.py, plugins/module_utils/_host/packages.py,
@@ -475,7 +438,6 @@ claims:
     cluster: K28
     minutes: 25
     long_minutes: 29
-    limit: 60
     fresh: true
     affected_by:
       [playbooks/stages/change.yml, playbooks/stages/tasks/*, roles/kafka_roll/*, plugins/module_utils/_rolling/*,
@@ -488,7 +450,6 @@ claims:
   tiered:
     cluster: K29
     minutes: 14
-    limit: 35
     fresh: true
     affected_by:
       [plugins/module_utils/*/tiered_storage.py, plugins/module_utils/_inventory/plugin_variables.py, plugins/module_utils/_artifact/*,
@@ -502,7 +463,6 @@ claims:
     cluster: K35
     minutes: 18
     long_minutes: 12
-    limit: 45
     affected_by: [plugins/module_utils/_connect/*, roles/kafka_connect/*, templates/*/connect.yml]
     shows: >-
       every row goes from PostgreSQL through Debezium into a file, through a roll, a killed run, a killed worker, a database restart and new
@@ -513,7 +473,6 @@ claims:
     cluster: K36
     minutes: 15
     long_minutes: 8
-    limit: 45
     affected_by: [plugins/module_utils/_connect/*, plugins/module_utils/_switch_over/*, roles/kafka_switch_over/*]
     shows: >-
       only committed messages are copied; a mirror that may not read raises an alert; no consumer skips a message in a planned switch-over, a killed
@@ -523,7 +482,6 @@ claims:
     cluster: K37
     minutes: 15
     long_minutes: 14
-    limit: 50
     fresh: true
     affected_by: [roles/kafka_connect/*, roles/kafka_uninstall/*, playbooks/replace_authority.yml, plugins/module_utils/_firewall/*]
     shows: >-

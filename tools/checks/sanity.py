@@ -6,6 +6,7 @@ network reaches, so pip comes from the package index here. It keeps all that in 
 
 from __future__ import annotations
 
+import argparse
 import ast
 import configparser
 import fcntl
@@ -125,6 +126,10 @@ def sanity(checkout: Path, variables: dict[str, str], arguments: Sequence[str]) 
 
 def main() -> int:
     """Prepare, copy, run."""
+    parser = argparse.ArgumentParser(description="Run ansible-test sanity.")
+    parser.add_argument("--every-python", action="store_true", help="default: import on the oldest and the newest")
+    # The import test takes minutes for each version of Python.
+    pythons = HOST_PYTHONS if parser.parse_args().every_python else (HOST_PYTHONS[0], HOST_PYTHONS[-1])
     sys.stdout.reconfigure(line_buffering=True)  # type: ignore[union-attr]  # ours and ansible-test's lines in order
     HOME.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(prefix="kraftops-") as name, open(HOME / "lock", "w") as lock:
@@ -140,8 +145,9 @@ def main() -> int:
         for line in unneeded(names, variables["PATH"]):
             print(line)
         passed = [
-            sanity(checkout, variables, ["--skip-test", "shebang"]),
+            sanity(checkout, variables, ["--skip-test", "shebang", "--skip-test", "import"]),
             sanity(checkout, variables, ["--test", "shebang", "--exclude", f"{FOREIGN_SHEBANGS}/"]),
+            sanity(checkout, variables, ["--test", "import", *(f"--target-python={python}" for python in pythons)]),
         ]
     return 0 if all(passed) else 1
 

@@ -37,7 +37,6 @@ class Claim:
     name: str
     cluster: Cluster
     shows: str
-    limit: int
     minutes: float
     affected_by: Sequence[str]
     main: Sequence[str] = ()
@@ -46,6 +45,11 @@ class Claim:
     converge: bool = False
     fresh: bool = False
     core: str = ""
+
+    @property
+    def limit(self) -> float:
+        """When the scenario counts as hanging. A slow machine takes up to three times as long as planned."""
+        return 20 + 3 * (self.main_minutes + self.minutes + self.long_minutes)
 
     @property
     def molecule(self) -> list[str]:

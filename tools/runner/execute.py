@@ -21,7 +21,8 @@ OUTPUT = CACHE / "run" / "test"  # one file a step
 WIDE = {**os.environ, "COLUMNS": "240"}  # or Molecule breaks the lines of pytest
 FIGURE = re.compile(r"^figure: ")
 DECORATION = re.compile(r"^(\x1b\[[0-9;]*m|\s)*│(\x1b\[[0-9;]*m)* ?|\x1b\[[0-9;]*m")  # Molecule's frame, and colours
-FAILURE = re.compile(r"^(\S+\.py )?[.s]*[FE][.sFE]*( +\[ *\d+%\])?$")  # in pytest's line of dots
+# A failure in pytest's line of dots, or one of ansible-test.
+FAILURE = re.compile(r"^(\S+\.py )?[.s]*[FE][.sFE]*( +\[ *\d+%\])?$|^ERROR: (Found \d+ |Command )|^FATAL: ")
 TIMED_OUT = 124  # exit code of timeout(1)
 
 _PRINTING = threading.Lock()

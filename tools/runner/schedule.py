@@ -16,7 +16,7 @@ class Step:
     name: str
     group: str
     command: Sequence[str]
-    limit: float = 10
+    limit: float = 30  # only a step that hangs should reach it
     needs: tuple[str, ...] = ()  # steps that must have passed before
     lane: str = ""  # steps of one lane never run at the same time
     expected: float = 0  # as molecule/claims.yml says; 0 where nothing is known

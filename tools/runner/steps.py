@@ -20,7 +20,7 @@ CORE_TURNS, CORES = 9, {2: "newest", 5: "oldest"}
 CLAIMS, DOCKER, PYTEST = "claims", "docker", "pytest"
 PLAYBOOK_TESTS = "tests/unit/playbooks"
 # By how many minutes the checks delay the scenarios that follow them. They run side by side, so their own times are longer.
-DELAYS = {"playbook tests": 14, "ansible-test sanity": 4, "oldest core": 15, "newest core": 15}
+DELAYS = {"playbook tests": 16, "ansible-test sanity": 6, "oldest core": 15, "newest core": 15}
 # antsibull-docs looks for Ansible's commands in PATH.
 LINT_DOCS = (
     'PATH="$(tools/venv)/bin:$PATH" exec antsibull-docs lint-collection-docs'
@@ -53,7 +53,7 @@ def find_main_parts(plan: Plan, groups: Collection[str]) -> list[Part]:
 
 def plan_steps(plan: Plan, groups: Collection[str], parts: Sequence[Part], turn: int) -> list[Step]:
     """Return the steps of the groups and the parts, in the order in which they begin when nothing holds them."""
-    checks = [*_check_steps(), *_sanity_steps(turn, every_core=LONG in groups)]
+    checks = [*_check_steps(), *_sanity_steps(turn, every_version=LONG in groups)]
     first = [*_set_up(groups, parts), *(step for step in checks if step.group in groups)]
     claims = _claim_steps(plan, parts, needs=tuple(step.name for step in first))
     waiting = (PLAYBOOKS, SANITY, "molecule") if MORE in groups and not find_main_parts(plan, groups) else ()
@@ -107,7 +107,7 @@ def _check_steps() -> list[Step]:
         _pytest_step("playbook tests", PLAYBOOKS, PLAYBOOK_TESTS),
         Step("ansible-lint", CHECKS, venv_command("ansible-lint", "--profile", "production", "--strict"), limit=45),
         Step("promtool", CHECKS, venv_command("python", "tools/promtool-check"), 30, ("artifacts",)),
-        Step("dashboards in Grafana", CHECKS, venv_command("pytest", "tests/grafana"), limit=20),
+        Step("dashboards in Grafana", CHECKS, venv_command("pytest", "tests/grafana")),
         Step("antsibull-docs", PACKAGE, ["bash", "-c", LINT_DOCS]),
         Step("manual", PACKAGE, venv_command("python", "-m", "tools.generate.site")),
         Step("changelog", PACKAGE, venv_command("antsibull-changelog", "lint")),
@@ -120,12 +120,13 @@ def _pytest_step(name: str, group: str, *arguments: str) -> Step:
     return Step(name, group, venv_command("pytest", "-n", "2", *arguments), 75, ("artifacts",), PYTEST)
 
 
-def _sanity_steps(turn: int, every_core: bool) -> list[Step]:
+def _sanity_steps(turn: int, every_version: bool) -> list[Step]:
     """Return ansible-test sanity, and the unit tests on the oldest or the newest ansible-core when it is their turn."""
-    cores = [core for at, core in CORES.items() if every_core or at == turn % CORE_TURNS]
+    cores = [core for at, core in CORES.items() if every_version or at == turn % CORE_TURNS]
     check = venv_command("python", "tools/checks/core_versions.py")
+    sanity = venv_command("python", "tools/checks/sanity.py", *(["--every-python"] if every_version else []))
     return [
-        Step("ansible-test sanity", SANITY, venv_command("python", "tools/checks/sanity.py"), limit=30),
+        Step("ansible-test sanity", SANITY, sanity, limit=90),
         *(Step(f"{core} core", SANITY, [*check, core], 90, ("artifacts",), PYTEST) for core in cores),
     ]
 

@@ -32,9 +32,9 @@ from tools.runner.claims import (
 PLAN = read_plan()
 CLUSTER = Cluster("K9", "one host")
 SHARED = Cluster("K1", "seven hosts", shared=True, minutes=4)
-SHORT = Claim("short", CLUSTER, "a", 10, 3, ["roles/short/*"])
-MIXED = Claim("mixed", SHARED, "b", 10, 3, ["roles/mixed/*"], main=["one", "two"], main_minutes=1, long_minutes=5)
-HUGE = Claim("huge", CLUSTER, "c", 60, 30, [])
+SHORT = Claim("short", CLUSTER, "a", 3, ["roles/short/*"])
+MIXED = Claim("mixed", SHARED, "b", 3, ["roles/mixed/*"], main=["one", "two"], main_minutes=1, long_minutes=5)
+HUGE = Claim("huge", CLUSTER, "c", 30, [])
 SMALL = replace(PLAN, clusters=(SHARED, CLUSTER), claims=(MIXED, HUGE, SHORT))
 
 

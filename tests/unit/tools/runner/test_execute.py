@@ -50,7 +50,8 @@ def test_a_step_is_stopped_at_its_limit(capsys: pytest.CaptureFixture[str]) -> N
 
 
 @pytest.mark.parametrize(
-    ("printed", "own_limit", "word"), [("..s.", 10, POSTPONED), ("..F.", 10, FAILED), ("..s.", 4, FAILED)]
+    ("printed", "own_limit", "word"),
+    [("..s.", 10, POSTPONED), ("..F.", 10, FAILED), ("..s.", 4, FAILED), ("ERROR: Found 2 pylint issues", 10, FAILED)],
 )
 def test_the_end_of_the_run_is_no_failure_of_a_scenario_that_was_going_well(printed, own_limit, word):
     step = Step("a", "test", ["sh", "-c", f"echo {printed}; exit {TIMED_OUT}"], limit=own_limit, can_wait=True)

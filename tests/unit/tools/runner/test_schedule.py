@@ -89,7 +89,7 @@ def test_cleaning_up_goes_on_when_the_time_is_over() -> None:
     steps = [step("a"), step("b", ("a",)), step("down", always=True)]
     log = Log()
     assert run(steps, log, left=lambda: -1) == {"a": NO_TIME, "b": SKIPPED, "down": PASSED}
-    assert log.limits == {"down": 10}
+    assert log.limits == {"down": 30}
 
 
 @pytest.mark.parametrize(("minutes", "word"), [(10, PASSED), (20, POSTPONED)])
@@ -108,4 +108,4 @@ def test_what_is_known_of_the_machine_counts_before_any_step_has_ended():
     for slowness, word in ((1, PASSED), (2, POSTPONED)):
         log = Log()
         assert [result.word for result in run_all(steps, 2, log.execute, lambda: 10, 5, slowness)] == [word, word]
-        assert log.limits == ({"set up": 15, "tests": 10} if word == PASSED else {})
+        assert log.limits == ({"set up": 15, "tests": 15} if word == PASSED else {})

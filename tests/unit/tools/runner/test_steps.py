@@ -137,3 +137,14 @@ def test_only_what_follows_the_main_job_can_wait():
         "molecule",
     }
     assert not any(step.can_wait for step in steps_of(SANITY, LONG, parts=OTHERS).values())
+
+
+def test_no_step_reaches_its_limit_on_a_machine_that_is_three_times_slower():
+    for name, step in steps_of(*ALL_GROUPS, parts=OTHERS).items():
+        # A check shares the processors with another one, so it takes longer than the delay that it causes.
+        assert step.limit > 3 * (step.expected or 1.5 * DELAYS.get(name, 0)), name
+
+
+def test_only_the_long_run_imports_on_every_python():
+    assert "--every-python" in steps_of(SANITY, LONG)["ansible-test sanity"].command
+    assert "--every-python" not in steps_of(SANITY, MORE)["ansible-test sanity"].command
