@@ -51,6 +51,8 @@ clusters:
   K35: {hosts: "`molecule/connect/inventory`, Debian 13, with TLS, logins and ACLs"}
   K36: {hosts: "`molecule/mirror/inventory`, Debian 13, with TLS, logins and ACLs"}
   K37: {hosts: "`molecule/workers/inventory`, Debian 12 and 13, with TLS, logins, ACLs and firewalls"}
+  K38: {hosts: "`molecule/release_0_2/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K39: {hosts: "`molecule/found_0_2/old`, Debian 13, secured without this collection"}
   K40: {hosts: "`inventories/one_host`, Debian 13, with TLS, logins and ACLs"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
@@ -63,7 +65,7 @@ claims:
     affected_by: []
     shows: >-
       three nodes and a monitoring host are set up; a second run changes nothing; a log level changes without a restart; the five graphs show a
-      known load
+      known load; the check that other scenarios use to find lost messages finds one that was deleted
   cluster:
     cluster: K1
     main: [test_a_second_run_changes_nothing, test_4_monitoring]
@@ -248,7 +250,8 @@ claims:
     fresh: true
     affected_by:
       [plugins/module_utils/_adoption/*, plugins/module_utils/*/*found*.py, plugins/module_utils/_config/links.py,
-       plugins/module_utils/_host/key_stores.py, plugins/modules/internal/kafka_rights_info.py, tests/lab/old_clusters.py]
+       plugins/module_utils/_host/key_stores.py, plugins/modules/internal/kafka_rights_info.py, tests/lab/old_clusters.py,
+       tests/lab/takeover.py]
     shows: >-
       two secured clusters, one with JKS stores and PLAIN, are taken over as they are, while
       librdkafka, Java and Python send and lose nothing; a node returns to its old unit, and a killed run is finished; what was forbidden stays
@@ -346,7 +349,7 @@ claims:
       [meta/*.yml, tools/record/releases.py, plugins/module_utils/_deprecated/*, plugins/module_utils/_steps/*, plugins/doc_fragments/*,
        playbooks/stages/exporter_ports.yml, roles/kafka/*]
     shows: >-
-      today's `site.yml` on a cluster that the last release has set up, while messages flow: none is lost, and only what the plan names
+      today's `site.yml` on a cluster that commit 7d460eab has set up, while messages flow: none is lost, and only what the plan names
       restarts; its unfinished restart is continued, and its canary and firewall rules stay (skipped in a clone without that commit); the
       examples of the public plugins run word for word; old modules and entry points work and name their successors; a second cluster does not
       move the lag exporter's port
@@ -366,6 +369,21 @@ claims:
     shows: >-
       the same upgrade from the second release (99717142), whose certificate authority and logins stay valid; a switch to the built-in lag
       exporter and back interrupts no graph for more than a minute, and fires no alert
+  release_0_2:
+    cluster: K38
+    minutes: 9
+    fresh: true
+    affected_by: *stored
+    shows: >-
+      the same upgrade from version 0.2.0, whose plug-in and OAuth keys still work after a restart; Prometheus keeps its history
+  found_0_2:
+    cluster: K39
+    minutes: 10
+    fresh: true
+    affected_by: *stored
+    shows: >-
+      the same upgrade for a secured cluster that version 0.2.0 has taken over: its stores, secrets and ACLs stay; once the warnings have been
+      followed, the old installation can be deleted
   doctor:
     cluster: K21
     minutes: 18

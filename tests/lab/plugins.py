@@ -14,7 +14,7 @@ from tests.lab.clients import write
 from tests.lab.live import Live
 
 # The hosts have the compiler, but not its launcher, which would expand a wildcard in the class path.
-COMPILE = "java -m jdk.compiler/com.sun.tools.javac.Main -proc:none -cp $(printf %s: /opt/kafka/kafka-3*/libs/*.jar)"
+COMPILE = "java -m jdk.compiler/com.sun.tools.javac.Main -proc:none -cp $(printf %s: /opt/kafka/kafka-*/libs/*.jar)"
 
 
 def build_jar(live: Live, name: str) -> bytes:

@@ -44,6 +44,12 @@ def run_release(commit, book, *arguments):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
+def read_restarts(path, cluster):
+    """Return the restarts in the file of a plan."""
+    phases = json.loads(path.read_text())["clusters"][cluster]["phases"]
+    return [restart for phase in phases for restart in phase["restart"]]
+
+
 def check_upgrade(live, tmp_path, commit):
     """Run today's site.yml under traffic: nothing is lost, only what the plan names restarts, and a second run changes nothing.
 
@@ -53,8 +59,7 @@ def check_upgrade(live, tmp_path, commit):
     kafka, others, identities = Processes(live), live.processes(), live.everywhere(IDENTITY, live.nodes)
     plan = playbook("playbooks/plan.yml", "-e", f"kafka_plan_file={tmp_path}/plan.json")
     assert plan.code == 0, plan.output
-    phases = json.loads((tmp_path / "plan.json").read_text())["clusters"]["orders"]["phases"]
-    planned = [restart for phase in phases for restart in phase["restart"]]
+    planned = read_restarts(tmp_path / "plan.json", "orders")
     assert [restart for restart in planned if not restart["reasons"]] == []
 
     with Traffic(live) as traffic:

@@ -120,7 +120,8 @@ class Traffic:
         read = self._read()
         lies = {where: (number, made) for where, number, made in read}
         acked = {(part, offset): moment for part, offset, moment in self.result["acks"]}
-        assert [where for where in acked if where not in lies] == []
+        lost = [where for where in acked if where not in lies]
+        assert not lost, f"{what}: acknowledged messages are lost, by partition and offset: {lost}"
         ids = {lies[where][0] for where in acked}
         assert ids == set(range(self.result["sent"]))
         assert ids <= {number for _where, number, _made in read}

@@ -10,6 +10,8 @@ from tests.lab.live import playbook, wait_for
 from tests.lab.load import BEFORE, CONSUMED, PARTITIONS, PRODUCED, Load
 from tests.lab.metrics import Prometheus
 from tests.lab.options import declare
+from tests.lab.traffic import Traffic
+from tests.lab.wire import Wire
 
 RAFT = "org.apache.kafka.raft"
 WINDOW = 300
@@ -45,6 +47,18 @@ def test_a_log_level_comes_and_goes_without_a_restart(live):
         assert log_levels().code == 0
     assert effective(live, [RAFT]) == alike(live.nodes, {RAFT: "INFO"})
     assert live.processes() == before
+
+
+def test_the_check_for_lost_messages_finds_a_single_one(live):
+    with Traffic(live) as traffic:
+        pass
+    traffic.check("before the loss")
+    for broker in live.brokers:  # only the leader obeys
+        with Wire(broker.endpoint) as wire:
+            wire.delete_records(traffic.topic, partition=5, before=1)
+    with pytest.raises(AssertionError, match=r"are lost, by partition and offset: \[\(5, 0\)\]"):
+        traffic.check("after the loss")
+    traffic.remove()
 
 
 @pytest.mark.parametrize(
