@@ -5,7 +5,7 @@ argument_specs:
     description:
       - Installs Java and a few packages, creates the user C(kafka) and writes kernel settings for Kafka.
       - Exempts C(kafka.service) from the automatic restarts of needrestart.
-      - Needs the fact subsets C(distribution) and C(virtual).
+      - Needs no gathered facts.
       - For users.
     options:
       host_packages:

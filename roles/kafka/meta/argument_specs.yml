@@ -16,7 +16,7 @@ argument_specs:
         type: str
         required: true
       kafka_node_id:
-        description: 'Permanent identity of a host: unique in its cluster, never reused for another disk.'
+        description: Permanent id of a node, unique in its cluster. To keep it on new disks or a new host, run kraftops.kafka.replace.
         type: int
         required: true
       kafka_rack:
@@ -53,11 +53,12 @@ argument_specs:
         type: dict
         default: {}
       kafka_replication_factor:
-        description: Replicas of every partition, including Kafka's internal topics.
+        description: Default number of replicas for new topics, including Kafka's internal topics.
         type: int
         default: 3
       kafka_min_insync_replicas:
-        description: Replicas that must have a write before it is acknowledged with acks=all. At most kafka_replication_factor - 1.
+        description: Replicas that must have a write before it is acknowledged with acks=all. At most kafka_replication_factor - 1, or 1 with a single
+          broker.
         type: int
         default: 2
       kafka_quorum_sizes:
@@ -75,11 +76,11 @@ argument_specs:
           - enforce
           - warn
       kafka_port:
-        description: Port of the client listener (brokers).
+        description: Port of the client listener without TLS.
         type: int
         default: 9092
       kafka_controller_port:
-        description: Port of the controller listener (controllers).
+        description: Port of the controller listener without TLS.
         type: int
         default: 9093
       kafka_tls_port:

@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: (Internal) A client that probes every broker, one for each cluster
     description:
-      - Runs on the first monitoring host. Every ten seconds it writes a message through each broker, reads it back and commits.
+      - Runs on the first monitoring host. Every ten seconds, or less often in a large cluster, it writes a message through each broker, reads it back
+        and commits.
       - Internal. Run the playbook C(kraftops.kafka.site).
     options:
       kafka_canary_enabled:

@@ -4,7 +4,7 @@ argument_specs:
   variables:
     short_description: (Internal) Variables shared by several Kafka roles
     description:
-      - This role has no tasks; other roles depend on it.
+      - Other roles depend on this one for the variables and tasks that they share.
       - Internal. Run the playbook C(kraftops.kafka.site).
     options:
       kafka_start_timeout:

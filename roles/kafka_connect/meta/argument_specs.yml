@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: (Internal) Runs Kafka Connect, with connectors and mirrors
     description:
-      - Sets up the workers of the group kafka_connect, and applies their connectors and mirrors.
+      - Sets up the workers of the group kafka_connect, and applies their connectors and mirrors. A host of that group is a worker only if it has
+        C(kafka_connect_password), C(kafka_connectors) or C(kafka_mirrors).
       - Internal. Run the playbook C(kraftops.kafka.connect).
     options:
       kafka_connect_password:

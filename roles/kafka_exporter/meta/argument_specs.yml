@@ -61,5 +61,5 @@ argument_specs:
       kafka_exporter_arguments:
         type: list
         elements: str
-        description: Additional command line arguments, one per entry; spaces and quotes are passed literally.
+        description: Additional command line arguments, one per entry; spaces and quotes are passed literally. The builtin exporter ignores them.
         default: []

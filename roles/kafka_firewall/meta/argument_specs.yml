@@ -32,8 +32,8 @@ argument_specs:
         elements: str
         default: []
       kafka_firewall_nodes:
-        description: >-
-          Networks that may reach all of Kafka's ports: for nodes whose connections come from another address than their kafka_address.
+        description: "Networks that may reach all of Kafka's ports and Connect's REST API: for nodes whose connections come from another address than
+          their kafka_address."
         type: list
         elements: str
         default: []

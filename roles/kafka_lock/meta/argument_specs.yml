@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: (Internal) Lets only one run at a time change a cluster
     description:
-      - The lock is a lease on a majority of the declared controllers. It is renewed during the run, and released however the run ends.
+      - The lock is a lease on a majority of the declared controllers. It is renewed during the run, and released when the run ends. If the control
+        node dies, it expires within five minutes.
       - Internal. Run the playbook C(kraftops.kafka.site).
     options:
       kafka_break_lock:

@@ -22,7 +22,7 @@ argument_specs:
         type: str
         default: 24h
       kafka_log_levels_apply:
-        description: V(live) sets levels on the running nodes; V(restart) also does a rolling restart afterwards.
+        description: V(live) sets levels on the running nodes; V(restart) also does a rolling restart afterwards, but only if you pass it with -e.
         type: str
         default: live
         choices: [live, restart]

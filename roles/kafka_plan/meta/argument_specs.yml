@@ -4,10 +4,11 @@ argument_specs:
     short_description: (Internal) Plans changes of running nodes, and applies live ones
     description:
       - Compares the inventory with files, processes and live configs, plans the changes, and applies those that Kafka can change live.
-      - Internal. Run the playbook C(kraftops.kafka.plan).
+      - Internal. Run the playbook C(kraftops.kafka.plan) to see the changes, and C(kraftops.kafka.site) to apply them.
     options:
       kafka_foreign_overrides:
-        description: 'What to do about unmanaged dynamic properties, which were set outside the inventory: report or remove.'
+        description: What to do about unmanaged dynamic properties, which were set outside the inventory. Pass remove with -e, because it is ignored
+          in the inventory.
         type: str
         default: report
         choices:

@@ -18,7 +18,8 @@ argument_specs:
         type: list
         elements: str
         description:
-          - Alerts about a node to silence during its turn, for at most O(kafka_roll_stall_timeout) seconds.
+          - Alerts about a node to silence during its turn, for at most O(kafka_roll_stall_timeout) seconds, plus C(kafka_reboot_timeout) for a
+            reboot.
           - Alerts that a restart does not explain are refused, such as KafkaOfflinePartitions or KafkaNoActiveController.
         default: [KafkaNodeDown, KafkaNodeRestarted, KafkaBrokerNotRunning, KafkaJmxScrapeError]
       kafka_roll_strict:

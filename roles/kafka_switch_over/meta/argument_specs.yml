@@ -23,6 +23,6 @@ argument_specs:
         type: raw
         default: []
       kafka_confirm_mirror:
-        description: The mirrors whose target may differ from their source, each as target:name.
+        description: The mirrors whose target may differ from their source, or lack some of its messages, each as target:name.
         type: raw
         default: []

@@ -37,6 +37,6 @@ argument_specs:
         elements: str
         default: []
       kafka_monitor_principal:
-        description: The subject of the lag exporter's certificate, if another authority changes it.
+        description: The subject of the lag exporter's certificate, if another authority changes it, or in an adopted cluster.
         type: str
         default: ''

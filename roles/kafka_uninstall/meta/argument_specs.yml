@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: (Internal) Removes Kafka and its exporters from the hosts of a cluster
     description:
-      - Keeps the data, the manifest, packages and accounts. With them, kraftops.kafka.site starts the same cluster again.
+      - Also removes the cluster's Connect workers and canary. By default, keeps the data, the manifest, packages and accounts. With them,
+        kraftops.kafka.site starts the same cluster again.
       - Internal. Run the playbook C(kraftops.kafka.uninstall).
     options:
       kafka_uninstall:
