@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, fields, replace
 from functools import cached_property
 from typing import Any, Optional
 
+from .._base.monitoring_tls import FOLDER as MONITORING_FOLDER
 from .._canary.result import Probe
 from .._config.voter_addresses import Move, find_moves
 from .._connect.layout import FOLDER as CONNECT_FOLDER
@@ -156,7 +157,7 @@ class Host:
         return any(
             item["flaw"] or item["ends"] < self.symptoms["time"]
             for item in self.symptoms.get("certificates", [])
-            if not item["path"].startswith(CONNECT_FOLDER)
+            if not item["path"].startswith((CONNECT_FOLDER, MONITORING_FOLDER))
         )
 
     @property
@@ -223,6 +224,7 @@ class Case:
     policies: Sequence[Policy] = ()
     filters: Filters = field(default_factory=Filters)
     connect: Optional[ConnectGroup] = None
+    is_plaintext: bool = False
 
     @property
     def workers(self) -> list[Host]:
@@ -304,9 +306,9 @@ def open_cases(
             state, why = find_state(results, members)
             has_canary = name in model.clusters and model.clusters[name].canary
             case = Case(name, {host: hosts[host] for host in own}, state, why, limits, seconds, hosts, has_canary)
-            cases.append(
-                replace(case, policies=list_policies(model, name), filters=filters or Filters(), connect=connect)
-            )
+            case = replace(case, policies=list_policies(model, name), filters=filters or Filters(), connect=connect)
+            is_plaintext = name in model.clusters and model.clusters[name].security == "plaintext"
+            cases.append(replace(case, is_plaintext=is_plaintext))
     return cases
 
 

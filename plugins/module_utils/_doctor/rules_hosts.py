@@ -9,10 +9,12 @@ import shlex
 from collections.abc import Iterator
 from statistics import median_low
 
-from .._base.identity import LISTENER_FILES
+from .._base.identity import LISTENER_FILES, TRUST_FILE
 from .._base.monitoring_tls import FOLDER as MONITORING_FOLDER
+from .._base.monitoring_tls import TRUST_FILE as MONITORING_TRUST_FILE
 from .._base.units import format_duration, format_size
 from .._connect.layout import FOLDER as CONNECT_FOLDER
+from .._connect.layout import TRUST_FILE as CONNECT_TRUST_FILE
 from .._logs.events import format_time
 from .._preflight.cluster_identity import check_disks, join_member
 from .._preflight.directories import Disk
@@ -34,6 +36,19 @@ LOST_DISK = (
     "With a new disk, use kraftops.kafka.replace. "
     "To continue without a data disk, remove it from kafka_log_dirs and run kraftops.kafka.site"
 )
+# No run renews a CA, and replace_authority replaces only that of a cluster.
+AUTHORITIES = {
+    TRUST_FILE: ('Follow "Replace the CA" in docs/security.md', f"{PLAYBOOK}replace_authority"),
+    MONITORING_TRUST_FILE: (
+        'Replace the monitoring CA as if its folder were lost: see "Monitoring" in docs/security.md',
+        f"{PLAYBOOK}site",
+    ),
+    CONNECT_TRUST_FILE: (
+        f"Replace the workers' CA: stop all workers, delete {CONNECT_FOLDER}/tls on them, "
+        "move the CA's folder on the control node away (docs/connect.md), and set them up again",
+        f"{PLAYBOOK}connect",
+    ),
+}
 
 
 def count_reached(case: Case, host: Host) -> tuple[int, int]:
@@ -204,16 +219,21 @@ def find_clock_far_off(case: Case) -> Iterator[Finding]:
 
 def advise_renewal(host: Host, path: str) -> tuple[str, str]:
     """Return the advice and the command for a certificate. The collection can renew only those that it has issued."""
+    if path in AUTHORITIES:
+        return AUTHORITIES[path]
+    if path.startswith(MONITORING_FOLDER):
+        return "Renew it, which needs no restart of Kafka", f"{PLAYBOOK}site"
     if path.startswith(CONNECT_FOLDER):
         return "Issue the worker's certificate, which restarts the worker", f"{PLAYBOOK}connect"
-    if host.node and host.node.found_properties and not path.startswith(MONITORING_FOLDER):
+    if host.node and host.node.found_properties:
         return "Replace the file on the host, and restart the node with it", f"{PLAYBOOK}site"
     if path.startswith(LISTENER_FILES):
         return (
             "Replace the listener's certificate and key on the control node, and install them",
             f"{PLAYBOOK}certificates",
         )
-    return "Renew it; for a certificate authority, use kraftops.kafka.replace_authority", f"{PLAYBOOK}certificates"
+    # A reload needs a valid certificate, and the node keeps using the previous one until it restarts.
+    return "Renew it, which restarts the node. If your company's CA signs it, supply a new one", f"{PLAYBOOK}site"
 
 
 @make_rule(Stage.HOST, "KafkaCertificateExpiresVerySoon")

@@ -60,10 +60,18 @@ def find_slowed_groups(case: Case, delayed: DelayedClient) -> set[str]:
     return {name for name in (allowed if is_limited else waiting) if delayed["client"] in waiting[name].clients}
 
 
-def advise_quota(setting: str) -> str:
+def describe_quota_change(case: Case, setting: str) -> str:
+    """Return how to set a quota, as the end of a sentence. The inventory of a plaintext cluster cannot declare any."""
+    if case.is_plaintext:
+        entity = "--entity-type clients --entity-name <client id>"
+        return f"on a broker (sudo kafka-configs --alter {entity} --add-config {setting}=<value>)"
+    return "in kafka_users or kafka_quotas and run kraftops.kafka.users"
+
+
+def advise_quota(case: Case, setting: str) -> str:
     """Return what to do about a quota that is reached."""
     return (
-        f"Raise {setting} in kafka_users or kafka_quotas and run kraftops.kafka.users, or reduce the client's load. "
+        f"Raise {setting} {describe_quota_change(case, setting)}, or reduce the client's load. "
         "This command shows the quotas, including those that were set by hand"
     )
 
@@ -77,7 +85,7 @@ def describe_delay(case: Case, host: Host, delayed: DelayedClient) -> Iterator[F
             [host.name],
             f"the quota {setting} slows down {name_client(delayed)}",
             [f"requests over the quota wait {format_duration(delayed['ms'] / 1000)} on average"],
-            advise_quota(setting),
+            advise_quota(case, setting),
             DESCRIBE + "".join(f" --entity-type {kind}" for kind in kinds),
             about=frozenset([Subject("client", name_client(delayed))]),
             explains=frozenset(Subject("group", name) for name in groups),
@@ -85,7 +93,7 @@ def describe_delay(case: Case, host: Host, delayed: DelayedClient) -> Iterator[F
         )
 
 
-def describe_held(host: Host) -> Iterator[Finding]:
+def describe_held(case: Case, host: Host) -> Iterator[Finding]:
     """Yield a finding for connections that have waited for so long that Kafka no longer knows whose they are."""
     named = {delayed["quota"] for delayed in host.metrics.get("delayed") or []}
     for quota, count in (host.metrics.get("held") or {}).items():
@@ -95,7 +103,7 @@ def describe_held(host: Host) -> Iterator[Finding]:
                 [host.name],
                 f"the quota {QUOTAS[quota][0]} blocks a client",
                 [f"it has held {held} for more than {REMEMBERED_SECONDS} seconds; Kafka no longer reports the client"],
-                advise_quota(QUOTAS[quota][0]),
+                advise_quota(case, QUOTAS[quota][0]),
                 f"{DESCRIBE} --entity-type users; {DESCRIBE} --entity-type clients; "
                 f"{DESCRIBE} --entity-type users --entity-type clients",
                 about=frozenset([Subject("client", "")]),
@@ -109,4 +117,4 @@ def find_quota_reached(case: Case) -> Iterator[Finding]:
     for host, delayed in sorted(delays, key=lambda pair: -pair[1]["ms"]):
         yield from describe_delay(case, host, delayed) if delayed["quota"] in QUOTAS else ()
     for host, _node in case.nodes:
-        yield from describe_held(host)
+        yield from describe_held(case, host)

@@ -10,6 +10,7 @@ from . import rules_packets, rules_upkeep
 from .case import Case
 from .causes import CAUSES, describe_ruled_out, find_causes
 from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
+from .rules_quotas import describe_quota_change
 from .slowness import find_slow_nodes
 
 
@@ -98,7 +99,8 @@ def find_cpu_taken(case: Case) -> Iterator[Finding]:
 @make_rule(Stage.PROCESS, "KafkaHostPageCacheSmall")
 def find_old_data_read(case: Case) -> Iterator[Finding]:
     """Find consumers that make a broker read from its disks."""
-    advice = "Let the consumer catch up. If others suffer, give it a consumer_byte_rate in kafka_quotas"
+    how = describe_quota_change(case, "consumer_byte_rate")
+    advice = f"Let the consumer catch up. If others suffer, give it a consumer_byte_rate {how}"
     return describe_cause(case, "old_data_read", advice, "sudo kafka-consumer-groups --describe --all-groups")
 
 
@@ -112,9 +114,8 @@ def find_disk_slow(case: Case) -> Iterator[Finding]:
 @make_rule(Stage.PROCESS, "KafkaTrafficSkew")
 def find_load_uneven(case: Case) -> Iterator[Finding]:
     """Find hot topics and partitions."""
-    advice = (
-        "Spread the messages over more keys and partitions, limit the client in kafka_quotas, or even out the leaders"
-    )
+    how = describe_quota_change(case, "producer_byte_rate")
+    advice = f"Spread the messages over more keys and partitions, limit the client {how}, or even out the leaders"
     return describe_cause(case, "load_uneven", advice, f"{PLAYBOOK}balance")
 
 

@@ -361,7 +361,13 @@ def keep_security(patient):
 @pytest.mark.parametrize(
     ("path", "faults", "advice", "playbook"),
     [
-        ("/etc/kafka/tls/node.pem", [], "Renew it", "certificates"),
+        ("/etc/kafka/tls/node.pem", [], "Renew it", "site"),
+        ("/etc/kafka/tls/trust.pem", [], "Replace the CA", "replace_authority"),
+        ("/etc/monitoring_tls/host.pem", [], "Renew it", "site"),
+        ("/etc/monitoring_tls/host.pem", [keep_security], "Renew it", "site"),
+        ("/etc/monitoring_tls/trust.pem", [], "monitoring CA", "site"),
+        ("/etc/kafka_connect/tls/worker.pem", [keep_security], "worker's certificate", "connect"),
+        ("/etc/kafka_connect/tls/trust.pem", [], "workers' CA", "connect"),
         ("/etc/kafka/tls/listener-public.pem", [], "on the control node", "certificates"),
         ("/etc/kafka/found/broker.p12", [keep_security], "on the host", "site"),
     ],
@@ -371,6 +377,28 @@ def test_the_advice_renews_that_kind_of_certificate(state, path, faults, advice,
     [finding] = [item for item in report["problems"] + report["risks"] if path in item["what"]]
     assert advice in finding["advice"]
     assert finding["command"].endswith(f"kraftops.kafka.{playbook}")
+
+
+def test_a_monitoring_certificate_does_not_explain_a_silent_node():
+    expired = certificate(path="/etc/monitoring_tls/host.pem", flaw="certificate has expired")
+    report = examine([put(B1, certificates=[expired]), put(B1, "answer", error=REFUSED)])
+    assert "kafka_not_answering" in [item["rule"] for item in report["problems"]]
+
+
+@pytest.mark.parametrize("security", ["plaintext", "tls+scram", "found"])
+@pytest.mark.parametrize(
+    ("rule", "faults"),
+    [(case[0], case[3]) for case in CASES if case[0] in ("quota_reached", "old_data_read", "load_uneven")],
+)
+def test_quotas_are_advised_in_the_inventory_only_where_it_accepts_them(security, rule, faults):
+    def declare(patient):
+        cluster = replace(patient.model.clusters["orders"], security=security)
+        patient.model = replace(patient.model, clusters={"orders": cluster})
+
+    report = examine([declare, *faults])
+    [advice] = [item["advice"] for item in report["problems"] + report["risks"] if item["rule"] == rule]
+    assert ("kafka_quotas" in advice) == (security != "plaintext")
+    assert ("kafka-configs --alter" in advice) == (security == "plaintext")
 
 
 def test_recorded_addresses_are_no_finding_while_there_is_a_quorum():
