@@ -123,7 +123,7 @@ components:
     strip: 1
     key_files: [kafka_exporter]
     recipe: null
-    no_recipe: it is in no package registry; the alternative is klag_exporter
+    no_recipe: it is in no package registry; vars.yml chooses the built-in lag exporter instead
     versions:
       "1.9.0":
         digests:

@@ -248,6 +248,8 @@ def main(arguments: list[str]) -> int:
         with alone(base):
             arch = architecture()
             source = decide(base, data, arch) if options.source == "auto" else options.source
+            if options.also and source == "official":
+                parser.error(f"--also {options.also}: the source official cannot build it. Use --source registry")
             if options.missing_packages:
                 wanted = wanted_list(data, source, arch)
                 print(*find_missing_packages(base / source, wanted, with_tests=not options.without_tests))

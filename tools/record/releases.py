@@ -156,7 +156,8 @@ def choose_old_exporter() -> tuple[str, ...]:
     staged = yaml.safe_load((CACHE / "run/artifacts.yml").read_text(encoding="utf-8"))["all"]["vars"]
     if staged.get("kafka_exporter_implementation") != "builtin":
         return ()
-    subprocess.run([sys.executable, ROOT / "packaging/stage.py", "--also", "klag_exporter"], check=True)
+    command = [sys.executable, str(ROOT / "packaging/stage.py"), "--source", "registry", "--also", "klag_exporter"]
+    subprocess.run(command, check=True)
     return ("-e", "kafka_exporter_implementation=klag-exporter")
 
 

@@ -195,6 +195,19 @@ def test_an_optional_program_is_built_on_request(tmp_path, data, built):
     assert built == ["tool 1", "tool 2"]
 
 
+@pytest.mark.parametrize("source", ["official", "auto"])
+def test_an_optional_program_is_refused_with_official_downloads(tmp_path, data, built, capsys, source):
+    data["stage"]["registry"]["artifacts"].append({"component": "tool", "version": "2", "for": "request"})
+    (tmp_path / "c.yml").write_text(yaml.safe_dump(data))
+    arguments = ["--also", "tool", "--dest", str(tmp_path), "--catalogue", str(tmp_path / "c.yml")]
+    with pytest.raises(SystemExit):
+        stage.main([*arguments, "--source", source])
+    assert "Use --source registry" in capsys.readouterr().err
+    assert not (tmp_path / "official").exists()
+    assert stage.main([*arguments, "--source", "registry"]) == 0
+    assert "tool 2" in built
+
+
 def test_several_are_made_at_once_and_what_is_left_is_said(
     tmp_path: Path,
     data: dict[str, Any],
