@@ -20,13 +20,14 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.componen
     Component,
 )
 
-# Who connects to each of Kafka's listeners. For all other ports, that follows from the component's row.
+# Who connects to the listeners of Kafka and Connect, as in _firewall/openings.py. For other ports, that follows from the component's row.
 LISTENERS = {
-    "kafka_tls_port": "clients",
+    "kafka_tls_port": "clients, Connect workers, Kafka nodes, the first monitoring host",
     "kafka_internal_port": "Kafka nodes, the first monitoring host",
     "kafka_controller_tls_port": "Kafka nodes",
-    "kafka_port": "clients, Kafka nodes, the first monitoring host",
+    "kafka_port": "clients, Connect workers, Kafka nodes, the first monitoring host",
     "kafka_controller_port": "Kafka nodes",
+    "kafka_connect_port": "other workers of the same Connect cluster",
 }
 ONLY = {(): "", WITH_TLS: "; only with TLS", ("plaintext",): "; only without TLS"}
 PROMISE = "Every name that a release has offered keeps working, including the internal ones"
@@ -44,6 +45,7 @@ def write_ports(options: Mapping[str, Any]) -> list[str]:
     owners = {name: owner for owner in COMPONENTS for name in owner.all_ports}
     lines = [
         "The control node needs only SSH access to the hosts. Each entry of `kafka_listeners` adds a TCP port for clients.",
+        "The first monitoring host connects to the brokers because it runs the lag exporter and the canary.",
         "",
         "| default port | protocol | variable | opened on | who connects |",
         "| --- | --- | --- | --- | --- |",

@@ -40,7 +40,7 @@ CONFIRMATIONS = {
     ),
     "kafka_confirm_load_test": Confirmation(SWITCH, "orders", "run a load test on a cluster with traffic", False),
     "kafka_confirm_mirror": Confirmation(
-        LIST, "standby:old", "accept that a mirror's target differs from its source", []
+        LIST, "standby:old", "accept that a mirror's target differs from its source, or lacks some of its messages", []
     ),
     "kafka_confirm_old_clients": Confirmation(NAME, "orders", "upgrade even though old clients can no longer connect"),
     "kafka_confirm_repeats": Confirmation(

@@ -1,7 +1,7 @@
 ---
 # --- Identity of the node. These have no default and must be set in the inventory. ---
 # kafka_cluster_name: orders   # Hosts with the same name form one cluster.
-# kafka_node_id: 11            # Permanent identity of a host: unique in its cluster, never reused for another disk.
+# kafka_node_id: 11            # Permanent id, unique in its cluster. To keep it on new disks or a new host, run kraftops.kafka.replace.
 # kafka_rack: a                # Failure zone of the host. Set it on all hosts of a cluster or on none.
 
 # --- Cluster: the same on every node. ---

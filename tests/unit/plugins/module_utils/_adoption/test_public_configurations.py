@@ -1,4 +1,4 @@
-"""The adoption's checks on 20 configurations of secured KRaft clusters from public repositories (docs/adopt.md has the method).
+"""The adoption's checks on 20 configurations of secured KRaft clusters from public repositories (docs/testing.md has the method).
 
 Each becomes the smallest cluster that it describes, with real stores. The expected reasons are model-labelled.
 """
