@@ -1,7 +1,7 @@
 ---
-# Groups that read too slowly, have stopped, or are about to lose messages. The records of offsets.yml make these rules work with either lag
-# exporter, with both at once, and with share groups. No rule requires members: the exporters see none for the new protocol (KIP-848),
-# streams groups, share groups and manual assignment.
+# Groups that read too slowly, have stopped, or are about to lose messages. The records of offsets.yml make these rules work with any lag
+# exporter, with several at once, and with share groups. No rule requires members: the exporters see none for streams groups, share groups
+# and manual assignment, and kafka_exporter, unlike the built-in exporter, sees none for the new protocol (KIP-848).
 #
 # `last_over_time(x[5m])` bridges the time in which a partition is not visible. keep_firing_for would not help: it bridges gaps only for
 # alerts that already fire, not while `for` is running.

@@ -57,7 +57,7 @@ groups:
       - alert: KafkaEligibleLeaderElection
         profile: full
         severity: warning
-        since: "4.0"
+        since: "4.1"
         dashboard: kafka-kraft
         expr: max by (cluster) (increase(kafka_controller_controllerstats_electionfromeligibleleaderreplicas_total[15m])) > 0
         keep_firing_for: 15m

@@ -26,7 +26,7 @@ groups:
         for: 10m
         summary: "A certificate on {{ $labels.instance }} expires within days"
         description: >-
-          {{ $labels.path }} on {{ $labels.instance }} expires in {{ $value | humanize }} days. After that, no client can connect.
+          {{ $labels.path }} on {{ $labels.instance }} expires in {{ $value | humanize }} days. After that, new connections that rely on it fail.
       - alert: KafkaCertificateNotServed
         profile: full
         severity: warning

@@ -29,7 +29,8 @@ def _by_klag(metric: str, more: str = "") -> str:
     return f'label_replace({metric}{{{CLUSTER}, group=~"$group"{more}}}, "consumergroup", "$1", "group", "(.*)")'
 
 
-# klag-exporter has one series per partition, with the id of the member that reads it.
+# klag-exporter has one series per partition, with the id of the member that reads it. Only a user's own scrape job keeps that label:
+# the collection's job drops it, because each rebalance would create new series.
 READERS = _by_klag("kafka_consumergroup_group_lag", ', consumer_id!=""')
 HAS_MEMBERS = f"max by (consumergroup) (kafka_consumergroup_members{{{GROUP}}} > bool 0)"
 COMMITS = f"max by (consumergroup) (kafka:group_topic:messages_consumed:rate5m:seen{{{GROUP}}} > bool 0)"
@@ -38,7 +39,7 @@ MEMBERS = replace(
         "Consumer groups",
         "Shows whether each group is running. Normal: stable or active, with members. If a group is empty, dead or has "
         "no members, start its consumers. If it rebalances for minutes, a member keeps joining and leaving. Click a "
-        "name to open the group.",
+        "name to open the group. With klag-exporter, Members is empty: read State instead.",
         (("consumergroup", "Group"),),
         Query(f"sum by (consumergroup) (kafka:group_topic:lag{{{GROUP}}})", "Lag"),
         Query(

@@ -49,7 +49,7 @@ Structured Streaming, have no alerts.
 ## Thresholds
 
 Override thresholds by name, for example `prometheus_alert_thresholds: {{lag_messages: 5000, log_dir_free: 0.3}}`. An unknown name is
-rejected before any host is changed. `prometheus_time_scale` scales every duration: query windows, `for` and scrape intervals.
+rejected before any host is changed. `prometheus_time_scale` scales query windows, `for` and scrape intervals, but not these thresholds.
 
 | name | default | unit | meaning |
 | --- | --- | --- | --- |
@@ -81,7 +81,8 @@ def text() -> str:
     ]
     for name, content in rule_render.sources().items():
         if any("alert" in rule for group in yaml.safe_load(content)["groups"] for rule in group["rules"]):
-            page += ["", f"## {name.removesuffix('.yml').replace('_', ' ').capitalize()}", ""]
+            title = name.removesuffix(".yml").replace("_", " ").capitalize().replace("Kraft", "KRaft")
+            page += ["", f"## {title}", ""]
             page += rows([rule for rule in alerts.values() if rule["file"] == name])
     return "\n".join(page) + "\n"
 
