@@ -57,6 +57,11 @@ def read_authority(folder: str) -> str:
     return "".join(dict.fromkeys(map(format_pem, parse_chain(text))))
 
 
+def is_encrypted(path: Path) -> bool:
+    """Return whether a file exists and is encrypted with Ansible Vault."""
+    return path.exists() and path.read_bytes().startswith(VAULT.encode())
+
+
 def require_lasting(folder: str, variables: Mapping[str, Any] | None) -> None:
     """Fail before a key is written into a folder that will vanish, or cannot be written."""
     obstacle = find_obstacle(folder, variables or {})

@@ -4,14 +4,19 @@
 
 from __future__ import annotations
 
+import shlex
+from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
 
 from ...plugin_utils._authority import (
+    KEY,
+    NEXT_KEY,
     add_authority,
     create_authority,
     drop_previous_authorities,
+    is_encrypted,
     read_authority,
     require_lasting,
     use_newest_authority,
@@ -39,6 +44,7 @@ class ActionModule(ActionBase):
         if step == "create" and read_authority(folder):
             return {**result, "changed": False}
         require_lasting(folder, task_vars)
+        was_encrypted = is_encrypted(Path(folder, KEY))
         if not self._task.check_mode:
             if step == "create":
                 create_authority(folder, str(given["cluster"]), int(given["days"]))
@@ -48,4 +54,10 @@ class ActionModule(ActionBase):
                 use_newest_authority(folder)
             else:
                 drop_previous_authorities(folder, make_reader(self, task_vars))
+        for key in (Path(folder, KEY), Path(folder, NEXT_KEY)):
+            if was_encrypted and key.exists() and not is_encrypted(key):
+                self._display.warning(
+                    f"{given['cluster']}: the key of the new CA is not encrypted, although the previous one was. "
+                    f"Before you commit it, run: ansible-vault encrypt {shlex.quote(str(key))}"
+                )
         return {**result, "changed": True}

@@ -11,7 +11,7 @@ version_added: 0.1.0
 extends_documentation_fragment: [kraftops.kafka.audience.internal]
 author: The kraftops.kafka maintainers (@kraftops)
 description:
-  - One for each secured cluster with C(kafka_tls_mode) V(own), and one for C(monitoring_tls).
+  - One for each secured cluster with C(kafka_tls_mode) V(own), one for the Connect workers of each cluster, and one for C(monitoring_tls).
 options:
   _input: {description: The model of the inventory., type: dict, required: true}
 """
@@ -44,6 +44,8 @@ def own_authorities(model: Any) -> list[AuthorityOptions]:
     authorities: list[AuthorityOptions] = [
         {"folder": cluster.tls_dir, "cluster": cluster.name, "days": cluster.tls_days} for cluster in own
     ]
+    for group in typed.connect.values():
+        authorities.append({"folder": typed.workers[group.workers[0]].authority, "cluster": "connect", "days": DAYS})
     if typed.monitoring_tls:
         authorities.append({"folder": typed.monitoring_tls.folder, "cluster": "monitoring", "days": DAYS})
     return authorities

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 import subprocess
 import sys
@@ -11,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.certificate import read_certificate
+from ansible_collections.kraftops.kafka.plugins.plugin_utils._authority import create_authority
 from tests.unit.playbooks.conftest import ROOT, Outcome
 
 HOSTS = """
@@ -80,6 +82,37 @@ def test_both_cas_outside_the_inventory(job: Job, tmp_path: Path) -> None:
     code, output = job("kraftops.kafka.create_authority", options)
     assert code == 0, output
     assert sorted(path.parent.name for path in tmp_path.glob("pki/*/ca.key")) == ["monitoring", "orders"]
+
+
+def test_a_job_finds_the_ca_of_connect_after_following_the_advice(job, project, validate):
+    validate(project / "inventory", playbook="kraftops.kafka.create_authority")
+    workers = (
+        "kafka_connect: {hosts: {worker-1: }, vars: {kafka_cluster_name: orders, kafka_connect_password: Zq81-xxTr0vW}}"
+    )
+    (project / "inventory/workers.yml").write_text(workers)
+    code, output = job("kraftops.kafka.validate")
+    assert code != 0 and "has 1 problem(s)" in output and "create_authority" in output, output
+    validate(project / "inventory", playbook="kraftops.kafka.create_authority")
+    code, output = job("kraftops.kafka.validate")
+    assert code == 0, output
+
+
+@pytest.mark.parametrize("is_encrypted", [True, False])
+def test_a_new_key_that_would_replace_an_encrypted_one_is_named(project, tmp_path, validate, is_encrypted):
+    folder = tmp_path / "our ca"
+    create_authority(str(folder), "orders", 30)
+    (tmp_path / "password").write_text("words")
+    encrypt = [Path(sys.executable).with_name("ansible-vault"), "encrypt", f"--vault-password-file={tmp_path}/password"]
+    if is_encrypted:
+        subprocess.run([*encrypt, folder / "ca.key"], check=True, stdin=subprocess.DEVNULL)
+    for step, name in (("add", "next.key"), ("use", "ca.key")):
+        task = {
+            "kraftops.kafka.kafka_authority": {"folder": str(folder), "cluster": "orders", "days": 30, "step": step}
+        }
+        (tmp_path / "step.yml").write_text(json.dumps([{"hosts": "kafka", "gather_facts": False, "tasks": [task]}]))
+        output = " ".join(validate(project / "inventory", playbook=str(tmp_path / "step.yml")).output.split())
+        assert "changed=1" in output
+        assert (f"ansible-vault encrypt '{folder / name}'" in output) == is_encrypted, output
 
 
 def test_cas_that_were_created_ahead_and_encrypted(
