@@ -29,7 +29,7 @@ clusters:
   K9: {hosts: "`molecule/recover/inventory`, Debian 13, with TLS, logins and ACLs"}
   K10: {hosts: "`molecule/adopt/old`, Debian 13, set up without this collection"}
   K11: {hosts: "`molecule/clusters/inventory`, Debian 13, with TLS, logins and ACLs"}
-  K12: {hosts: "`inventories/example`, Debian 13"}
+  K12: {hosts: "`inventories/example`, Debian 13, hardened"}
   K13: {hosts: "seven bare hosts, Debian 13"}
   K14: {hosts: "`molecule/alerting/inventory`, Debian 13, hardened, with `monitoring_tls`"}
   K15: {hosts: "`molecule/accidents/inventory`, Debian 13, with TLS, logins and ACLs"}
@@ -54,6 +54,7 @@ clusters:
   K38: {hosts: "`molecule/release_0_2/inventory`, Debian 13, with TLS, logins and ACLs"}
   K39: {hosts: "`molecule/found_0_2/old`, Debian 13, secured without this collection"}
   K40: {hosts: "`inventories/one_host`, Debian 13, with TLS, logins and ACLs"}
+  K41: {hosts: "`molecule/intermediate/inventory`, Debian 13, with TLS, logins and ACLs"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
 claims:
@@ -90,7 +91,7 @@ claims:
     affected_by: [playbooks/log_*, roles/kafka_log_levels/*, plugins/module_utils/_logging/*]
     shows: >-
       levels change live on all nodes step by step, are seen in the logs, and are back when removed; drift made with Kafka's own tool is
-      found and repaired; a node that is down is skipped, one with another id and one that refuses at its step stop the run; temporary
+      found and repaired; a node that is down is skipped, and one that refuses at its step stops the run; temporary
       levels survive other runs and end by themselves; a storm of TRACE stays within its bound; *long:* declared
       levels outlast a gated restart
   change:
@@ -132,7 +133,8 @@ claims:
       [playbooks/logs.yml, roles/kafka_logs/*, roles/log_shipper/*, roles/mtail/*, plugins/module_utils/_logs/*, plugins/module_utils/_log_shipping/*]
     shows: >-
       with a search server: every event of every node is one document, with its fields and time; stack traces are whole; an outage, kills
-      and rotation in a storm lose and double nothing; password, TLS, refusals in words; switched off it is gone
+      and rotation in a storm lose and double nothing; password, TLS, refusals in words; switched off it is gone; log events are
+      counted, and the playbook `logs` collects them
   balance:
     cluster: K1
     minutes: 10
@@ -149,7 +151,8 @@ claims:
     minutes: 6
     affected_by: [roles/kafka/*, plugins/module_utils/_admin/*, plugins/module_utils/_config/*, plugins/module_utils/_logging/*]
     shows: >-
-      Kafka 3.9.2, 1 + 1 on Java 17: tools, metrics, second run; levels are set and read back live, pending ones named, a stopped broker
+      Kafka 3.9.2, 1 + 1 on Java 17: tools, metrics, second run; the doctor, the lag exporter and the load test work;
+      levels are set and read back live, pending ones named, a stopped broker
       skipped, new log files come by a gated restart; drift is repaired, a storm of TRACE stays within its bound, temporary levels end where
       the process was paused; log events are counted and found; three nodes with IPv6 addresses serve beside the broker; the only controller
       loses its disk for good, and gets its metadata back from the broker, which serves all the time
@@ -384,6 +387,14 @@ claims:
     shows: >-
       the same upgrade for a secured cluster that version 0.2.0 has taken over: its stores, secrets and ACLs stay; once the warnings have been
       followed, the old installation can be deleted
+  intermediate:
+    cluster: K41
+    minutes: 8
+    fresh: true
+    affected_by: [plugins/plugin_utils/_authority.py, plugins/plugin_utils/_chain.py, plugins/module_utils/_preflight/authorities.py]
+    shows: >-
+      an intermediate CA is replaced as the manual describes, under the same root and under another one, and no message is lost; a root that
+      the nodes do not trust yet is refused
   doctor:
     cluster: K21
     minutes: 18
@@ -415,7 +426,8 @@ claims:
        templates/rules/producers.yml, templates/jmx/*]
     shows: >-
       when a node is short of a resource or a client is turned away, the doctor's first finding names cause and place, and a healthy cluster has
-      no finding; `load_test` names a throttled broker, stops when other topics suffer, and leaves nothing behind
+      no finding; `load_test` names a throttled broker, stops when other topics suffer, and leaves nothing behind; *long:* a healthy
+      cluster has no finding in four more runs
   canary:
     cluster: K22
     minutes: 7

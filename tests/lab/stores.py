@@ -17,9 +17,9 @@ PEM = serialization.Encoding.PEM
 
 
 class Identity:
-    """A key with its certificate. Without an issuer, it is a certificate authority."""
+    """A key with its certificate. Without an issuer or with `is_intermediate`, it is a certificate authority."""
 
-    def __init__(self, subject, issuer=None, names=(), days=90, uses=()):
+    def __init__(self, subject, issuer=None, names=(), days=90, uses=(), *, is_intermediate=False):
         self.key, self.issuer = ec.generate_private_key(ec.SECP256R1()), issuer
         name, now = x509.Name.from_rfc4514_string(subject), datetime.datetime.now(datetime.timezone.utc)
         builder = (
@@ -27,7 +27,7 @@ class Identity:
             .serial_number(x509.random_serial_number())
             .not_valid_before(now - datetime.timedelta(days=10))
             .not_valid_after(now + datetime.timedelta(days=days))
-            .add_extension(x509.BasicConstraints(ca=not issuer, path_length=None), critical=True)
+            .add_extension(x509.BasicConstraints(ca=is_intermediate or not issuer, path_length=None), critical=True)
         )
         if names:
             builder = builder.add_extension(x509.SubjectAlternativeName(map(_make_name, names)), critical=False)

@@ -162,7 +162,8 @@ def render_list(plan: Plan) -> str:
 
 def _describe_minutes(claim: Claim) -> str:
     parts = [f"*main:* {claim.main_minutes:g}"] if claim.main_minutes else []
-    parts += [f"{claim.minutes:g}"] if claim.minutes else []
+    label = "*others:* " if parts else ""
+    parts += [f"{label}{claim.minutes:g}"] if claim.minutes else []
     parts += [f"*long:* {claim.long_minutes:g}"] if claim.long_minutes else []
     return ", ".join(parts)
 

@@ -61,7 +61,10 @@ def test_the_page_has_the_list_of_the_file() -> None:
 
 def test_only_the_list_of_a_page_is_replaced() -> None:
     table = render_list(replace(PLAN, claims=(SHORT, MIXED)))
-    assert "- a\n\n### `mixed`\n\nHosts (shared): seven hosts. Minutes: *main:* 1, 3, *long:* 5.\n\n- b\n" in table
+    assert (
+        "- a\n\n### `mixed`\n\nHosts (shared): seven hosts. Minutes: *main:* 1, *others:* 3, *long:* 5.\n\n- b\n"
+        in table
+    )
     page = f"before\n\n{render_list(PLAN)}\nafter\n"
     assert replace_list(page, table) == f"before\n\n{table}\nafter\n"
 
