@@ -152,4 +152,5 @@
     msg: >-
       The group monitoring no longer has <found>. The services there keep running, and their logins to the cluster
       {{ __kafka_node.cluster }} stay valid. Unless the host was only renamed, disable the services,
-      and delete /etc/kafka_exporter and /etc/kafka_canary. For a host that you cannot reach, see "Retire a monitoring host" in docs/undo.md.
+      and delete /etc/kafka_exporter, /etc/kafka_canary and, unless Kafka runs there, /etc/monitoring_tls.
+      For a host that you cannot reach, see "Retire a monitoring host" in docs/undo.md.

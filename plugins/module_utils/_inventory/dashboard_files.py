@@ -14,7 +14,7 @@ from .._monitoring.dashboards import DashboardFault
 COLLECTION = Path(__file__).resolve().parents[3]
 OURS = str(COLLECTION / "templates" / "dashboards")
 VAULT = "$ANSIBLE_VAULT;"
-EXAMPLE = "'{{ inventory_dir }}/dashboards/*.json'"
+EXAMPLE = "'{{ inventory_dir }}/../dashboards/*.json'"
 
 
 def match_folder(folder: str) -> str:

@@ -122,7 +122,7 @@ def check_quorum(cluster: Cluster, node: Node, report: HostReport) -> list[Probl
         return [Problem(node.name, "kafka_quorum_voters", "", why, fix)]
     if cluster.quorum_voters and node.is_controller and not metadata["meta"]:
         why = "is a blank controller, and no controller can be added to a static quorum"
-        fix = "From Kafka 4.1 on, make the quorum dynamic first (docs/adopt.md)"
+        fix = "From Kafka 4.1 on, make the quorum dynamic first (docs/kafka_upgrade.md)"
         # This check stops finalize.yml too, for as long as the host is in the inventory.
         text = (
             f"If {node.name} was a controller before, mount its disk. If it is new, take it out of the inventory and of "

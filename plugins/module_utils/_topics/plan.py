@@ -109,7 +109,8 @@ def _delete(plan: TopicPlan, topic: Declared, seen: Seen, allowed: Permissions) 
     if _is_tiered(seen.topics[topic.name]):
         holds += " on the brokers' disks; the remote tier is not counted, and is deleted too"
     if topic.name.startswith(INTERNAL):
-        plan.problems.append(f"{topic.name}: Kafka's own topics are never deleted. Remove it from kafka_topics")
+        why = "a name that begins with __ marks an internal topic, which a run never deletes"
+        plan.problems.append(f"{topic.name}: {why}. Remove it from kafka_topics")
     elif not allowed.delete and topic.name not in allowed.deletable:
         plan.ask_confirmation(ALLOW_DELETE, topic.name, f"would be deleted with {holds}")
     else:

@@ -4,8 +4,8 @@
     playbook: balance
     unless: __kafka_model
 
-# Report and restore the balance of partitions through one broker of each cluster. remove.yml sets __kafka_drain: it only empties
-# brokers, through one that stays, and changes no replication factor.
+# Report and restore the balance of partitions through one broker of each cluster. remove.yml sets __kafka_drain: it empties
+# brokers through one that stays, evens out the others, and changes no replication factor.
 - name: Balance | Report, and move partitions if requested
   kraftops.kafka.kafka_partition_balance:
     bootstrap: "{{ __kafka_cluster.bootstrap }}"

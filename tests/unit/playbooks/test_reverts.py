@@ -225,6 +225,6 @@ def test_a_monitoring_host_that_leaves_the_inventory_is_named_with_its_logins(ho
     host.apply(two)
     [warning] = host.compare(one)
     assert warning.startswith("The group monitoring no longer has monitor-0.")
-    assert "delete /etc/kafka_exporter and /etc/kafka_canary" in warning
+    assert "delete /etc/kafka_exporter, /etc/kafka_canary and, unless Kafka runs there, /etc/monitoring_tls" in warning
     host.apply(one)
     assert host.compare(one) == []

@@ -228,7 +228,9 @@ def test_all_problems_at_once() -> None:
 def test_kafkas_own_topics_are_never_deleted() -> None:
     offsets = replace(SEEN, topics={"__consumer_offsets": ORDERS})
     found = made({"name": "__consumer_offsets", "state": "absent"}, seen=offsets, delete=True)
-    assert found.problems == ["__consumer_offsets: Kafka's own topics are never deleted. Remove it from kafka_topics"]
+    assert found.problems == [
+        "__consumer_offsets: a name that begins with __ marks an internal topic, which a run never deletes. Remove it from kafka_topics"
+    ]
 
 
 def test_names_that_collide_are_let_be_where_both_exist() -> None:
