@@ -56,6 +56,7 @@ unreadable:
 
 import base64
 import json
+import os
 import zlib
 
 from ansible.module_utils.basic import AnsibleModule
@@ -79,8 +80,11 @@ def main() -> None:
     )
     until = module.params["until"]
     span = Range(module.params["since"], float("inf") if until is None else until)
+    directory = module.params["directory"]
     try:
-        excerpt = read_range(module.params["directory"], module.params["logs"], span, module.params["max_bytes"])
+        if not any(".log" in name for name in os.listdir(directory)):
+            module.fail_json(msg=f"{directory} has no log files. Check that its disk is mounted and that Kafka has run")
+        excerpt = read_range(directory, module.params["logs"], span, module.params["max_bytes"])
     except OSError as problem:
         module.fail_json(msg=f"Cannot read Kafka's logs: {problem}")
     packed = zlib.compress(json.dumps(excerpt.texts).encode(), 6)

@@ -30,3 +30,11 @@ def test_no_logs(tmp_path: Path, run_module: Any) -> None:
     )
     assert result["failed"]
     assert "Cannot read Kafka's logs" in result["msg"] and "/gone" in result["msg"]
+
+
+def test_a_directory_without_any_log_is_not_a_quiet_node(tmp_path, run_module):
+    (tmp_path / "lost+found").mkdir()
+    arguments = {"directory": str(tmp_path), "logs": ["controller.log"], "since": 0, "dest": "/unused"}
+    assert f"{tmp_path} has no log files" in run_module(kafka_log_fetch.main, arguments)["msg"]
+    (tmp_path / "server.log").touch()
+    assert run_module(kafka_log_fetch.main, arguments)["files"] == []
