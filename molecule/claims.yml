@@ -515,5 +515,5 @@ claims:
     fresh: true
     affected_by: [roles/kafka_connect/*, roles/kafka_uninstall/*, playbooks/replace_authority.yml, plugins/module_utils/_firewall/*]
     shows: >-
-      two workers of Kafka 3.9.2 run a mirror behind firewalls; no message is missing after a new certificate, an upgrade, or an uninstall and a new
+      two workers of Kafka 3.9.2 run a mirror behind firewalls; no message is missing after a new certificate or CA, an upgrade, or an uninstall and a new
       set-up; *long:* the authorities of both clusters are replaced, but only while the workers keep up

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import json
 import shlex
+import shutil
 from functools import partial
+from pathlib import Path
 
 import pytest
 
@@ -72,6 +74,18 @@ def test_a_certificate_is_issued_again_as_the_playbook_advises(live, run):
     served = live.run("worker-2", "openssl s_client -connect worker-2:8083 </dev/null | openssl x509 -noout -serial")
     assert served == live.run("worker-2", f"openssl x509 -in {TLS}/worker.pem -noout -serial")
     check_mirror(live)
+
+
+def test_the_workers_get_a_new_authority_as_the_doctor_advises(live, run, tmp_path):
+    folder = Path(__file__).parents[1] / "inventory/.kafka_tls/_connect-west"
+    repeated, before = check_mirror(live), live.run("worker-1", f"cat {TLS}/trust.pem")
+    live.everywhere(f"systemctl stop kafka_connect.service && rm -r {TLS}", live.workers)
+    shutil.move(folder, tmp_path)
+    send_more(live)
+    run("connect")
+    [trusted] = set(live.everywhere(f"cat {TLS}/trust.pem", live.workers).values())
+    assert before != trusted == (folder / "ca.crt").read_text(encoding="utf-8")
+    assert check_mirror(live) == repeated
 
 
 def test_workers_follow_an_upgrade(live):
