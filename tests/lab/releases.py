@@ -50,13 +50,32 @@ def read_restarts(path, cluster):
     return [restart for phase in phases for restart in phase["restart"]]
 
 
+def read_starts(live):
+    """Return the state of every service except Kafka, including the lag exporter and the canary."""
+    states = {key: state for key, state in live.every_process().items() if key[1] != "kafka.service"}
+    host, canary = live.monitors[0], f"kafka_canary-{live.cluster}.service"
+    shown = live.run(host, f"systemctl show --property=MainPID,NRestarts {canary}")
+    return {**states, (host, canary): dict(line.split("=") for line in shown.split())}
+
+
+def name_component(unit):
+    """Return the name under which a plan lists a unit."""
+    name = unit.removesuffix(".service").partition("-")[0]
+    return "mtail" if name == "kafka_mtail" else name
+
+
+def has_exporter_crashed(unit, before, after):
+    """A lag exporter may crash after leaders have moved. systemd counts only such restarts, and not those of a run."""
+    return name_component(unit) == "kafka_exporter" and int(after["NRestarts"]) > int(before["NRestarts"])
+
+
 def check_upgrade(live, tmp_path, commit):
     """Run today's site.yml under traffic: nothing is lost, only what the plan names restarts, and a second run changes nothing.
 
     Return the first run, and the nodes that it has restarted.
     """
     wait_until_whole(live)
-    kafka, others, identities = Processes(live), live.processes(), live.everywhere(IDENTITY, live.nodes)
+    kafka, others, identities = Processes(live), read_starts(live), live.everywhere(IDENTITY, live.nodes)
     plan = playbook("playbooks/plan.yml", "-e", f"kafka_plan_file={tmp_path}/plan.json")
     assert plan.code == 0, plan.output
     planned = read_restarts(tmp_path / "plan.json", "orders")
@@ -69,8 +88,12 @@ def check_upgrade(live, tmp_path, commit):
     traffic.remove()
 
     assert kafka.restarted(Processes(live)) == {restart["host"]: 1 for restart in planned}, plan.output
-    restarted = [key for key, state in live.processes().items() if state != others[key] and key[1] != "kafka.service"]
-    components = [(host, unit.removeprefix("kafka_").removesuffix(".service")) for host, unit in restarted]
+    restarted = [
+        key
+        for key, state in read_starts(live).items()
+        if state != others[key] and not has_exporter_crashed(key[1], others[key], state)
+    ]
+    components = [(host, name_component(unit)) for host, unit in restarted]
     heads = [line.split(": ")[:2] for line in plan.output.splitlines() if line.count(": ") >= 2]
     shown = {(host.strip(), component) for hosts, component in heads for host in hosts.split(",")}
     assert [component for component in components if component not in shown] == [], plan.output
