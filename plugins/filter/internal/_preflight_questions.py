@@ -47,7 +47,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._config.certificate
     find_owners,
     list_own_certificates,
 )
-from ansible_collections.kraftops.kafka.plugins.module_utils._config.listeners import CLIENT
+from ansible_collections.kraftops.kafka.plugins.module_utils._config.listener import CLIENT
 from ansible_collections.kraftops.kafka.plugins.module_utils._firewall.openings import list_sources
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.cluster_identity import directories_of

@@ -10,7 +10,7 @@ from .._base.mechanisms import SCRAM
 from .._canary.settings import Broker, Settings
 from .._model.model import Cluster, Model
 from .certificate_owners import EXPORTER_FOLDER
-from .listeners import CLIENT, CLIENT_TLS
+from .listener import CLIENT, CLIENT_TLS
 
 
 def find_settings(model: Model) -> list[Settings]:

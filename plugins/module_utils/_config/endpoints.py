@@ -12,8 +12,8 @@ from .._base.mechanisms import SCRAM, SCRAM_512
 from .._model.model import Cluster, Model, Node
 from .._model.settings import LocalLogin
 from .links import read_links
-from .listener import Listener
-from .listeners import CLIENT, CLIENT_TLS, CONTROLLER, CONTROLLER_TLS, INTERNAL, list_for_clients, list_listeners
+from .listener import CLIENT, CLIENT_TLS, CONTROLLER, CONTROLLER_TLS, INTERNAL, Listener
+from .listeners import list_for_clients, list_listeners
 from .property_types import split_list
 
 

@@ -23,6 +23,11 @@ EVERYWHERE = ("", ANY_IPV4, ANY_IPV6)
 # Who connects to a listener. Brokers may also use one that is for clients.
 CLIENTS, BROKERS, CONTROLLERS = "clients", "brokers", "controllers"
 
+# The names of the collection's own listeners.
+CLIENT, CONTROLLER = "CLIENT", "CONTROLLER"
+# For clients; for brokers and the collection's tools; and for all who talk to controllers.
+CLIENT_TLS, INTERNAL, CONTROLLER_TLS = "CLIENT_TLS", "INTERNAL", "CONTROLLER_TLS"
+
 
 @dataclass(frozen=True)
 class Listener:

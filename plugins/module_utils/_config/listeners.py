@@ -23,8 +23,13 @@ from .listener import (
     BETWEEN_BROKERS,
     BOUND,
     BROKERS,
+    CLIENT,
+    CLIENT_TLS,
     CLIENTS,
+    CONTROLLER,
+    CONTROLLER_TLS,
     CONTROLLERS,
+    INTERNAL,
     OF_CONTROLLERS,
     PROTOCOL_MAP,
     Listener,
@@ -35,9 +40,6 @@ from .listener import (
 # How far a node is on the way: only plaintext; TLS as well, but unused; nodes and tools use TLS, clients may use both; only TLS.
 PLAINTEXT, PREPARED, PREFERRED, ENCRYPTED = STEPS = range(4)
 
-CLIENT, CONTROLLER = "CLIENT", "CONTROLLER"
-# For clients; for brokers and the collection's tools; and for all who talk to controllers.
-CLIENT_TLS, INTERNAL, CONTROLLER_TLS = "CLIENT_TLS", "INTERNAL", "CONTROLLER_TLS"
 # How nodes find the voters: a list in each file (kraft.version 0), or their record in the metadata log.
 STATIC, DYNAMIC = "controller.quorum.voters", "controller.quorum.bootstrap.servers"
 # A listener's protocol cannot change while it is in use, so those with TLS have other names and ports.

@@ -14,8 +14,8 @@ from .._model.model import Cluster, Node
 from .._model.settings import OAuthSettings
 from . import jaas, oauth
 from .found import add_provider
-from .listener import Listener, find_setting, format_prefix
-from .listeners import CONTROLLER_TLS, ENCRYPTED, PLAINTEXT, list_listeners
+from .listener import CONTROLLER_TLS, Listener, find_setting, format_prefix
+from .listeners import ENCRYPTED, PLAINTEXT, list_listeners
 
 # How long (ms) a login is valid by default. After a change of its password, a connected client is cut off after this time (KIP-368).
 LIFETIME, LOGIN_MS = "connections.max.reauth.ms", 3_600_000

@@ -14,7 +14,8 @@ from collections.abc import Mapping
 from .._base.endpoint import Endpoint
 from .._base.identity import NODE_FILE, TRUST_FILE
 from .._model.model import Model, Node
-from .listeners import INTERNAL, USED_BY_BROKERS
+from .listener import INTERNAL
+from .listeners import USED_BY_BROKERS
 
 ENABLED = "remote.log.storage.system.enable"
 STORAGE_CLASS, STORAGE_PATH = "remote.log.storage.manager.class.name", "remote.log.storage.manager.class.path"

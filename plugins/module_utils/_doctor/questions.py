@@ -9,7 +9,8 @@ from typing import NamedTuple
 from .._base.endpoint import Endpoint
 from .._base.identity import NODE_FILE, TRUST_FILE
 from .._base.secrets import reference_of
-from .._config.listeners import CLIENT_TLS, PLAINTEXT
+from .._config.listener import CLIENT_TLS
+from .._config.listeners import PLAINTEXT
 from .._connect import layout
 from .._model.model import Model, Node
 from .._monitoring.consumer_policies import list_policies

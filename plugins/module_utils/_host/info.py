@@ -15,18 +15,20 @@ import socket
 import sys
 import time
 from collections.abc import Iterator, Sequence
-from typing import Optional
+from typing import TYPE_CHECKING, Optional
 
-from .._results.host_report import (
-    HostClock,
-    HostGroup,
-    HostUser,
-    JavaInstallation,
-    MachineIdentity,
-    OsRelease,
-    PortListener,
-    ResolvedName,
-)
+# kafka-probe imports this file every minute, and building these types would take a tenth of its time.
+if TYPE_CHECKING:
+    from .._results.host_report import (
+        HostClock,
+        HostGroup,
+        HostUser,
+        JavaInstallation,
+        MachineIdentity,
+        OsRelease,
+        PortListener,
+        ResolvedName,
+    )
 
 # adjtimex(2) returns TIME_ERROR (5) while the kernel's clock is not synchronised.
 TIME_ERROR = 5

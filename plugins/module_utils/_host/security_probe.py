@@ -13,8 +13,7 @@ from typing import Optional
 from .._admin.found_login import read_stored
 from .._base.identity import NODE_FILE, TRUST_FILE
 from .._config.found import MARK
-from .._config.listener import Listener, read_listeners
-from .._config.listeners import CONTROLLER_TLS
+from .._config.listener import CONTROLLER_TLS, Listener, read_listeners
 from .._files.textfile import Gauge
 from .certificate import Certificate, find_expiry, read_certificate, read_listener_certificate
 from .info import find_clients

@@ -14,8 +14,8 @@ from .._config import jaas
 from .._config.found import AUTHORIZER, SUPER_USERS, is_open, select_kept, split_super_users
 from .._config.found_limits import find_limits
 from .._config.links import find_disagreements, read_links
-from .._config.listener import BOUND, read_listeners
-from .._config.listeners import CLIENT, CONTROLLER, list_for_clients
+from .._config.listener import BOUND, CLIENT, CONTROLLER, read_listeners
+from .._config.listeners import list_for_clients
 from .._model.external import ExternalCluster
 from .._model.model import FOUND, Cluster, Model, Node
 from .external import CONNECTION, PREFIX, check_connection

@@ -12,8 +12,8 @@ from .._base.mechanisms import OAUTH, PLAIN, SCRAM_512
 from .._base.problems import Findings
 from .._base.secrets import Reference, digest_secret
 from .._config import jaas
-from .._config.listener import format_prefix
-from .._config.listeners import CLIENT_TLS, list_declared, list_for_clients, target_step
+from .._config.listener import CLIENT_TLS, format_prefix
+from .._config.listeners import list_declared, list_for_clients, target_step
 from .._config.security import find_oauth, format_plain_logins
 from .._model.model import Cluster, Model, Node
 from .listener_variables import OAUTH_EXAMPLE

@@ -9,7 +9,8 @@ from collections.abc import Iterator, Sequence
 from .._base.mapping_rules import RULES, map_subject
 from .._base.problems import Findings
 from .._base.subjects import is_subject
-from .._config.listeners import CLIENT_TLS, CONTROLLER_TLS, INTERNAL, list_for_clients
+from .._config.listener import CLIENT_TLS, CONTROLLER_TLS, INTERNAL
+from .._config.listeners import list_for_clients
 from .._config.security import find_super_users
 from .._model.model import Cluster, Node
 

@@ -9,7 +9,7 @@ from .._base.endpoint import Endpoint
 from .._base.majority import count_majority
 from .._base.problems import Findings, list_hosts
 from .._config.handover import find_combined, is_between_steps
-from .._config.listeners import CONTROLLER
+from .._config.listener import CONTROLLER
 from .._model.model import Cluster, Model
 
 

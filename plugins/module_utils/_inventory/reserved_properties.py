@@ -19,7 +19,7 @@ from .._base.values import BadValueError, property_value
 from .._base.versions import minor_of
 from .._config.found import IS_OPEN, SUPER_USERS, is_kept
 from .._config.handshake import KEYS as TLS_LIMITS
-from .._config.listeners import CLIENT, CLIENT_TLS, CONTROLLER, CONTROLLER_TLS, INTERNAL
+from .._config.listener import CLIENT, CLIENT_TLS, CONTROLLER, CONTROLLER_TLS, INTERNAL
 from .._config.property_check import ILLEGAL, check_value
 from .._config.property_types import (
     DYNAMIC_ONLY,

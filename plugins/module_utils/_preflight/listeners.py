@@ -8,8 +8,8 @@ from collections.abc import Mapping
 
 from .._base.problems import Problem
 from .._config.found import MARK
-from .._config.listener import OF_CONTROLLERS, read_ports
-from .._config.listeners import CLIENT, CONTROLLER, CONTROLLER_TLS, INTERNAL, PORTS, WITH_TLS
+from .._config.listener import CLIENT, CONTROLLER, CONTROLLER_TLS, INTERNAL, OF_CONTROLLERS, read_ports
+from .._config.listeners import PORTS, WITH_TLS
 from .._config.property_types import split_list
 from .._model.model import Node
 from .._results.host_report import HostReport

@@ -14,10 +14,9 @@ from .._base.confirmations import split_items
 from .._base.next_step import AGAIN, NO_LIMIT, NextStep, advise_start
 from .._base.problems import Obstacle, Problem, list_hosts
 from .._config.found import MARK
+from .._config.listener import CLIENT, CLIENT_TLS
 from .._config.listeners import (
-    CLIENT,
     CLIENT_PROTOCOLS,
-    CLIENT_TLS,
     ENCRYPTED,
     OPENED_BY_CONTROLLERS,
     PLAINTEXT,

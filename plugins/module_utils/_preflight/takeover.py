@@ -14,8 +14,8 @@ from .._base.addresses import normalize_host
 from .._base.next_step import AGAIN, NO_LIMIT, NextStep
 from .._base.problems import Obstacle, Problem
 from .._config.foreign_listeners import find_advertised_hosts, find_losses
-from .._config.listener import read_listeners
-from .._config.listeners import CLIENT, CONTROLLER, name_listener
+from .._config.listener import CLIENT, CONTROLLER, read_listeners
+from .._config.listeners import name_listener
 from .._host.installation import find_predecessor
 from .._model.model import Cluster, Node
 from .._results.host_report import HostReport, PortListener

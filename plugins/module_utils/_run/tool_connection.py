@@ -14,8 +14,8 @@ from dataclasses import dataclass, field
 from .._base.endpoint import AS_BROKER, Endpoint
 from .._base.identity import ADMIN_FILE, NODE_FILE
 from .._config.links import read_links
-from .._config.listener import CLIENTS, Listener
-from .._config.listeners import CLIENT, list_listeners
+from .._config.listener import CLIENT, CLIENTS, Listener
+from .._config.listeners import list_listeners
 from .._model.model import Cluster, Model, Node
 
 
