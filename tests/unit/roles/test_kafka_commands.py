@@ -108,3 +108,12 @@ def test_what_another_version_of_the_collection_put_there_goes_away(tmp_path: Pa
     patterns = [one.replace("{{ __kafka_command_home }}", str(home)) for one in step["config_files"]["absent_globs"]]
     found = {Path(path).name for pattern in patterns for path in glob.glob(pattern, recursive=True)}
     assert found == {path.name for path in files}
+
+
+def test_the_probe_does_not_load_what_only_runs_need():
+    code = "import runpy, sys; runpy.run_path(sys.argv[1]); print(*sys.modules)"
+    command = [sys.executable, "-c", code, ROLE / "files/kafka-probe"]
+    loaded = subprocess.check_output(command, cwd=ROLE.parents[1] / ".collections", text=True)
+    assert [name for name in ("_host.security_probe", "_model.model", "_results.host_report") if name in loaded] == [
+        "_host.security_probe"
+    ]
