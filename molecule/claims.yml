@@ -374,7 +374,7 @@ claims:
       exporter and back interrupts no graph for more than a minute, and fires no alert
   release_0_2:
     cluster: K38
-    minutes: 9
+    minutes: 8
     fresh: true
     affected_by: *stored
     shows: >-
