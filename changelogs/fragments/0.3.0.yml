@@ -1,3 +1,4 @@
+---
 release_summary: >-
   This release is for clusters that are full, slow at times, or have a past. Inventories and stored data of earlier versions keep working.
   To upgrade, read docs/upgrading.md, and run ``plan`` and then ``site``.
