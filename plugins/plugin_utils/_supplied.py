@@ -21,7 +21,7 @@ from ..module_utils._base.units import format_duration
 from ..module_utils._files.atomic import replace_file
 from ..module_utils._host.certificate import find_uncovered
 from ..module_utils._results.host_report import CertificateFacts, CertificateQuestion, SuppliedCertificate
-from ._authority import CERTIFICATE, KEY, NEXT_KEY, is_key_of, read_authority
+from ._authority import CERTIFICATE, KEY, NEXT_KEY, is_encrypted, is_key_of, read_authority
 from ._chain import (
     describe_certificate,
     find_dates,
@@ -226,7 +226,7 @@ def _check_ignored(path: Path, leaf: x509.Certificate, read: Read) -> Iterator[F
 
 def check_access(path: Path) -> Iterator[FileFault]:
     """Report a private key that other users of the control node can read."""
-    if path.exists() and path.stat().st_mode & 0o077 and not path.read_text(errors="replace").startswith(VAULT):
+    if path.exists() and path.stat().st_mode & 0o077 and not is_encrypted(path):
         yield str(path), "other users of this machine can read this private key", f"Run `chmod 600 {path}`"
 
 
