@@ -217,11 +217,13 @@ class Live:
         if name in self.nodes:
             counts = any(service.component == "mtail" and service.installed for service in self.model.services[name])
             return ["kafka.service", "node_exporter.service", *(["kafka_mtail.service"] if counts else [])]
+        has_canary = self.settings.canary and name in self.monitors[:1]
         return [
             "node_exporter.service",
             f"kafka_exporter-{self.cluster}.service",
             "prometheus.service",
             "alertmanager.service",
+            *([f"kafka_canary-{self.cluster}.service"] if has_canary else []),
         ]
 
     def unit_states(self, properties: str) -> dict[tuple[str, str], dict[str, str]]:

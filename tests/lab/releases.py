@@ -52,10 +52,7 @@ def read_restarts(path, cluster):
 
 def read_starts(live):
     """Return the state of every service except Kafka, including the lag exporter and the canary."""
-    states = {key: state for key, state in live.every_process().items() if key[1] != "kafka.service"}
-    host, canary = live.monitors[0], f"kafka_canary-{live.cluster}.service"
-    shown = live.run(host, f"systemctl show --property=MainPID,NRestarts {canary}")
-    return {**states, (host, canary): dict(line.split("=") for line in shown.split())}
+    return {key: state for key, state in live.every_process().items() if key[1] != "kafka.service"}
 
 
 def name_component(unit):
