@@ -58,6 +58,7 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
         f"{claims.MAIN}: the main tests on seven hosts; {PLAYBOOKS}: tests of whole playbooks; {SANITY}: ansible-test; "
         f"{MORE}: the other scenarios that fit into the time; {LONG}: all that have not passed on this code",
     )
+    parser.add_argument("--only", nargs="+", default=[], metavar="SCENARIO", help=f"limit {LONG} to these scenarios")
     parser.add_argument("--turn", type=int, help=f"where the rotation of {MORE} begins; default: the number of commits")
     parser.add_argument("--base", default="", help=f"{MORE} begins with what has changed since; default: origin/main")
     parser.add_argument("--minutes", type=float, help="the time for the run; default: as molecule/claims.yml says")
@@ -65,7 +66,16 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
     options = parser.parse_args(arguments)
     if unknown := set(options.groups) - set(ALL_GROUPS):
         parser.error(f"unknown: {', '.join(sorted(unknown))}; the groups are {', '.join(ALL_GROUPS)}")
+    if options.only and LONG not in options.groups:
+        parser.error(f"--only needs the group {LONG}")
+    if unknown := set(options.only) - {part.claim.name for part in find_long_parts(read_plan(), [])}:
+        parser.error(f"{LONG} has no scenario {', '.join(sorted(unknown))}; molecule/claims.yml lists them")
     return options
+
+
+def find_long_parts(plan: Plan, only: Sequence[str]) -> list[Part]:
+    """Return what the main job leaves out of the named scenarios, or of all."""
+    return [part for part in plan.find_parts(claims.REST, claims.LONG) if not only or part.claim.name in only]
 
 
 def choose_more(plan: Plan, base: str, turn: Turn, minutes: float, slowness: float) -> tuple[list[Part], list[Part]]:
@@ -99,7 +109,7 @@ def run_groups(options: argparse.Namespace) -> int:
     steps = plan_steps(plan, groups, parts, turn.number)
     run: Execute = execute
     if LONG in groups:
-        steps, run, not_run = continue_long(plan, groups, [*parts, *plan.find_parts(claims.REST, claims.LONG)], RECORD)
+        steps, run, not_run = continue_long(plan, groups, [*parts, *find_long_parts(plan, options.only)], RECORD)
     results = run_all(steps, AT_ONCE, run, lambda: budget - (time.monotonic() - started) / 60, plan.grace, slowness)
     if find_main_parts(plan, groups):
         SLOWNESS.write_text(f"{measure_slowness(results):.2f}\n", encoding="utf-8")

@@ -124,3 +124,19 @@ def test_a_damaged_record_counts_as_none(checkout):
     checkout.run()
     checkout.record.write_text('{"upgrade": ')
     assert checkout.run() == CHECKS
+
+
+def test_named_scenarios_run_with_their_long_tests():
+    options = runner.parse(["long", "--only", "upgrade", "cluster"])
+    names = {part.name for part in runner.find_long_parts(PLAN, options.only)}
+    assert names == {"cluster", "cluster long", "upgrade"}
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [("long --only upgrades", "has no scenario upgrades"), ("more --only upgrade", "needs the group long")],
+)
+def test_a_selection_that_would_be_ignored_is_refused(arguments, message, capsys):
+    with pytest.raises(SystemExit):
+        runner.parse(arguments.split())
+    assert message in capsys.readouterr().err
