@@ -67,6 +67,11 @@ def test_what_runs_is_what_was_installed(live: Live) -> None:
             assert program.endswith("/bin/java"), (name, program)
             for component in ("kafka", "jmx_exporter"):
                 assert f"/opt/{component}/{component}-" in text, name
+        elif unit.startswith("kafka_exporter-") and not program.startswith("/opt/"):
+            # The built-in lag exporter is a script.
+            assert program == live.run(name, "readlink -f /usr/bin/python3").strip(), (name, program)
+            command = live.run(name, f"ps -ww -o args= -p $(systemctl show -P MainPID {unit})").split()
+            assert command[1] == "/opt/kafka_lag_exporter/bin/kafka-lag-exporter", (name, command)
         else:
             assert program.startswith("/opt/") or program == FROM_DEBIAN.get(unit), (name, unit, program)
             assert not program.endswith("(deleted)"), (name, unit, program)
