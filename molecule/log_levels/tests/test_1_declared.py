@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -91,9 +92,19 @@ def test_one_that_a_reload_of_the_file_has_dropped_is_set_again(live: Live) -> N
     assert effective(live, [MANAGER], [BROKER]) == {BROKER: {MANAGER: "TRACE"}}
 
 
+@pytest.fixture(scope="module")
+def restored() -> Iterator[None]:
+    """The next scenario finds the levels of the inventory, even if the long test runs alone."""
+    yield
+    assert log_levels().code == 0
+
+
 @pytest.mark.long
+@pytest.mark.usefixtures("restored")
 def test_declared_levels_outlast_a_gated_restart_of_all_nodes_and_temporary_ones_end_with_it(live: Live) -> None:
     """The way for what a running process cannot load (kafka_log_levels_apply); and what the live way saves."""
+    assert log_levels(*override({MANAGER: "TRACE"}, "20m"), "--limit", BROKER).code == 0
+    assert effective(live, [MANAGER], [BROKER]) == {BROKER: {MANAGER: "TRACE"}}
     before = Processes(live)
     play = log_levels(*declare(THREE), "-e", "kafka_log_levels_apply=restart")
     assert play.code == 0, play.output
