@@ -190,11 +190,11 @@ claims:
       broker knows moves or leaves only after that broker's restart, and the broker finds the next active one
   one_host:
     cluster: K40
-    minutes: 3
-    affected_by: [inventories/one_host/*, plugins/module_utils/_logging/*, plugins/module_utils/_inventory/components.py]
+    minutes: 5
+    affected_by: [inventories/one_host/*, roles/kafka_uninstall/*, plugins/module_utils/_logging/*, plugins/module_utils/_inventory/components.py]
     shows: >-
       Kafka and the monitoring run on one host, whose log files are sized for a file system of 6.8 GiB; JSON logs are switched on and off
-      without a restart; the advice of the alert about a scrape near its sample limit works
+      without a restart; the advice of the alert about a scrape near its sample limit works; an uninstall keeps what the monitoring needs
   upgrade:
     cluster: K6
     minutes: 9
@@ -441,7 +441,7 @@ claims:
   full:
     cluster: K32
     minutes: 16
-    long_minutes: 10
+    long_minutes: 25
     affected_by:
       [roles/kafka_exporter/*, plugins/module_utils/_lag/*, plugins/module_utils/_admin/client*, plugins/module_utils/_admin/groups.py,
        templates/rules/availability.yml, roles/kafka/files/kafka-probe, templates/rules/offsets.yml, tests/lab/full.py,

@@ -94,3 +94,17 @@ def test_the_advice_about_a_scrape_near_its_limit_ends_the_alert(live):
     finally:
         assert playbook("playbooks/monitoring.yml").code == 0
     wait_for("the end of the alert", 90, lambda: not read_advice())
+
+
+def test_an_uninstall_keeps_what_the_monitoring_needs(live):
+    """The built-in lag exporter shares its client library with the node, and may watch other clusters too."""
+    list_library = "find /opt/kafka_python -name '*.py' | sort"
+    library = live.run(HOST, list_library)
+    assert library
+    try:
+        play = playbook("playbooks/uninstall.yml", "-e", f"kafka_uninstall={live.cluster}")
+        assert play.code == 0, play.output
+        assert live.run(HOST, "find /opt -name 'kafka-clients-*.jar'") == ""
+        assert live.run(HOST, list_library) == library
+    finally:
+        assert playbook("site.yml").code == 0

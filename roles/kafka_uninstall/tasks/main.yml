@@ -20,9 +20,9 @@
 
 - name: Uninstall | Remove the programs and the certificates
   kraftops.kafka.installed_files:
-    # The canaries of other clusters may need the client library on a monitoring host.
+    # On a monitoring host, the built-in lag exporter and the canaries of other clusters need the client library.
     directories: >-
-      {{ __kafka_installed.programs | difference(['/opt/kafka_python'] if __kafka_keeps_canary | bool else [])
+      {{ __kafka_installed.programs | difference(['/opt/kafka_python'] if inventory_hostname in __kafka_model.monitoring else [])
          | difference(__kafka_worker_programs if __kafka_keeps_worker | bool else []) }}
     certificates: "{{ ['/etc/kafka/tls'] + ([] if 'monitoring' in __kafka_kept else ['/etc/monitoring_tls']) }}"
     keep: "{{ __kafka_data_directories + [__kafka_node.app_log_dir] }}"

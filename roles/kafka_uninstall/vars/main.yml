@@ -4,9 +4,6 @@ __kafka_kept_text: "{{ 'keep' if ansible_check_mode else 'kept' }} its data in {
 __kafka_erased_text: >-
   {{ 'delete' if ansible_check_mode else 'deleted' }} its data in {{ __kafka_erasure.erased | join(', ') or 'no directory (none was left)' }}{{
      '. These paths do not belong to this node and are kept: ' ~ __kafka_erasure.kept | join(', ') if __kafka_erasure.kept else '' }}
-__kafka_keeps_canary: >-
-  {{ inventory_hostname in __kafka_model.monitoring[:1]
-     and __kafka_model.clusters.values() | selectattr('canary') | rejectattr('name', 'eq', __kafka_cluster.name) | list | length > 0 }}
 
 # A Connect worker shares these programs with a node on its host, and the exporters also with a monitoring host.
 __kafka_worker_programs: ["{{ __kafka_model.workers[inventory_hostname].program_dir }}", /opt/kafka_python, /opt/jmx_exporter]
