@@ -87,7 +87,7 @@ claims:
     main: [test_1_declared]
     main_minutes: 2
     minutes: 5.5
-    long_minutes: 2.5
+    long_minutes: 4
     affected_by: [playbooks/log_*, roles/kafka_log_levels/*, plugins/module_utils/_logging/*]
     shows: >-
       levels change live on all nodes step by step, are seen in the logs, and are back when removed; drift made with Kafka's own tool is
