@@ -248,7 +248,7 @@ claims:
       exported topics change nothing; the nodes restart after the old installation is deleted
   found:
     cluster: K27
-    minutes: 12
+    minutes: 19
     long_minutes: 14
     fresh: true
     affected_by:
