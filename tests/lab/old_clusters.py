@@ -96,7 +96,11 @@ class OldCluster:
         self.run(name, f"{prepare} && systemctl enable --now {UNIT}")
 
     def stop(self):
-        self.everywhere(f"systemctl stop kafka.service {UNIT} || true")
+        # Kafka is killed, because a broker whose controllers are gone takes five minutes to give up its controlled shutdown.
+        units = f"kafka.service {UNIT}"
+        self.everywhere(
+            f"systemctl stop --no-block {units}; systemctl kill --signal=KILL {units}; systemctl stop {units} || true"
+        )
 
     def use_tool(self, name, arguments):
         """Run one of Kafka's tools as the cluster's administrator."""
