@@ -119,6 +119,7 @@ releases:
         raise ``KafkaNodeDown``.
       - Removing tiered storage from the inventory is refused while a topic is tiered,
         instead of losing the remote messages.
+      - The console consumer reads large topics over TLS about three times as fast.
       - The playbooks work with ansible-core 2.22, and with any ``strategy``.
       major_changes:
       - Hosts in the group ``kafka_connect`` run Kafka Connect, with connectors and

@@ -23,6 +23,11 @@ Version = tuple[int, int]
 SERVER, CONTROLLER, CONFIG = "--bootstrap-server", "--bootstrap-controller", "--command-config"
 BROKER_LIST = (("--broker-list", SERVER),)
 PRODUCER_TEST, CONSUMER_TEST = "kafka-producer-perf-test", "kafka-consumer-perf-test"
+TOOL_OPTIONS = ("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError")
+# The options for a quick start would slow a performance test down. The heap is that of Kafka's own scripts.
+TEST_OPTIONS = ("-Xmx512m", "-XX:+ExitOnOutOfMemoryError")
+# Only the second compiler uses the processor's AES instructions. Without it, reading a topic over TLS takes three times as long.
+CONSOLE_OPTIONS = ("-Xmx256m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError")
 
 
 @dataclass(frozen=True)
@@ -40,6 +45,7 @@ class Tool:
     """The option for a file with connection settings before Kafka 4.2, when all tools got the same one (KIP-1147)."""
     aliases: tuple[tuple[str, str], ...] = ()
     """Further spellings, each with the option that it stands for. Other tools use the same words for something else."""
+    java_options: tuple[str, ...] = TOOL_OPTIONS
 
     def config_option(self, version: Version) -> str:
         """Return the option for a file with connection settings."""
@@ -75,15 +81,27 @@ TOOLS = (
     build_tool("kafka-log-dirs", "LogDirsCommand"),
     build_tool("kafka-get-offsets", "GetOffsetShell", aliases=BROKER_LIST),
     build_tool("kafka-delete-records", "DeleteRecordsCommand"),
-    build_tool(PRODUCER_TEST, "ProducerPerformance", old_config="--producer.config"),
-    build_tool(CONSUMER_TEST, "ConsumerPerformance", old_config="--consumer.config", aliases=BROKER_LIST),
+    build_tool(PRODUCER_TEST, "ProducerPerformance", old_config="--producer.config", java_options=TEST_OPTIONS),
+    build_tool(
+        CONSUMER_TEST,
+        "ConsumerPerformance",
+        old_config="--consumer.config",
+        aliases=BROKER_LIST,
+        java_options=TEST_OPTIONS,
+    ),
     build_tool("kafka-transactions", "TransactionsCommand", "before"),
-    build_tool("kafka-console-consumer", "consumer.ConsoleConsumer", old_config="--consumer.config"),
+    build_tool(
+        "kafka-console-consumer",
+        "consumer.ConsoleConsumer",
+        old_config="--consumer.config",
+        java_options=CONSOLE_OPTIONS,
+    ),
     Tool(
         "kafka-console-producer",
         (((3, 9), "kafka.tools.ConsoleProducer"), ((4, 0), "org.apache.kafka.tools.ConsoleProducer")),
         old_config="--producer.config",
         aliases=BROKER_LIST,
+        java_options=CONSOLE_OPTIONS,
     ),
     Tool(
         "kafka-configs",
@@ -113,9 +131,6 @@ FOLDER = "/usr/local/bin"
 LOCALE = "C.UTF-8"
 # The server's own cache (CacheDirectory= of its unit), for tools that run as its user.
 SERVER_CACHE = "/var/cache/kafka"
-TOOL_OPTIONS = ("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError")
-# The options for a quick start would slow a performance test down. The heap is that of Kafka's own scripts.
-TEST_OPTIONS = ("-Xmx512m", "-XX:+ExitOnOutOfMemoryError")
 
 # In every one of our scripts and no other program, so that tools dropped by a later version can be removed.
 MARK = "Connects to it unless told otherwise."
@@ -269,7 +284,7 @@ def tool_files(node: Node, cluster: Cluster, java: str, routes: Optional[Routes]
             umask=UMASK,
             locale=LOCALE,
             cache=SERVER_CACHE,
-            options=" ".join(TEST_OPTIONS if item.name in (PRODUCER_TEST, CONSUMER_TEST) else TOOL_OPTIONS),
+            options=" ".join(item.java_options),
             java=shlex.quote(java),
             log_option=log["option"] + log["path"],
             class_path=f"{node.program_dir}/kafka-{cluster.version}/libs/*",

@@ -283,3 +283,13 @@ def test_log_configuration(cluster: dict[str, Any], version: str, path: str, con
     files = files_of("broker", {**cluster, "version": version}, "/usr/bin/java")
     assert files[0] == {"path": path, "content": content, "mode": "0644"}
     assert f" {option}{path} " in script_of(files, "kafka-topics")
+
+
+def test_tools_that_carry_messages_keep_the_second_compiler(cluster, java):
+    scripts = [file for file in files_of("broker", cluster, java) if file["mode"] == "0755"]
+    assert {Path(file["path"]).name for file in scripts if "TieredStopAtLevel" not in file["content"]} == {
+        "kafka-console-consumer",
+        "kafka-console-producer",
+        "kafka-consumer-perf-test",
+        "kafka-producer-perf-test",
+    }
