@@ -7,8 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from statistics import median_low
 
-from .._usage.requests import FOLLOW, PRODUCE, REMOTE
-from .._usage.shortages import list_shortages, measure_link
+from .._usage.requests import FOLLOW, PRODUCE, REMOTE, SEND
+from .._usage.shortages import list_shortages, measure_cpu_limit, measure_link, measure_memory_pressure, measure_swap
 from .case import Case, Host
 from .rules_processes import START_SECONDS
 
@@ -18,6 +18,8 @@ SLOW_MS, FACTOR, VERY_SLOW_MS = 50, 5, 500
 LEAST_TOTAL_MS = 2000
 EXHAUSTED = 0.1
 NOUNS = {PRODUCE: "a write", FOLLOW: "a follower's fetch"}
+# The shortages that slow a transfer down at either end, and that a busy but healthy cluster does not have.
+TRANSFER_GAUGES = (measure_link, measure_cpu_limit, measure_swap, measure_memory_pressure)
 
 
 def format_peers(values: Sequence[float], form: str) -> str:
@@ -37,8 +39,9 @@ def _get_phases(host: Host, request: str) -> dict[str, float]:
     return times["phases"] if times and times["count"] else {}
 
 
-def _get_own_phases(host: Host, request: str) -> dict[str, float]:
-    return {phase: ms for phase, ms in _get_phases(host, request).items() if phase != REMOTE}
+def _get_own_phases(host: Host, request: str, with_transfers: bool) -> dict[str, float]:
+    left_out = (REMOTE, SEND) if request == FOLLOW and not with_transfers else (REMOTE,)
+    return {phase: ms for phase, ms in _get_phases(host, request).items() if phase not in left_out}
 
 
 def _is_slow(host: Host, request: str, ms: float, others: Sequence[float]) -> bool:
@@ -52,14 +55,14 @@ def _is_warm(host: Host) -> bool:
     return (host.process.get("uptime") or 0) >= START_SECONDS
 
 
-def _list_own_signs(case: Case, host: Host) -> Iterator[str]:
+def _list_own_signs(case: Case, host: Host, with_transfers: bool = True) -> Iterator[str]:
     requests, peers = host.requests, case.list_peers(host)
     if not requests:
         return
     for request, noun in NOUNS.items():
-        phases = _get_own_phases(host, request)
+        phases = _get_own_phases(host, request, with_transfers)
         ms = sum(phases.values())
-        others = [sum(theirs.values()) for peer in peers if (theirs := _get_own_phases(peer, request))]
+        others = [sum(theirs.values()) for peer in peers if (theirs := _get_own_phases(peer, request, with_transfers))]
         if _is_slow(host, request, ms, others):
             parts = ", ".join(
                 f"{phase} {part:.0f} ms" for phase, part in sorted(phases.items(), key=lambda item: -item[1])
@@ -98,6 +101,25 @@ def _list_followers(case: Case) -> dict[str, set[str]]:
             )
             followers.setdefault(names[partition.leader], set()).update(others)
     return followers
+
+
+def _delays_transfers(case: Case, host: Host) -> bool:
+    """Return whether a node has trouble of its own that explains a slow transfer from it or to it."""
+    shortages = [gauge(host.usage) for gauge in TRANSFER_GAUGES] if host.usage else []
+    is_short = any(shortage and shortage.applies for shortage in shortages)
+    return is_short or any(_list_own_signs(case, host, with_transfers=False))
+
+
+def _find_slow_receivers(case: Case, slow: Sequence[str]) -> Iterator[tuple[str, str]]:
+    """Yield each leader that only seems slow because a follower receives its responses slowly, with that follower."""
+    leaders = [name for name in slow if not _delays_transfers(case, case.hosts[name])]
+    if not leaders:
+        return
+    followers = _list_followers(case)
+    troubled = {host.name for host, _node in case.nodes if _delays_transfers(case, host)}
+    for leader in leaders:
+        for follower in sorted(troubled.intersection(followers.get(leader, ()))):
+            yield leader, follower
 
 
 def _blame_followers(case: Case, slow: set[str]) -> Iterator[tuple[str, str]]:
@@ -141,6 +163,12 @@ def _blame_followers(case: Case, slow: set[str]) -> Iterator[tuple[str, str]]:
 def find_slow_nodes(case: Case) -> dict[str, list[str]]:
     """Return the hosts whose nodes are slow, each with where the time goes."""
     slow = {host.name: signs for host, _node in case.nodes if (signs := list(_list_own_signs(case, host)))}
+    for leader, follower in _find_slow_receivers(case, list(slow)):
+        slow.pop(leader, None)
+        ms = _get_phases(case.hosts[leader], FOLLOW).get(SEND, 0)
+        slow.setdefault(follower, []).append(
+            f"it follows {leader}, whose responses to followers take {ms:.0f} ms to send"
+        )
     for name, sign in _blame_followers(case, set(slow)):
         slow.setdefault(name, []).append(sign)
     for name, signs in slow.items():

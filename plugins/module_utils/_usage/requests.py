@@ -11,8 +11,8 @@ from .._results.usage import Requests, RequestTimes
 from .series import ScrapePair, list_series
 
 PRODUCE, CONSUME, FOLLOW = "Produce", "FetchConsumer", "FetchFollower"
-REMOTE = "remote"
-PHASES = ("request queue", "local", REMOTE, "response queue", "response send")
+REMOTE, SEND = "remote", "response send"
+PHASES = ("request queue", "local", REMOTE, "response queue", SEND)
 TIMES, TOPICS = "kafka_network_requestmetrics_", "kafka_server_brokertopicmetrics_"
 HANDLERS_IDLE = "kafka_server_kafkarequesthandlerpool_requesthandleravgidle_nanoseconds_total"
 MOST_TOPICS = 5

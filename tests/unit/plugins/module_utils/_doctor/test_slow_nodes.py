@@ -81,3 +81,39 @@ def test_the_exporter_rules_of_an_earlier_release_are_named():
 def test_a_follower_that_is_a_little_behind_is_not_blamed_for_a_worse_one(faults):
     problems = examine([watch, *faults, serve(B2, follower_lag=40), serve(B3, remote=1661)])["problems"]
     assert [item["hosts"] for item in problems if item["rule"] == "node_slow"] == [[B1]]
+
+
+def answer_fetches(host, send_ms, local_ms=2):
+    return serve(host, times={"FetchFollower": {"count": 20, "phases": {"local": local_ms, "response send": send_ms}}})
+
+
+def list_problems(*faults):
+    problems = examine([watch, *(answer_fetches(host, 4) for host in BROKERS), *faults])["problems"]
+    return [(item["rule"], item["hosts"]) for item in problems]
+
+
+@pytest.mark.parametrize(
+    ("causes", "faults"),
+    [
+        (["link_full"], [use(B3, sent=5_200_000_000), answer_fetches(B3, 850)]),
+        (["cpu_limited"], [use(B3, QUOTA, throttled=45)]),
+        (["memory_swapped"], [use(B3, swapped_kb=307200, faults=900, swap_ins=2000)]),
+        (["memory_short"], [use(B3, memory_us=2_000_000)]),
+        ([], [answer_fetches(B3, 4, local_ms=900)]),
+    ],
+)
+def test_a_leader_is_not_blamed_for_a_follower_that_receives_slowly(causes, faults):
+    assert list_problems(answer_fetches(B2, 252), *faults) == [(rule, [B3]) for rule in [*causes, "node_slow"]]
+
+
+@pytest.mark.parametrize(
+    "faults",
+    [
+        [],
+        [use(B3, QUOTA, throttled=45), answer_fetches(B2, 252, local_ms=200)],
+        [use(B3, QUOTA, throttled=45), use(B2, sent=5_200_000_000)],
+    ],
+    ids=["healthy followers", "slow in another phase too", "its own link is full"],
+)
+def test_a_leader_that_sends_slowly_by_itself_is_named(faults):
+    assert ("node_slow", [B2]) in list_problems(answer_fetches(B2, 252), *faults)
