@@ -112,7 +112,9 @@ class Entry:
     @cached_property
     def subjects(self) -> frozenset[Subject]:
         """What the finding affects. That includes its nodes, if they are running but not doing their work."""
-        hosts = self.finding.hosts if self.is_of_hosts and self.stage >= Stage.NODE else ()
+        # A broker that turns a client away is doing its work, unless the client is the canary or replicas are missing.
+        is_refusal = self.stage == Stage.CLIENT and not self.finding.about
+        hosts = self.finding.hosts if self.is_of_hosts and self.stage >= Stage.NODE and not is_refusal else ()
         return self.finding.about | {Subject("node", host) for host in hosts}
 
 

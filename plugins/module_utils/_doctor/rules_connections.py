@@ -183,7 +183,8 @@ def find_requests_too_large(case: Case) -> Iterator[Finding]:
                 why, advice = "a request is too large", "Lower the client's max.request.size, or raise the limit"
                 evidence.insert(0, f"socket.request.max.bytes={limit}, but the request has {size} bytes")
             what = f"connections from {logged['subject']} are closed: {why}"
-            yield Finding([host.name], what, evidence, advice, f"{PLAYBOOK}logs", is_minor=bool(other))
+            client = frozenset([Subject("client", logged["subject"])])
+            yield Finding([host.name], what, evidence, advice, f"{PLAYBOOK}logs", about=client, is_minor=bool(other))
 
 
 @make_rule(Stage.CLIENT, "KafkaAuthenticationFailures")

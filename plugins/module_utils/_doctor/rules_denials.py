@@ -79,6 +79,7 @@ def find_writing_denied(case: Case) -> Iterator[Finding]:
                 [f"{denial['count']} x denied by the ACLs from {denial['address']} in {host.rejections['seconds']} s"],
                 advice,
                 CHECK,
+                about=frozenset([Subject("client", denial["user"])]),
                 weight=denial["count"],
             )
 

@@ -13,6 +13,7 @@ from .._results.rejections import Rejections
 from .case import Case, Host
 from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
 from .write_errors import (
+    CAUSED_BY_PRODUCER,
     DENIED,
     LARGER_THAN_SEGMENT,
     NORMAL,
@@ -74,6 +75,8 @@ def describe_error(case: Case, host: Host, code: str, count: int) -> Iterator[Fi
         settings = {**rejections.get("settings", {}), **rejections.get("topics", {}).get(topic, {})}
         values = [f"{key}={settings[key]}" if key in settings else f"{key} was not read" for key in reason.keys]
         missing, about = find_followers(case, host, topic) if reason.waits_for_replicas else ((), frozenset())
+        if code in CAUSED_BY_PRODUCER:
+            about = frozenset([Subject("client", "")])
         yield Finding(
             missing or [host.name],
             f"writes{f' to {topic}' if topic else ''} are rejected: {reason.text}",

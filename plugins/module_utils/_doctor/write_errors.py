@@ -11,6 +11,8 @@ TOO_LARGE, LARGER_THAN_SEGMENT, INVALID = "MESSAGE_TOO_LARGE", "RECORD_LIST_TOO_
 # Kafka has no code of its own for this one.
 NO_KEY = "INVALID_RECORD (no key)"
 DENIED = ("TOPIC_AUTHORIZATION_FAILED", "TRANSACTIONAL_ID_AUTHORIZATION_FAILED")
+# These follow from what the producer sends, whatever the state of the broker and its host.
+CAUSED_BY_PRODUCER = (TOO_LARGE, LARGER_THAN_SEGMENT, INVALID, NO_KEY, *DENIED)
 # Clients get these whenever a leader or a coordinator moves, and try again.
 NORMAL = frozenset(
     (

@@ -21,6 +21,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._logs.rejections im
 from ansible_collections.kraftops.kafka.plugins.module_utils._usage.series import ScrapePair
 from tests.unit.plugins.clock import wait_until
 from tests.unit.plugins.module_utils._doctor.faults import call, examine, put
+from tests.unit.plugins.module_utils._doctor.slow_faults import serve, use, watch
 from tests.unit.plugins.patient import NOW
 
 B1, B2, CLIENT = "broker-1", "broker-2", "10.0.0.50"
@@ -137,6 +138,21 @@ def test_the_only_finding_names_reason_place_and_setting(rule, case):
     assert [word for word in words if word not in f"{finding['what']} {finding['evidence']}"] == []
 
 
+@pytest.mark.parametrize(
+    "rule", ["writes_rejected", "writing_denied", "connections_rejected", "requests_too_large", "logins_rejected"]
+)
+def test_a_busy_broker_is_not_the_cause_of_what_it_rejects(rule):
+    report = examine([watch, use(B2, kafka=950, user=500), FAULTS[rule][0][0]])
+    assert [item["rule"] for item in report["problems"]] == [rule]
+    assert [(item["rule"], item["effects"]) for item in report["risks"]] == [("cpu_saturated", [])]
+
+
+@pytest.mark.parametrize("rule", ["writes_rejected", "writing_denied", "requests_too_large"])
+def test_what_a_client_sends_is_no_effect_of_a_slow_broker(rule):
+    problems = examine([watch, serve(B2, 900), FAULTS[rule][0][0]])["problems"]
+    assert [(item["rule"], item["effects"]) for item in problems] == [("node_slow", []), (rule, [])]
+
+
 @pytest.mark.parametrize("name", HARMLESS)
 def test_what_is_normal_or_over_is_no_finding(name):
     report = examine([HARMLESS[name]])
@@ -166,6 +182,7 @@ def fail_canary(patient):
         ([OVERRIDDEN, fail_canary], "connections_rejected", "clients fail at the stage tls"),
         ([OVERRIDDEN, fail_canary, MISSES_OFFSETS], "connections_rejected", "is missing offsets"),
         ([FULL, fail_canary, call("block", "broker-2:9094", B1)], "connections_waiting", "at the stage tls"),
+        ([watch, use(B2, kafka=950, user=500), fail_canary], "cpu_saturated", "at the stage tls"),
         ([LOCKED_OUT, put(B2, "answer", error="connection reset")], "nodes_locked_out", "does not answer"),
         (
             [call("stop", B1), reject(*[APPEND.format("orders", "NotEnoughReplicasException: x")] * 20)],
