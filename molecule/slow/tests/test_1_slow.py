@@ -114,4 +114,5 @@ def test_an_unknown_cause_says_what_was_ruled_out(live, traffic):
     switch = "".join(folder.split()) + "/cgroup.freeze"
     stutter = f"while :; do echo 1 > {switch}; sleep 0.8; echo 0 > {switch}; sleep 0.05; done"
     with plant(live, B2, "true", f"echo 0 > {switch}"), running(live, B2, "stutter", stutter):
-        expect("a process that stutters", "node_slow", [B2], "the cause is not known", "ruled out: ", "swapping")
+        words = "the cause is not known", "ruled out: ", "swapping", "a scrape of its metrics takes"
+        expect("a process that stutters", "node_slow", [B2], *words)

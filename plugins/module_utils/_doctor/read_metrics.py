@@ -69,6 +69,7 @@ def read_metrics(
     before = scrape_agent(node["jmx_port"], addresses, longest)
     took = time.monotonic() - started
     metrics = describe_metrics(before)
+    metrics["scrape_seconds"] = took
     # A second scrape that runs out of time would take the figures of the first with it.
     if watch and 3 * took >= longest - watch:
         metrics["unwatched"] = "there was no time for a second scrape; raise kafka_doctor_timeout"
@@ -80,6 +81,7 @@ def read_metrics(
         except OSError as error:
             metrics["unwatched"] = str(error)
         else:
+            metrics["scrape_seconds"] = min(took, time.monotonic() - started - seconds)
             metrics["requests"] = describe_requests(pair)
             if keep_pair:
                 keep_pair(pair)

@@ -90,6 +90,8 @@ class NodeMetrics(TypedDict, total=False):
     uncleanable: dict[str, int]
     requests: Requests
     # Why there was no second scrape, and so no `requests`.
+    scrape_seconds: float
+    """How long the quickest scrape took."""
     unwatched: str
 
 

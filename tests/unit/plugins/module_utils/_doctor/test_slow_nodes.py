@@ -117,3 +117,18 @@ def test_a_leader_is_not_blamed_for_a_follower_that_receives_slowly(causes, faul
 )
 def test_a_leader_that_sends_slowly_by_itself_is_named(faults):
     assert ("node_slow", [B2]) in list_problems(answer_fetches(B2, 252), *faults)
+
+
+SLOW_SCRAPE = [put(host, "metrics", scrape_seconds=8 if host == B2 else 0.4) for host in BROKERS]
+
+
+def test_a_broker_that_keeps_pausing_is_named_although_its_requests_are_quick():
+    waits = [serve(B1, count=0), serve(B2, remote=537), serve(B3, remote=2714)]
+    [problem] = examine([watch, *waits, *SLOW_SCRAPE, use(B1, user=490)])["problems"]
+    assert (problem["rule"], problem["hosts"]) == ("node_slow", [B2])
+    assert "a scrape of its metrics takes 8.0 s (peers: 0.4 s)" in problem["evidence"]
+
+
+def test_a_slow_scrape_counts_only_if_another_leader_waits():
+    assert list_problems(*SLOW_SCRAPE) == []
+    assert list_problems(*SLOW_SCRAPE, serve(B2, remote=900)) == [("node_slow", [B1, B3])]
