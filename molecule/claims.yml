@@ -47,7 +47,7 @@ clusters:
   K31: {hosts: "`molecule/second_release/inventory`, Debian 13, with TLS, logins and ACLs"}
   K32: {hosts: "`molecule/full/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
   K33: {hosts: "`molecule/smoke/inventory`, Debian 13, with TLS, logins and ACLs"}
-  K34: {hosts: "`inventories/example` with the canary, Debian 13, hardened"}
+  K34: {hosts: "`inventories/example` with the canary and ChaCha20, Debian 13, hardened"}
   K35: {hosts: "`molecule/connect/inventory`, Debian 13, with TLS, logins and ACLs"}
   K36: {hosts: "`molecule/mirror/inventory`, Debian 13, with TLS, logins and ACLs"}
   K37: {hosts: "`molecule/workers/inventory`, Debian 12 and 13, with TLS, logins, ACLs and firewalls"}

@@ -89,9 +89,9 @@ class NodeMetrics(TypedDict, total=False):
     dead_cleaners: Optional[int]
     uncleanable: dict[str, int]
     requests: Requests
-    # Why there was no second scrape, and so no `requests`.
+    # How long the quickest scrape took.
     scrape_seconds: float
-    """How long the quickest scrape took."""
+    # Why there was no second scrape, and so no `requests`.
     unwatched: str
 
 
