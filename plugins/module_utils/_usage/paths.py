@@ -38,7 +38,8 @@ class Connection(NamedTuple):
 def parse_connections(text: str) -> dict[tuple[str, str], Connection]:
     """Return the connections in the output of `ss -tinH`, by their two ends."""
     connections = {}
-    for local, peer, details in re.findall(r"^\S+ +\d+ +\d+ +(\S+) +(\S+).*\n\s+(.*)", text, re.MULTILINE):
+    # The line of details is blank for a connection that is half open or half closed.
+    for local, peer, details in re.findall(r"^\S+ +\d+ +\d+ +(\S+) +(\S+).*\n[ \t]+(.*)", text, re.MULTILINE):
         figures = {key: int(value) for key, value in re.findall(r"(\w+):(?:\d+/)?(\d+)(?= |$)", details)}
         address = peer.rpartition(":")[0].strip("[]").removeprefix("::ffff:")
         # A segment that arrived twice was late and not lost.

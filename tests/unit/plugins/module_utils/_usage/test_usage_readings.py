@@ -128,3 +128,13 @@ def test_a_recorded_broker_has_the_series(page):
     requests = describe_requests(ScrapePair("", page.read_text(encoding="utf-8"), 500))
     assert min(requests["handlers_idle"], requests["network_idle"], requests["bytes_in"], requests["topics"][0][1]) > 0
     assert (requests["follower_lag"], requests["commit_ms"]) == (0, None)
+
+
+@pytest.mark.parametrize("details", ["\t\n", "\t    \n", ""])
+def test_a_half_closed_connection_without_figures_does_not_hide_the_next_one(details):
+    closing = f"FIN-WAIT-2 0      0      10.0.0.11:36104 10.0.0.12:9096\n{details}"
+    before = SS.format(peer="10.0.0.12", sent=5000, more="retrans:0/900")
+    after = SS.format(peer="10.0.0.12", sent=7000, more="retrans:0/930")
+    for texts in ((closing + before, after), (before, closing + after)):
+        path = measure_paths(*map(parse_connections, texts), {"10.0.0.12": "broker-2"})["broker-2"]
+        assert (path["sent"], path["lost"]) == (2000, 30)
