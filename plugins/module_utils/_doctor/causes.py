@@ -29,10 +29,20 @@ class Cause(NamedTuple):
     """Whether a busy cluster may have it on all nodes, and still be well."""
     severe: float = 2
     """From this multiple of its threshold on, it is a problem even if nothing is seen to suffer."""
+    needs_slow_node: Optional[Callable[[Host], bool]] = None
+    """Tells whether it counts on a host only if the node is slow."""
 
 
 def _on_host(gauge: Gauge, is_normal_if_even: bool = False) -> Cause:
     return Cause(lambda _case, host: gauge(host.usage) if host.usage else None, is_normal_if_even)
+
+
+def _is_load_unseen(host: Host) -> bool:
+    """Whether most of the CPU time goes to other containers or short-lived processes, such as Ansible's own."""
+    if not host.usage:
+        return False
+    cpu = host.usage["cpu"]
+    return cpu["kafka"] + sum(cores for _name, cores in cpu["others"]) < cpu["busy"] * cpu["cores"] / 2
 
 
 def _find_late_groups(case: Case, topic: str) -> dict[str, int]:
@@ -108,7 +118,7 @@ CAUSES = {
     "link_full": _on_host(shortages.measure_link)._replace(severe=1.15),
     "disk_saturated": _on_host(shortages.measure_disk_busy, is_normal_if_even=True),
     "disk_stalled": _on_host(shortages.measure_disk_stall, is_normal_if_even=True),
-    "cpu_saturated": _on_host(shortages.measure_cpu, is_normal_if_even=True),
+    "cpu_saturated": _on_host(shortages.measure_cpu, is_normal_if_even=True)._replace(needs_slow_node=_is_load_unseen),
 }
 
 
@@ -119,6 +129,8 @@ def find_causes(case: Case, slow: set[str]) -> dict[str, dict[str, Shortage]]:
         measured = {host.name: shortage for host, _node in case.nodes if (shortage := cause.measure(case, host))}
         for host, shortage in measured.items():
             if not shortage.applies:
+                continue
+            if cause.needs_slow_node and cause.needs_slow_node(case.hosts[host]) and host not in slow:
                 continue
             peers = [peer.name for peer in case.list_peers(case.hosts[host]) if peer.name in measured]
             values = [measured[peer].value for peer in peers]

@@ -17,6 +17,7 @@ HARMLESS = {
     "a node that has just started": [serve(B1, 900), serve(B2, remote=900), put(B1, "process", uptime=20)],
     "a limit that is seldom reached": [use(B1, QUOTA, throttled=3)],
     "a busy process beside idle cores": [use(B1, OTHER, other=500, user=260)],
+    "busy programs outside the container": [use(B1, kafka=140, user=480)],
     "unused pages in swap": [use(B1, swapped_kb=90_000, faults=900)],
     "one slow write": [use(B1, writes=1, write_ms=300, busy_ms=300)],
     "a fast disk that is never idle": [use(B1, writes=50_000, write_ms=9000, busy_ms=5000)],
@@ -132,3 +133,7 @@ def test_a_broker_that_keeps_pausing_is_named_although_its_requests_are_quick():
 def test_a_slow_scrape_counts_only_if_another_leader_waits():
     assert list_problems(*SLOW_SCRAPE) == []
     assert list_problems(*SLOW_SCRAPE, serve(B2, remote=900)) == [("node_slow", [B1, B3])]
+
+
+def test_busy_programs_outside_the_container_explain_a_node_that_is_slow():
+    assert list_problems(use(B1, kafka=140, user=480), serve(B1, 900)) == [("cpu_saturated", [B1]), ("node_slow", [B1])]
