@@ -77,6 +77,12 @@ def _list_own_signs(case: Case, host: Host, with_transfers: bool = True) -> Iter
     yield from _list_pause_signs(case, host)
 
 
+def _list_comparable_peers(case: Case, host: Host, request: str) -> list[Host]:
+    """Kafka counts the quick fetches of the metadata log as followers' fetches, which lowers the active controller's mean."""
+    active = {quorum.get("leader_id") for quorum in case.quorums} if request == FOLLOW else set()
+    return [peer for peer in case.list_peers(host) if peer.node and peer.node.node_id not in active]
+
+
 def _list_request_signs(case: Case, host: Host, with_transfers: bool) -> Iterator[str]:
     requests, peers = host.requests, case.list_peers(host)
     if not requests:
@@ -84,7 +90,8 @@ def _list_request_signs(case: Case, host: Host, with_transfers: bool) -> Iterato
     for request, noun in NOUNS.items():
         phases = _get_own_phases(host, request, with_transfers)
         ms = sum(phases.values())
-        others = [sum(theirs.values()) for peer in peers if (theirs := _get_own_phases(peer, request, with_transfers))]
+        alike = _list_comparable_peers(case, host, request)
+        others = [sum(theirs.values()) for peer in alike if (theirs := _get_own_phases(peer, request, with_transfers))]
         if _is_slow(host, request, ms, others):
             parts = ", ".join(
                 f"{phase} {part:.0f} ms" for phase, part in sorted(phases.items(), key=lambda item: -item[1])

@@ -6,7 +6,7 @@ import pytest
 
 from tests.unit.plugins.module_utils._doctor.faults import call, examine, put
 from tests.unit.plugins.module_utils._doctor.slow_faults import B1, B2, B3, HOT, MIB, send, serve, use, watch
-from tests.unit.plugins.patient import BROKERS
+from tests.unit.plugins.patient import BROKERS, IDS
 from tests.unit.plugins.recorded_host import OTHER, QUOTA
 
 HARMLESS = {
@@ -137,3 +137,21 @@ def test_a_slow_scrape_counts_only_if_another_leader_waits():
 
 def test_busy_programs_outside_the_container_explain_a_node_that_is_slow():
     assert list_problems(use(B1, kafka=140, user=480), serve(B1, 900)) == [("cpu_saturated", [B1]), ("node_slow", [B1])]
+
+
+def lead_quorum(host):
+    def apply(patient):
+        quorum = {**patient.state.quorum, "leader_id": IDS[host]}
+        patient.change(quorum=quorum)
+        for name in IDS:
+            put(name, "answer", quorum=quorum)(patient)
+
+    return apply
+
+
+@pytest.mark.parametrize(
+    ("times", "slow"), [((231, 192, 46), []), ((231, 40, 10), [B1]), ((20, 20, 120), [B3])], ids=str
+)
+def test_fetches_are_not_compared_with_those_of_the_active_controller(times, slow):
+    fetches = [answer_fetches(host, 0, local_ms=ms) for host, ms in zip(BROKERS, times)]
+    assert list_problems(lead_quorum(B3), *fetches) == [("node_slow", [host]) for host in slow]
