@@ -115,8 +115,8 @@ releases:
         ``users`` fails while brokers still accept a removed way to log in.
       bugfixes:
       - A node is stopped only if the files that it needs to start are there.
-      - A run can create or change thousands of topics, and slow scrapes no longer
-        raise ``KafkaNodeDown``.
+      - A run can create or change thousands of topics, and waits for their replicas.
+        Slow scrapes no longer raise ``KafkaNodeDown``.
       - Removing tiered storage from the inventory is refused while a topic is tiered,
         instead of losing the remote messages.
       - The console consumer reads large topics over TLS about three times as fast.

@@ -445,8 +445,9 @@ claims:
     affected_by:
       [roles/kafka_exporter/*, plugins/module_utils/_lag/*, plugins/module_utils/_admin/client*, plugins/module_utils/_admin/groups.py,
        templates/rules/availability.yml, roles/kafka/files/kafka-probe, templates/rules/offsets.yml, tests/lab/full.py,
-       plugins/module_utils/_doctor/*]
+       plugins/module_utils/_doctor/*, plugins/module_utils/_topics/*]
     shows: >-
+      4,000 new partitions accept writes as soon as `site` ends;
       with 1,000 topics, 400 users and 600 groups, every offset of the built-in lag exporter equals that of `kafka-consumer-groups`; it reads
       classic, consumer and share groups; odd names stay text; a silent broker costs only its own partitions and groups; it names a wrong password
       and keeps trying; of three nodes whose scrapes time out, only a frozen one pages;

@@ -10,8 +10,8 @@ module: kafka_topics
 short_description: Manage Kafka topics as declared
 version_added: 0.1.0
 description:
-  - Creates topics, adds partitions, changes configs and deletes topics, all over one connection (a second one reads a broker's defaults
-    for topics).
+  - Creates topics, adds partitions, changes configs and deletes topics.
+  - Waits until the replicas of new partitions exist on the brokers and are in sync.
   - Checks everything first, itself and with Kafka (C(validate_only)). Reports all problems at once, and changes nothing if there is any.
   - Never changes undeclared topics, and names them in RV(lines).
   - Undeclared configs are left unchanged, and reported in RV(undeclared).
@@ -60,7 +60,9 @@ options:
     default: ""
     version_added: 0.2.0
   timeout:
-    description: Seconds without progress after which to stop waiting for the leaders of new partitions.
+    description:
+      - Seconds without progress after which to stop waiting for new partitions. The module fails if one of them has no leader by then,
+        and warns if a replica on an unfenced broker is still missing or out of sync.
     type: int
     default: 30
     version_added: 0.2.0
@@ -127,6 +129,7 @@ from ..module_utils._results.topics import CountChange, TopicConfigChange, Topic
 from ..module_utils._topics.apply import add_sizes, apply_plan, find_objections, read_topics
 from ..module_utils._topics.declared import Seen, parse_topics
 from ..module_utils._topics.plan import INTERNAL, Permissions, TopicPlan, find_next_step, plan_topics, show_value
+from ..module_utils._topics.readiness import wait_for_replicas
 from ..module_utils._topics.summary import UNDECLARED, summarize_messages
 
 NAMED = 10
@@ -244,7 +247,11 @@ def keep_topics(module: KafkaModule) -> TopicsResult:
             message = f"nothing was changed, {len(plan.problems)} problem(s): {listed}"
             steps = list_steps([find_next_step(plan, params["cluster"])])
             module.fail_json(msg=message, problems=plan.problems, next_steps=steps)
-        failures = apply_plan(node, plan, params["timeout"]) if plan.changed and not module.check_mode else []
+        failures: list[str] = []
+        if plan.changed and not module.check_mode:
+            failures = apply_plan(node, plan, params["timeout"])
+            if not failures:
+                plan.warnings += wait_for_replicas(node, plan, params["timeout"])
     result = result_of(plan, others)
     if failures:
         message = "; ".join(shorten_messages(module, failures, seen))

@@ -81,19 +81,15 @@ class Broker(GroupsNode):
 
 
 def write_messages(live):
-    """Bring every partition to its head. On a kept cluster, this writes nothing."""
+    """Bring every partition to its head, without a retry: after `site`, all must accept writes. On a kept cluster, this writes nothing."""
     missing = dict(HEADS)
-
-    def write_to_leaders():
-        for node in live.brokers:
-            with Broker(node) as broker:
-                ends = broker.find_offsets(dict.fromkeys(missing, LATEST))
-                counts = [(name, missing.pop(name) - end) for name, end in ends.items()]
-                for batch in split_batches([item for item in counts if item[1]], 500):
-                    broker.write(batch)
-        return not missing
-
-    wait_for("a leader for every partition", 120, write_to_leaders)
+    for node in live.brokers:
+        with Broker(node) as broker:
+            ends = broker.find_offsets(dict.fromkeys(missing, LATEST))
+            counts = [(name, missing.pop(name) - end) for name, end in ends.items()]
+            for batch in split_batches([item for item in counts if item[1]], 500):
+                broker.write(batch)
+    assert not missing, f"{len(missing)} partitions have no leader that serves them"
 
 
 def commit_offsets(live, commits):

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
+from contextlib import nullcontext
+from types import SimpleNamespace
 from typing import Any, Optional
 
 import pytest
@@ -13,9 +15,12 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.resources im
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Metadata, Partition, TopicEntry
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 from ansible_collections.kraftops.kafka.plugins.module_utils._topics import apply as _topic_changes
+from ansible_collections.kraftops.kafka.plugins.module_utils._topics import readiness
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_topics
+from tests.unit.plugins.clock import Clock
 
 Run = Callable[..., dict[str, Any]]
+BROKERS = (11, 12, 13)
 DEFAULTS = {"retention.ms": "604800000", "cleanup.policy": "delete", "min.insync.replicas": "2", "segment.ms": "5"}
 
 
@@ -29,6 +34,8 @@ class Cluster:
         self.log: list[str] = []
         self.requests = 0
         self.leaderless = False
+        self.fenced = set()
+        self.has_log = self.is_in_sync = lambda _broker, _number: True
 
     def __call__(self, endpoint: Endpoint) -> Cluster:
         self.address = str(endpoint)
@@ -54,13 +61,23 @@ class Cluster:
         self.requests += 1
         leader = -1 if self.leaderless else 11
         parts = tuple(
-            Partition(name, n, leader, (11, 12, 13), (11, 12, 13))
+            Partition(name, n, leader, BROKERS, tuple(node for node in BROKERS if self.is_in_sync(node, n)))
             for name, several in self.topics.items()
             for n in range(several)
         )
-        return Metadata(
-            "x", {node: Registration(node, Endpoint(f"b-{node}", 9092), None) for node in (11, 12, 13)}, parts
-        )
+        unfenced = [node for node in BROKERS if node not in self.fenced]
+        return Metadata("x", {node: Registration(node, Endpoint(f"b-{node}", 9092), None) for node in unfenced}, parts)
+
+    def reassignments(self):
+        return {}
+
+    def connect(self, endpoint):
+        broker = int(endpoint.host.removeprefix("b-"))
+
+        def log_ends(partitions):
+            return {partition.name: 0 for partition in partitions if self.has_log(broker, partition.number)}
+
+        return nullcontext(SimpleNamespace(log_ends=log_ends))
 
     def topic_configs(self, topics: Iterable[str]) -> dict[str, dict[str, TopicEntry]]:
         self.requests += 1
@@ -113,6 +130,7 @@ def cluster(monkeypatch: pytest.MonkeyPatch) -> Cluster:
     made = Cluster()
     monkeypatch.setattr(kafka_topics, "ResourcesNode", made)
     monkeypatch.setattr(_topic_changes, "MovesNode", made)
+    monkeypatch.setattr(readiness, "BrokerNode", made.connect)
     monkeypatch.setattr(_topic_changes, "POLL_SECONDS", 0.01)
     values = {"default.replication.factor": "3", "num.partitions": "1", "min.insync.replicas": "2"}
     monkeypatch.setattr(
@@ -221,6 +239,59 @@ def test_a_late_no(topics: Run, cluster: Cluster, monkeypatch: pytest.MonkeyPatc
 def test_no_leaders(topics: Run, cluster: Cluster) -> None:
     cluster.leaderless = True
     assert topics(NEW)["msg"] == "new has partitions without a leader after 0 s"
+
+
+def test_the_module_waits_for_slow_logs_and_then_for_the_isr(topics, cluster, monkeypatch):
+    """Broker 13 creates a log every 20 s, is dropped from the ISRs meanwhile, and rejoins one every 20 s."""
+    clock = Clock(monkeypatch)
+    cluster.has_log = lambda broker, number: broker != 13 or clock.now >= 20 * (number + 1)
+    cluster.is_in_sync = lambda broker, number: broker != 13 or not 30 <= clock.now < 60 + 20 * (number + 1)
+    result = topics({"name": "orders", "config": {"retention.ms": 604800000}}, NEW, timeout=30)
+    assert (result["created"], result["lines"], clock.now) == (["new"], [], 120)
+
+
+def refuse_connection(broker, _number):
+    if broker == 13:
+        raise AdminError("b-13:9092 did not answer: refused")
+    return True
+
+
+@pytest.mark.parametrize(
+    ("what", "answer"),
+    [
+        ("has_log", lambda broker, _number: broker != 13),
+        ("has_log", refuse_connection),
+        ("is_in_sync", lambda broker, _number: broker != 13),
+    ],
+)
+def test_a_broker_that_stalls_is_named_and_does_not_fail_the_run(topics, cluster, monkeypatch, what, answer):
+    clock = Clock(monkeypatch)
+    setattr(cluster, what, answer)
+    result = topics(NEW, CHANGED, timeout=30)
+    assert (result.get("failed"), clock.now) == (None, 30)
+    assert result["summary"][-1] == (
+        "the new partitions of new, orders may reject writes, because their replicas on broker 13 are not ready after "
+        "30 s without progress. Run kraftops.kafka.doctor"
+    )
+
+
+def test_fenced_brokers_and_old_partitions_are_not_waited_for(topics, cluster, monkeypatch):
+    clock = Clock(monkeypatch)
+    cluster.fenced = {13}
+    cluster.has_log = cluster.is_in_sync = lambda broker, number: broker == 11 or (broker == 12 and number >= 2)
+    result = topics(CHANGED, timeout=30)
+    assert (list(result["grown"]), clock.now) == (["orders"], 0)
+
+
+def test_a_lost_connection_during_the_wait_keeps_the_result(topics, cluster, monkeypatch):
+    def lose_connection(_broker, _number):
+        monkeypatch.setattr(cluster, "is_in_sync", refuse_connection)
+        return True
+
+    cluster.has_log = lose_connection
+    result = topics(NEW)
+    assert (result.get("failed"), result["created"]) == (None, ["new"])
+    assert result["lines"][0].startswith("it is unknown whether the new partitions accept writes yet: b-13:9092")
 
 
 def test_nobody_answers(topics: Run) -> None:
