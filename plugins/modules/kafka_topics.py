@@ -129,7 +129,7 @@ from ..module_utils._results.topics import CountChange, TopicConfigChange, Topic
 from ..module_utils._topics.apply import add_sizes, apply_plan, find_objections, read_topics
 from ..module_utils._topics.declared import Seen, parse_topics
 from ..module_utils._topics.plan import INTERNAL, Permissions, TopicPlan, find_next_step, plan_topics, show_value
-from ..module_utils._topics.readiness import wait_for_replicas
+from ..module_utils._topics.readiness import wait_for_leaders, wait_for_replicas
 from ..module_utils._topics.summary import UNDECLARED, summarize_messages
 
 NAMED = 10
@@ -249,7 +249,7 @@ def keep_topics(module: KafkaModule) -> TopicsResult:
             module.fail_json(msg=message, problems=plan.problems, next_steps=steps)
         failures: list[str] = []
         if plan.changed and not module.check_mode:
-            failures = apply_plan(node, plan, params["timeout"])
+            failures = apply_plan(node, plan) or wait_for_leaders(node, plan, params["timeout"])
             if not failures:
                 plan.warnings += wait_for_replicas(node, plan, params["timeout"])
     result = result_of(plan, others)

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Apply a plan for topics: read, validate on the server, apply, and wait for leaders."""
+"""Apply a plan for topics: read, validate on the server, and apply."""
 
 from __future__ import annotations
 
@@ -11,11 +11,10 @@ from typing import Optional
 
 from .._admin.configs import live_configs
 from .._admin.moves import MovesNode, Stored
-from .._admin.node import POLL_SECONDS, BehindError, ask_all
+from .._admin.node import ask_all
 from .._admin.resources import NewTopic, ResourcesNode
 from .._admin.topics import TOPIC, Metadata
 from .._base.endpoint import Endpoint
-from .._base.waiting import Wait
 from .declared import Declared, Existing, Seen
 from .plan import TopicPlan, beyond_limits
 
@@ -112,7 +111,7 @@ def _after(plan: TopicPlan, without: set[str]) -> dict[str, dict[str, Optional[s
     }
 
 
-def apply_plan(node: ResourcesNode, plan: TopicPlan, timeout: float) -> list[str]:
+def apply_plan(node: ResourcesNode, plan: TopicPlan) -> list[str]:
     """Apply the plan; return the errors. Topics are created first and deleted last."""
     steps: tuple[tuple[str, Mapping[str, str]], ...] = (
         ("created", node.create(new_topics(plan))),
@@ -120,24 +119,4 @@ def apply_plan(node: ResourcesNode, plan: TopicPlan, timeout: float) -> list[str
         ("changed", node.alter(TOPIC, _after(plan, set()))),
         ("deleted", node.delete(plan.delete)),
     )
-    failures = [f"{name} was not {what}: {why}" for what, refused in steps for name, why in sorted(refused.items())]
-    return failures or _wait(node, plan, timeout)
-
-
-def _wait(node: ResourcesNode, plan: TopicPlan, timeout: float) -> list[str]:
-    """Wait until every new partition has a leader; return the topics without, after `timeout` seconds without progress."""
-    wanted = {topic.name: topic.partitions or 1 for topic in plan.create}
-    wanted.update({name: after for name, (_before, after) in plan.grow.items()})
-    wait = Wait(stall=timeout, pause=POLL_SECONDS)
-    for _attempt in wait:
-        led: dict[str, int] = defaultdict(int)
-        try:
-            for partition in node.metadata().partitions if wanted else ():
-                led[partition.topic] += partition.leader >= 0
-        except BehindError as problem:
-            return [f"the changes are stored, but it is unknown whether all partitions have leaders: {problem}"]
-        missing = [name for name, count in sorted(wanted.items()) if led[name] < count]
-        if not missing:
-            break
-        wait.note_remaining(len(missing))
-    return [f"{name} has partitions without a leader after {timeout:.0f} s" for name in missing]
+    return [f"{name} was not {what}: {why}" for what, refused in steps for name, why in sorted(refused.items())]

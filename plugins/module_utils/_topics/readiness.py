@@ -8,10 +8,11 @@ logs can take longer than replica.lag.time.max.ms. The leaders then shrink the I
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
-from .._admin.node import AdminError, ask_all
+from .._admin.node import POLL_SECONDS, AdminError, BehindError, ask_all
 from .._admin.topics import BrokerNode, Metadata, Partition
 from .._base.endpoint import Endpoint
 from .._base.text import shorten_names
@@ -27,6 +28,25 @@ class Replica(NamedTuple):
 
     broker: int
     partition: Partition
+
+
+def wait_for_leaders(node: BrokerNode, plan: TopicPlan, timeout: float) -> list[str]:
+    """Wait until every new partition has a leader; return the topics without, after `timeout` seconds without progress."""
+    wanted = {topic.name: topic.partitions or 1 for topic in plan.create}
+    wanted.update({name: after for name, (_before, after) in plan.grow.items()})
+    wait = Wait(stall=timeout, pause=POLL_SECONDS)
+    for _attempt in wait:
+        led: dict[str, int] = defaultdict(int)
+        try:
+            for partition in node.metadata().partitions if wanted else ():
+                led[partition.topic] += partition.leader >= 0
+        except BehindError as problem:
+            return [f"the changes are stored, but it is unknown whether all partitions have leaders: {problem}"]
+        missing = [name for name, count in sorted(wanted.items()) if led[name] < count]
+        if not missing:
+            break
+        wait.note_remaining(len(missing))
+    return [f"{name} has partitions without a leader after {timeout:.0f} s" for name in missing]
 
 
 def wait_for_replicas(node: BrokerNode, plan: TopicPlan, timeout: float) -> list[str]:

@@ -131,7 +131,7 @@ def cluster(monkeypatch: pytest.MonkeyPatch) -> Cluster:
     monkeypatch.setattr(kafka_topics, "ResourcesNode", made)
     monkeypatch.setattr(_topic_changes, "MovesNode", made)
     monkeypatch.setattr(readiness, "BrokerNode", made.connect)
-    monkeypatch.setattr(_topic_changes, "POLL_SECONDS", 0.01)
+    monkeypatch.setattr(readiness, "POLL_SECONDS", 0.01)
     values = {"default.replication.factor": "3", "num.partitions": "1", "min.insync.replicas": "2"}
     monkeypatch.setattr(
         _topic_changes, "live_configs", lambda *_some: {key: {"value": value} for key, value in values.items()}
