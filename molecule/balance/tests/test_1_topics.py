@@ -9,7 +9,7 @@ import time
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import TOPIC
 from tests.lab.balance import fill, moves, replicas, topics
-from tests.lab.change import wait_until_whole, words
+from tests.lab.change import partitions, wait_until_whole, words
 from tests.lab.live import ROOT, Live, figure
 
 testinfra_hosts = ["ansible://kafka_brokers"]
@@ -105,6 +105,24 @@ def test_what_is_confirmed_is_done(live: Live) -> None:
     assert ("balance-gone", 0) not in replicas(live)
     with moves(live) as node:
         assert node.topic_configs(["balance-orders"])["balance-orders"]["retention.ms"].value == "86400000"
+
+
+def test_a_broker_that_is_down_is_not_waited_for(live: Live) -> None:
+    """Kafka places replicas on the fenced broker-3, because it is the only broker of its rack."""
+    live.run("broker-3", "systemctl stop kafka.service")
+    try:
+        play = topics({"name": "balance-outage", "partitions": 3})
+        created = [partition for partition in partitions(live) if partition.topic == "balance-outage"]
+        assert play.code == 0, play.output
+        assert "new partitions" not in words(play.output)
+        assert [set(partition.replicas) - set(partition.isr) for partition in created] == [{13}] * 3
+        fill(live, "balance-outage", 1)
+    finally:
+        live.run("broker-3", "systemctl start kafka.service")
+        wait_until_whole(live)
+        with moves(live) as node:
+            node.delete(["balance-outage"])
+            node.elect_preferred(node.metadata().partitions)
 
 
 def test_a_thousand_topics(live: Live) -> None:
