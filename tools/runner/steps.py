@@ -54,6 +54,8 @@ def find_main_parts(plan: Plan, groups: Collection[str]) -> list[Part]:
 def plan_steps(plan: Plan, groups: Collection[str], parts: Sequence[Part], turn: int) -> list[Step]:
     """Return the steps of the groups and the parts, in the order in which they begin when nothing holds them."""
     checks = [*_check_steps(), *_sanity_steps(turn, every_version=LONG in groups)]
+    if LONG in groups:  # the full matrix adds hundreds of playbook runs
+        checks = [replace(step, limit=2 * step.limit) if step.lane == PYTEST else step for step in checks]
     first = [*_set_up(groups, parts), *(step for step in checks if step.group in groups)]
     claims = _claim_steps(plan, parts, needs=tuple(step.name for step in first))
     waiting = (PLAYBOOKS, SANITY, "molecule") if MORE in groups and not find_main_parts(plan, groups) else ()

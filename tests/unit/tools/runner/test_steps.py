@@ -145,6 +145,12 @@ def test_no_step_reaches_its_limit_on_a_machine_that_is_three_times_slower():
         assert step.limit > 3 * (step.expected or 1.5 * DELAYS.get(name, 0)), name
 
 
+def test_the_long_run_gives_the_full_matrix_more_time():
+    usual, long = (steps_of(PLAYBOOKS, SANITY, group, turn=turn) for group, turn in ((MORE, 2), (LONG, 0)))
+    for name in ("playbook tests", "newest core"):
+        assert long[name].limit == 2 * usual[name].limit, name
+
+
 def test_only_the_long_run_imports_on_every_python():
     assert "--every-python" in steps_of(SANITY, LONG)["ansible-test sanity"].command
     assert "--every-python" not in steps_of(SANITY, MORE)["ansible-test sanity"].command
