@@ -420,15 +420,15 @@ claims:
       alert and its finding; *long:* a transaction, a denial, quotas, rebalances, garbage collection, a damaged segment and a throttle each come first
   slow:
     cluster: K34
-    minutes: 18
-    long_minutes: 3
+    minutes: 18.5
+    long_minutes: 3.5
     affected_by:
       [plugins/module_utils/_doctor/*, plugins/module_utils/_usage/*, plugins/module_utils/_load_test/*, roles/kafka_load_test/*,
        templates/rules/producers.yml, templates/jmx/*]
     shows: >-
       when a node is short of a resource or a client is turned away, the doctor's first finding names cause and place, and a healthy cluster has
       no finding; `load_test` names a throttled broker, stops when other topics suffer, and leaves nothing behind; *long:* a healthy
-      cluster has no finding in four more runs
+      cluster has no finding in four more runs; a controller that keeps pausing is named
   canary:
     cluster: K22
     minutes: 7

@@ -108,11 +108,16 @@ def test_a_consumer_of_old_data(live):
             expect("a replay from disk", "old_data_read", [B3], "old data of archive")
 
 
-def test_an_unknown_cause_says_what_was_ruled_out(live, traffic):
+@pytest.mark.parametrize(
+    ("host", "seconds"),
+    [(B2, 0.05), (B1, 0.3), pytest.param("controller-1", 0.05, marks=pytest.mark.long)],
+    ids=["a broker that falls behind", "a broker that catches up", "a controller"],
+)
+def test_an_unknown_cause_says_what_was_ruled_out(live, traffic, host, seconds):
     """The freezer stops the process without the state that the doctor reports as suspended."""
-    folder = live.run(B2, f"findmnt -n -t cgroup2 -o TARGET | tail -1; sed -n 's/^0:://p' /proc/{PID}/cgroup")
+    folder = live.run(host, f"findmnt -n -t cgroup2 -o TARGET | tail -1; sed -n 's/^0:://p' /proc/{PID}/cgroup")
     switch = "".join(folder.split()) + "/cgroup.freeze"
-    stutter = f"while :; do echo 1 > {switch}; sleep 0.8; echo 0 > {switch}; sleep 0.05; done"
-    with plant(live, B2, "true", f"echo 0 > {switch}"), running(live, B2, "stutter", stutter):
-        words = "the cause is not known", "ruled out: ", "swapping", "a scrape of its metrics takes"
-        expect("a process that stutters", "node_slow", [B2], *words)
+    stutter = f"while :; do echo 1 > {switch}; sleep 0.8; echo 0 > {switch}; sleep {seconds}; done"
+    with plant(live, host, "true", f"echo 0 > {switch}"), running(live, host, "stutter", stutter):
+        words = "the cause is not known", "ruled out: ", "swapping", "its JVM is unresponsive"
+        expect(f"a process that runs for {seconds} s between pauses", "node_slow", [host], *words)

@@ -92,15 +92,20 @@ def get_answer(
         return None
 
 
+def is_alive(url: str, timeout: float) -> bool:
+    """Return whether the server of a URL answers a health check, with any status."""
+    return get_answer(urljoin(url, "/-/healthy"), timeout) is not None
+
+
 def get_slow_answer(url: str, silence: float, longest: float) -> Optional[Answer]:
     """Return the answer of a server on this host, or None after `silence` seconds without a sign of life.
 
-    While the server answers health checks, with any status, it may take `longest` seconds for each part of the page.
+    While the server answers health checks, it may take `longest` seconds for each part of the page.
     """
     answers: list[Optional[Answer]] = []
     request = Thread(target=lambda: answers.append(get_answer(url, longest)), daemon=True)
     request.start()
-    with watch_server(lambda: get_answer(urljoin(url, "/-/healthy"), silence) is not None, silence) as wait:
+    with watch_server(lambda: is_alive(url, silence), silence) as wait:
         wait.poll(lambda: request.join(silence / PINGS), lambda _nothing: answers)
     return answers[0] if answers else None
 

@@ -12,13 +12,15 @@ from urllib.parse import unquote
 from .._admin.access import AccessNode, AclEntry
 from .._admin.node import LIBRARY, AdminError
 from .._base.endpoint import Endpoint
+from .._base.heartbeat import SILENT_SECONDS
 from .._results.doctor import (
     DelayedClient,
     NodeMetrics,
     NodeQuestions,
 )
 from .._usage.requests import describe_requests
-from .._usage.series import ScrapePair, list_series, scrape_agent, unescape_label
+from .._usage.series import ScrapePair, find_agent, list_series, scrape_agent, unescape_label
+from .._usage.stalls import watch_stalls
 from .broker import LONGEST_SECONDS
 
 ACL_MS, MOST_CLIENTS = 2000, 50
@@ -65,23 +67,25 @@ def read_metrics(
 ) -> NodeMetrics:
     """Return the figures of this host's node. Each delayed client has the `rights` of its user, which lead to its groups."""
     addresses = dict.fromkeys(("127.0.0.1", "::1", node["address"]))
+    agent_url = find_agent(node["jmx_port"], addresses)
     started = time.monotonic()
     before = scrape_agent(node["jmx_port"], addresses, longest)
     took = time.monotonic() - started
     metrics = describe_metrics(before)
-    metrics["scrape_seconds"] = took
-    # A second scrape that runs out of time would take the figures of the first with it.
-    if watch and 3 * took >= longest - watch:
+    # A later reading that runs out of time would take the figures of the first scrape with it.
+    spare = longest - watch - took
+    can_scrape_again = spare > 2 * took
+    if watch and (can_scrape_again or spare > SILENT_SECONDS):
+        metrics["stalled"] = watch_stalls(agent_url, watch)
+    if watch and not can_scrape_again:
         metrics["unwatched"] = "there was no time for a second scrape; raise kafka_doctor_timeout"
     elif watch:
-        time.sleep(max(watch - took, 0))
         seconds = time.monotonic() - started
         try:
             pair = ScrapePair(before, scrape_agent(node["jmx_port"], addresses, longest), seconds)
         except OSError as error:
             metrics["unwatched"] = str(error)
         else:
-            metrics["scrape_seconds"] = min(took, time.monotonic() - started - seconds)
             metrics["requests"] = describe_requests(pair)
             if keep_pair:
                 keep_pair(pair)

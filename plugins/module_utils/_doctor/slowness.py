@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from statistics import median_high, median_low
+from statistics import median_low
 
 from .._usage.requests import FOLLOW, PRODUCE, REMOTE, SEND
 from .._usage.shortages import list_shortages, measure_cpu_limit, measure_link, measure_memory_pressure, measure_swap
@@ -16,7 +16,7 @@ from .rules_processes import START_SECONDS
 SLOW_MS, FACTOR, VERY_SLOW_MS = 50, 5, 500
 # All requests together must have lost this much, or one short pause of a quiet broker would count.
 LEAST_TOTAL_MS = 2000
-EXHAUSTED, SLOW_SCRAPE_SECONDS = 0.1, 2
+EXHAUSTED, STALLED = 0.1, 0.5
 NOUNS = {PRODUCE: "a write", FOLLOW: "a follower's fetch"}
 # The shortages that slow a transfer down at either end, and that a busy but healthy cluster does not have.
 TRANSFER_GAUGES = (measure_link, measure_cpu_limit, measure_swap, measure_memory_pressure)
@@ -55,21 +55,14 @@ def _is_warm(host: Host) -> bool:
     return (host.process.get("uptime") or 0) >= START_SECONDS
 
 
-def _get_scrape_seconds(host: Host) -> float:
-    return host.symptoms.get("metrics", {}).get("scrape_seconds", 0)
-
-
 def _list_pause_signs(case: Case, host: Host) -> Iterator[str]:
     """Yield the sign of a process that keeps pausing. Kafka's own times miss how long a request waits in the socket."""
-    seconds = _get_scrape_seconds(host)
-    if seconds < SLOW_SCRAPE_SECONDS:
+    share = host.metrics.get("stalled", 0)
+    if share < STALLED:
         return
-    peers = case.list_peers(host)
-    others = [theirs for peer in peers if (theirs := _get_scrape_seconds(peer))]
-    # Many partitions also make a scrape slow, so it counts only while writes are delayed.
-    are_writes_delayed = any(_get_phases(peer, PRODUCE).get(REMOTE, 0) >= SLOW_MS for peer in peers)
-    if others and seconds >= FACTOR * median_high(others) and are_writes_delayed:
-        yield f"a scrape of its metrics takes {seconds:.1f} s{format_peers(others, '{:.1f} s')}"
+    others = [peer.metrics["stalled"] for peer in case.list_peers(host) if "stalled" in peer.metrics]
+    if others and share >= FACTOR * median_low(others):
+        yield f"its JVM is unresponsive {share:.0%} of the time{format_peers(others, '{:.0%}')}"
 
 
 def _list_own_signs(case: Case, host: Host, with_transfers: bool = True) -> Iterator[str]:

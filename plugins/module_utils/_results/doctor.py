@@ -89,8 +89,8 @@ class NodeMetrics(TypedDict, total=False):
     dead_cleaners: Optional[int]
     uncleanable: dict[str, int]
     requests: Requests
-    # How long the quickest scrape took.
-    scrape_seconds: float
+    # The share of the watch in which the JVM kept health checks waiting.
+    stalled: float
     # Why there was no second scrape, and so no `requests`.
     unwatched: str
 

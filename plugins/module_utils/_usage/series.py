@@ -17,20 +17,25 @@ CONNECT_SECONDS = 1
 LABEL = re.compile(r'(\w+)="((?:[^"\\]|\\.)*)"')
 
 
-def scrape_agent(port: int, addresses: Iterable[str], longest: int) -> str:
-    """Return the metrics from the first of this host's addresses that the agent is bound to. It has no TLS, also behind its proxy."""
+def find_agent(port: int, addresses: Iterable[str]) -> str:
+    """Return the agent's URL on the first of this host's addresses that it is bound to. It has no TLS, also behind its proxy."""
     for address in addresses:
         try:
             socket.create_connection((address, port), CONNECT_SECONDS).close()
         except OSError:
             continue
-        answer = get_slow_answer(f"http://{Endpoint(address, port)}/metrics", SILENT_SECONDS, longest)
-        if answer is None:
-            raise OSError(f"the JMX exporter on port {port} did not answer")
-        if answer.status != 200:
-            raise OSError(f"the JMX exporter on port {port} answered with status {answer.status}")
-        return answer.text
+        return f"http://{Endpoint(address, port)}"
     raise OSError(f"no JMX exporter listens on port {port}")
+
+
+def scrape_agent(port: int, addresses: Iterable[str], longest: int) -> str:
+    """Return the metrics of this host's agent."""
+    answer = get_slow_answer(f"{find_agent(port, addresses)}/metrics", SILENT_SECONDS, longest)
+    if answer is None:
+        raise OSError(f"the JMX exporter on port {port} did not answer")
+    if answer.status != 200:
+        raise OSError(f"the JMX exporter on port {port} answered with status {answer.status}")
+    return answer.text
 
 
 def list_series(text: str, name: str) -> Iterator[tuple[dict[str, str], float]]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import socket
+import sys
 import threading
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -12,6 +13,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.access import AclEntry
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.local_http import is_alive
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.read_metrics import (
     describe_metrics,
     read_metrics,
@@ -22,6 +24,8 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._logs import recent
 from ansible_collections.kraftops.kafka.plugins.module_utils._logs.events import format_time, group_events, parse_time
 from ansible_collections.kraftops.kafka.plugins.module_utils._logs.gc_pauses import read_pauses
 from ansible_collections.kraftops.kafka.plugins.module_utils._logs.rebalances import count_rebalances
+from ansible_collections.kraftops.kafka.plugins.module_utils._usage import stalls
+from tests.unit.plugins.clock import HANG, Clock
 from tests.unit.plugins.module_utils._doctor.faults import examine, put
 from tests.unit.plugins.patient import NOW
 
@@ -95,6 +99,41 @@ def test_without_a_second_scrape_the_first_counts_and_the_gap_is_named(watch, re
     [gap] = examine([put("controller-1", "metrics", unwatched=found["unwatched"])])["unchecked"]
     assert gap.startswith("request times and rejected writes on controller-1: ")
     assert reason in gap
+
+
+def test_the_watch_asks_the_exporter_that_was_scraped(monkeypatch):
+    clock, checks = Clock(monkeypatch), []
+
+    def answer_late(url, _timeout):
+        clock.sleep(0.9)
+        checks.append(is_alive(url, HANG))
+
+    monkeypatch.setattr(stalls, "is_alive", answer_late)
+    with serve(200, QUOTAS, "127.0.0.2") as node:
+        found = read_metrics(node, HANG, 2.5)
+    assert checks == [True] * 3
+    assert found["stalled"] == pytest.approx(2.7 / 2.9)
+
+
+@pytest.mark.parametrize(
+    ("seconds", "timeout", "keys"),
+    [
+        (1, 5, {"stalled", "requests"}),
+        (19, 60, {"stalled", "requests"}),
+        (21, 60, {"stalled", "unwatched"}),
+        (51, 60, {"stalled", "unwatched"}),
+        (53, 60, {"unwatched"}),
+    ],
+)
+def test_a_slow_scrape_leaves_out_only_what_no_longer_fits(monkeypatch, seconds, timeout, keys):
+    module = sys.modules[read_metrics.__module__]
+    clock = Clock(monkeypatch, module)
+    monkeypatch.setattr(module, "scrape_agent", lambda *_where: clock.sleep(seconds) or QUOTAS)
+    monkeypatch.setattr(stalls, "is_alive", lambda _url, _timeout: clock.sleep(0.8))
+    with serve(200, QUOTAS) as node:
+        found = read_metrics(node, timeout + 5, 5)
+    assert found.keys() & {"stalled", "requests", "unwatched"} == keys
+    assert clock.now < timeout + 5
 
 
 @pytest.mark.parametrize("path", sorted(FIXTURES.glob("metrics/jmx-broker-*.txt")), ids=lambda path: path.stem)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.unit.plugins.module_utils._doctor.faults import call, examine, put
-from tests.unit.plugins.module_utils._doctor.slow_faults import B1, B2, B3, HOT, MIB, send, serve, use, watch
+from tests.unit.plugins.module_utils._doctor.slow_faults import B1, B2, B3, C1, HOT, MIB, send, serve, use, watch
 from tests.unit.plugins.patient import BROKERS, IDS
 from tests.unit.plugins.recorded_host import OTHER, QUOTA
 
@@ -120,19 +120,39 @@ def test_a_leader_that_sends_slowly_by_itself_is_named(faults):
     assert ("node_slow", [B2]) in list_problems(answer_fetches(B2, 252), *faults)
 
 
-SLOW_SCRAPE = [put(host, "metrics", scrape_seconds=8 if host == B2 else 0.4) for host in BROKERS]
+def stall(shares):
+    return [put(host, "metrics", stalled=shares.get(host, 0)) for host in IDS]
 
 
-def test_a_broker_that_keeps_pausing_is_named_although_its_requests_are_quick():
-    waits = [serve(B1, count=0), serve(B2, remote=537), serve(B3, remote=2714)]
-    [problem] = examine([watch, *waits, *SLOW_SCRAPE, use(B1, user=490)])["problems"]
+@pytest.mark.parametrize(
+    "requests",
+    [
+        [serve(B1, count=0), serve(B2, remote=537), serve(B3, remote=2714), use(B1, user=490)],
+        [serve(B1, 7, 75, count=55), serve(B2, 43, 32, count=24), serve(B3, 10, 100, count=40)],
+        [answer_fetches(B1, 150), answer_fetches(B3, 4)],
+        [serve(host, count=0) for host in BROKERS],
+    ],
+    ids=["one leader waits", "it catches up between pauses", "a leader sends slowly to it", "no traffic"],
+)
+def test_a_broker_that_keeps_pausing_is_named_although_its_requests_are_quick(requests):
+    [problem] = examine([watch, *requests, *stall({B2: 0.68})])["problems"]
     assert (problem["rule"], problem["hosts"]) == ("node_slow", [B2])
-    assert "a scrape of its metrics takes 8.0 s (peers: 0.4 s)" in problem["evidence"]
+    assert "its JVM is unresponsive 68% of the time (peers: 0%)" in problem["evidence"]
 
 
-def test_a_slow_scrape_counts_only_if_another_leader_waits():
-    assert list_problems(*SLOW_SCRAPE) == []
-    assert list_problems(*SLOW_SCRAPE, serve(B2, remote=900)) == [("node_slow", [B1, B3])]
+@pytest.mark.parametrize(
+    ("shares", "slow"),
+    [
+        ({B1: 0.5}, [B1]),
+        ({B1: 0.49}, []),
+        ({B1: 0.9, B3: 0.9}, [B1, B3]),
+        ({C1: 0.9}, [C1]),
+        ({B1: 0.6, B2: 0.3, B3: 0.2}, []),
+    ],
+    ids=["half of the time", "less", "two brokers", "a controller", "the peers stall too"],
+)
+def test_which_stalls_count(shares, slow):
+    assert list_problems(*stall(shares)) == ([("node_slow", slow)] if slow else [])
 
 
 def test_busy_programs_outside_the_container_explain_a_node_that_is_slow():
