@@ -327,7 +327,7 @@ def find_clock_unsynchronised(case: Case) -> Iterator[Finding]:
     """Find machines without a time server."""
     for host in case.hosts.values():
         if host.report and not host.report["clock"]["synchronized"] and not host.report["container"]:
-            advice = "Install and start chrony or systemd-timesyncd"
+            advice = "Start chrony or systemd-timesyncd. If one of them runs, check that it reaches a time server"
             yield Finding(
                 [host.name], "the clock is not synchronised", ["reported by the kernel"], advice, "timedatectl"
             )
