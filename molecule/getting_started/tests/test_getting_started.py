@@ -105,7 +105,7 @@ def test_the_status_fits_on_a_screen(typed):
 
 
 def test_the_first_message_comes_back(typed):
-    assert "hello" in find_outputs(typed, "kcat -F kcat.conf -G")[0].splitlines()
+    assert "hello" in find_outputs(typed, "kafka-console-consumer")[0].splitlines()
 
 
 def test_a_level_from_the_inventory_is_rolled_out(typed):

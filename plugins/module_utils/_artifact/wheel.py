@@ -17,7 +17,7 @@ from .catalogue import ArtifactError
 
 NO_PIP = f"the control node needs pip to download the admin library, but {sys.executable} has none"
 INSTALL_PIP = (
-    "Install it (apt install python3-pip, or python -m ensurepip), or point kafka_artifacts to a mirror or directory"
+    "Install it (the package python3-pip, or python -m ensurepip), or point kafka_artifacts to a mirror or directory"
 )
 
 
