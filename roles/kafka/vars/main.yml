@@ -52,6 +52,8 @@ __kafka_probes:
     description: Check of log levels and of the size of the logs
     command: "kafka-log-check {{ __kafka_textfile_dir }}/kafka_logs.prom"
     seconds: 120
+    # It runs at a low priority, and compiles its Python files the first time. Only a hang should reach this limit.
+    timeout: 600
     writes: "{{ __kafka_node.app_log_dir }}"
   - name: kafka-probe
     description: Probe of what no exporter knows
