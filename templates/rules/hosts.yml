@@ -16,7 +16,8 @@ thresholds:
   memory_available: {default: 0.1, unit: ratio, says: share of memory that is available}
   page_cache: {default: 0.25, unit: ratio, says: share of memory used by the page cache}
   swap_pages: {default: 10, unit: pages per second, says: pages swapped in and out}
-  clock_offset_ms: {default: 50, unit: milliseconds, says: offset from the time server}
+  clock_offset_ms: {default: 50, unit: milliseconds, says: offset from the time server that ntpd or systemd-timesyncd reports}
+  clock_difference_seconds: {default: 2, unit: seconds, says: difference between a host's clock and those of most other hosts}
 groups:
   - name: kafka_hosts
     rules:
@@ -47,6 +48,18 @@ groups:
         expr: 1 - avg by (cluster, instance) (rate(node_cpu_seconds_total{mode="idle"}[5m]))
       - record: kafka:host:memory_available:ratio
         expr: max by (cluster, instance) (node_memory_MemAvailable_bytes / node_memory_MemTotal_bytes)
+      # How far a clock is at least ahead of that of Prometheus, or behind it. A sample has the time at which its scrape began, and the
+      # host may read its clock as late as the end of the scrape.
+      - record: kafka:host:clock_ahead_of_prometheus:seconds
+        expr: >-
+          node_time_seconds{job="node"} - timestamp(node_time_seconds{job="node"}) - scrape_duration_seconds{job="node"} > 0
+          or clamp_max(node_time_seconds{job="node"} - timestamp(node_time_seconds{job="node"}), 0)
+      # The clock of Prometheus may be the wrong one, so from three hosts on, the median is the reference.
+      - record: kafka:host:clock_offset:seconds
+        expr: >-
+          kafka:host:clock_ahead_of_prometheus:seconds - on () group_left ()
+          (quantile(0.5, kafka:host:clock_ahead_of_prometheus:seconds) and count(kafka:host:clock_ahead_of_prometheus:seconds) > 2)
+          or kafka:host:clock_ahead_of_prometheus:seconds
 
       - alert: KafkaHostNetworkAboveHalf
         profile: core
@@ -253,17 +266,25 @@ groups:
         severity: warning
         since: "3.9"
         dashboard: kafka-hosts
-        expr: abs(node_timex_offset_seconds) * 1000 > [[ clock_offset_ms ]]
+        # chrony leaves the kernel's offset at 0, and adds what it has yet to correct to the estimated error. Only a single host needs that
+        # estimate. It counts if it was small before, because it is also large on a host that has never had a time server.
+        expr: >-
+          abs(kafka:host:clock_offset:seconds) > [[ clock_difference_seconds ]]
+          or abs(node_timex_offset_seconds) > [[ clock_offset_ms ]] / 1000
+          or (node_timex_estimated_error_seconds > [[ clock_difference_seconds ]]
+          and min_over_time(node_timex_estimated_error_seconds[1d]) <= [[ clock_difference_seconds ]]
+          unless on () count(node_time_seconds) > 1)
         for: 10m
         summary: "The clock of {{ $labels.instance }} is off"
         description: >-
-          The clock of {{ $labels.instance }} differs from its time server by {{ $value | humanize }} ms.
+          The clock of {{ $labels.instance }} differs from the other hosts or from its time server by {{ $value | humanizeDuration }}.
       - alert: KafkaHostClockNotSynchronised
         profile: full
         severity: warning
         since: "3.9"
         dashboard: kafka-hosts
-        expr: min_over_time(node_timex_sync_status{cluster!=""}[5m]) == 0
+        # Without rtcsync, chrony never sets the status, but it keeps the maximum error below the kernel's limit of 16 s.
+        expr: min_over_time(node_timex_sync_status{cluster!=""}[5m]) == 0 unless node_timex_maxerror_seconds < 16
         for: 1h
         summary: "The clock of {{ $labels.instance }} is not synchronised"
         description: >-

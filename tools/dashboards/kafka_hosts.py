@@ -243,9 +243,9 @@ NETWORK = (
         replace(
             graph(
                 "Clock",
-                "Clock offset as estimated by the kernel. Normal: below 50 ms. Kafka uses the clock for message "
-                "timestamps and quorum timeouts: fix time synchronisation.",
-                Query(f"max by (instance) (node_timex_offset_seconds{{{HOST}}})", "{{instance}}"),
+                "How far the clock is ahead of those of most other hosts, or behind them. Normal: within 1 s. Kafka uses "
+                "the clock for message timestamps and retention: fix time synchronisation. A single host always shows 0.",
+                Query(f"max by (instance) (kafka:host:clock_offset:seconds{{{HOST}}})", "{{instance}}"),
                 unit="s",
             ),
             minimum=None,

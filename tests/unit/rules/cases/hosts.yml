@@ -167,12 +167,45 @@ KafkaHostOomKill:
   fires: [{count: 2x4 3x20}]
   quiet: [{count: 2}]
 KafkaHostClockSkew:
-  labels: {cluster: a, instance: b1}
-  series: {'node_timex_offset_seconds{cluster="a", instance="b1"}': $offset}
-  fires: [{offset: 0.051}, {offset: -0.051}]
-  quiet: [{offset: 0.049}]
+  labels: {job: node, instance: h1}
+  # Prometheus stamps the samples 0, 60, 120 and so on, so a clock of 3+60 is three seconds ahead of it. Under chrony, $kernel is 0.
+  series:
+    node_time_seconds{job="node", instance="h1"}: $clock
+    node_time_seconds{job="node", instance="h2"}: $second
+    node_time_seconds{job="node", instance="h3"}: $third
+    scrape_duration_seconds{job="node", instance="h1"}: $scrape
+    scrape_duration_seconds{job="node", instance="h2"}: 0.05
+    scrape_duration_seconds{job="node", instance="h3"}: 0.05
+    node_timex_offset_seconds{job="node", instance="h1"}: $kernel
+    node_timex_estimated_error_seconds{job="node", instance="h1"}: $error
+  settles: 1m
+  fires:
+    - &clocks {clock: 2.1+60, second: 0+60, third: 0+60, scrape: 0.05, kernel: 0, error: 0}
+    - {<<: *clocks, clock: -2.1+60}
+    - {<<: *clocks, clock: 185+60, scrape: 9}
+    - {<<: *clocks, third: null}
+    # h1 is the monitoring host, so all other clocks look wrong to Prometheus.
+    - {<<: *clocks, clock: 0+60, second: 180+60, third: 180+60}
+    - {<<: *clocks, clock: 0+60, second: -180+60, third: -180+60}
+    - {<<: *clocks, clock: 0+60, kernel: 0.051}
+    - {<<: *clocks, clock: 0+60, kernel: -0.051}
+    # One host runs everything, and chrony finds that its clock is wrong.
+    - &one_host {<<: *clocks, clock: 0+60, second: null, third: null, error: 0.001 2.1x20}
+    - {<<: *one_host, error: 0.001 16x20}
+  quiet:
+    - {<<: *clocks, clock: 1.9+60}
+    - {<<: *clocks, clock: -1.9+60}
+    - {<<: *clocks, clock: 8+60, scrape: 9}
+    - {<<: *clocks, clock: 0+60, kernel: 0.049}
+    - {<<: *clocks, clock: 0+60, error: 0.001 16x20}
+    - {<<: *one_host, error: 0.001 1.9x20}
+    # The kernel's value without a time server.
+    - {<<: *one_host, error: 16}
 KafkaHostClockNotSynchronised:
   labels: {cluster: a, instance: b1}
-  series: {'node_timex_sync_status{cluster="a", instance="b1"}': $status}
-  fires: [{status: 0}]
-  quiet: [{status: 1}]
+  series:
+    node_timex_sync_status{cluster="a", instance="b1"}: $status
+    node_timex_maxerror_seconds{cluster="a", instance="b1"}: $error
+  fires: [{status: 0, error: 16}]
+  # The second is chrony without rtcsync.
+  quiet: [{status: 1, error: 0.1}, {status: 0, error: 0.1}]
