@@ -13,7 +13,8 @@ description:
   - A controller is ready when it is a voter in a quorum that has a leader, and is caught up with the leader.
   - A broker is ready when it is unfenced and can forward requests to the active controller.
   - Waits as long as the node makes progress (its own log grows), up to O(timeout).
-  - Fails immediately if the unit has stopped, or if its process ended and systemd restarted it.
+  - Fails immediately if the unit has stopped, or if its process ends.
+  - Without O(since), a process from before the wait may end, because it may have waited in vain for the quorum. The next one must not.
 extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes, kraftops.kafka.connection.listeners]
 options:
   node_id: {description: The node's id., type: int, required: true}
@@ -68,6 +69,7 @@ recovery:
 
 import os
 import time
+from typing import NamedTuple
 
 from ..module_utils._admin.module import LISTENERS, KafkaModule
 from ..module_utils._admin.node import BROKERS, CONTROLLERS, AdminError, AdminNode
@@ -92,6 +94,14 @@ FRAMES = ("\tat ", "\t... ")
 
 class NotReadyError(Exception):
     """The node is not ready yet; the message says what is missing."""
+
+
+class UnitState(NamedTuple):
+    """The state of a unit, systemd's id of its latest start, and whether the process of that start is gone or going."""
+
+    active: str
+    invocation: str
+    has_ended: bool = False
 
 
 def check_controller(endpoint: Endpoint, node_id: int) -> NodeReadyResult:
@@ -147,10 +157,12 @@ def check_node(module: KafkaModule) -> NodeReadyResult:
     return result
 
 
-def read_unit_state(module: KafkaModule) -> tuple[str, int]:
-    """Return the unit's state in systemd, and its number of automatic restarts."""
-    values = show_unit(module.params["unit"], "ActiveState,NRestarts")
-    return values.get("ActiveState", ""), int(values.get("NRestarts", "0") or 0)
+def read_unit_state(module: KafkaModule) -> UnitState:
+    """Return the unit's state in systemd."""
+    values = show_unit(module.params["unit"], "ActiveState,SubState,InvocationID")
+    active = values.get("ActiveState", "")
+    has_ended = active == "deactivating" or values.get("SubState", "").startswith("auto-restart")
+    return UnitState(active, values.get("InvocationID", ""), has_ended)
 
 
 def read_log_size(path: str) -> int:
@@ -183,16 +195,21 @@ def wait_until_ready(module: KafkaModule) -> NodeReadyResult:
     params = module.params
     start, wait = time.monotonic(), Wait(params["timeout"], stall=params["stall_timeout"])
     since = start if params["since"] is None else min(params["since"], start)
-    size, restarts = read_log_size(params["log"]), read_unit_state(module)[1]
+    size, first = read_log_size(params["log"]), read_unit_state(module).invocation
+    # The start that has to succeed: the caller's own, or else the first one during this wait.
+    decisive = None if params["since"] is None else first
     for _attempt in wait:
         try:
             result: NodeReadyResult = {**check_node(module), "waited_seconds": round(time.monotonic() - since, 1)}
             return {**result, "recovery": _recovery.read_recovery(params["log"])}
         except (AdminError, NotReadyError) as problem:
             why = str(problem)
-        state, restarted = read_unit_state(module)
-        if state not in RUNNING or restarted > restarts:
-            raise NotReadyError(f"the process of {params['unit']} ended ({state}); {why}")
+        unit = read_unit_state(module)
+        if decisive is None and unit.invocation != first:
+            decisive = unit.invocation
+        has_failed = decisive is not None and (unit.has_ended or unit.invocation != decisive)
+        if has_failed or unit.active not in (*RUNNING, "deactivating"):
+            raise NotReadyError(f"the process of {params['unit']} ended ({unit.active}); {why}")
         if read_log_size(params["log"]) != size:
             size = read_log_size(params["log"])
             wait.note_progress()
@@ -205,7 +222,7 @@ def wait_until_ready(module: KafkaModule) -> NodeReadyResult:
 def is_recovering(module: KafkaModule) -> bool:
     """Return whether the running process is recovering its logs."""
     recovery = _recovery.read_recovery(module.params["log"])
-    return bool(recovery and recovery["recovering"]) and read_unit_state(module)[0] in RUNNING
+    return bool(recovery and recovery["recovering"]) and read_unit_state(module).active in RUNNING
 
 
 def await_node(module: KafkaModule) -> NodeReadyResult:
@@ -215,7 +232,7 @@ def await_node(module: KafkaModule) -> NodeReadyResult:
         raise InputError("controller and broker are both empty; set the address of at least one")
     if params["only_recovery"] and not is_recovering(module):
         return {"changed": False, "recovering": False}
-    if module.check_mode and read_unit_state(module)[0] not in RUNNING:
+    if module.check_mode and read_unit_state(module).active not in RUNNING:
         return {"changed": False, "msg": f"{params['unit']} is not running; check mode does not wait for it"}
     try:
         result = wait_until_ready(module)

@@ -85,11 +85,10 @@ def test_the_only_copy_is_given_up_only_on_request(live, ledger):
         "broker-2", "kafka-topics --create --topic=doomed --replica-assignment=11; kafka-topics --delete --topic=single"
     )
     ledger.acknowledged.pop("single", None)
-    # As after a real loss of a disk, Kafka fails until its unit has reached the start limit.
-    live.run(
-        "broker-1",
-        f"{POWER_OFF}; {WIPE}; for start in 1 2 3 4 5 6; do systemctl restart kafka.service; done; {POWER_OFF}",
-    )
+    # As after a real loss of a disk, Kafka fails at each start, and systemd keeps trying.
+    live.run("broker-1", f"{POWER_OFF}; {WIPE}; systemctl start kafka.service || true")
+    command = "systemctl show kafka --property=NRestarts --value"
+    wait_for("a further attempt", 90, lambda: int(live.run("broker-1", command)) > 0)
     way = follow_advice("replace", "-e", "kafka_replace=broker-1")
     assert "no other broker has a copy of doomed-0, which would come back without messages" in way.said
     assert (way.playbooks, way.commands[1][-1]) == (["replace", "replace"], "kafka_confirm_data_loss=broker-1")

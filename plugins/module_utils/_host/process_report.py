@@ -16,6 +16,7 @@ from .hold import read_hold
 from .info import read_text
 from .installation import OWN_OPTIONS, describe_process, find_processes
 from .process_state import LoadedStart
+from .restart_loop import find_running_pid
 from .restart_requests import find_served, read_marks, read_requests
 from .systemd import show_unit
 
@@ -55,7 +56,7 @@ def report_process(
     """Read the unit in the option `unit`, the `copies` from its start, and the files in `folder` that its next start would load."""
     state = show_unit(module.params["unit"], SHOWN, check=True) if module.get_bin_path("systemctl") else {}
     # A node that runs as a controller only has to be started like a stopped one.
-    pid = 0 if read_hold() else int(state.get("MainPID") or 0)
+    pid = 0 if read_hold() else find_running_pid(state)
     monotonic = int(state.get("ExecMainStartTimestampMonotonic") or 0)
     predecessor = read_predecessor(pid)
     loaded = predecessor or _loaded_state.read_loaded(copies, reveal, secrets)

@@ -28,15 +28,18 @@ def find_components(state: ClusterState, results: RunResults) -> Lines:
         lines = compare_components(results[node.host])
         needs = find_service_needs(node, results[node.host])
         if KAFKA in lines or needs or node.need_daemon_reload or not node.running:
-            own = [line for line in lines.get(KAFKA, []) if not _is_planned(line)]
+            own = [line for line in lines.get(KAFKA, []) if not _is_planned(line, node)]
             lines[KAFKA] = own + needs
         if lines and not node.left_alone:
             by_host[node.host] = lines
     return by_host
 
 
-def _is_planned(line: str) -> bool:
+def _is_planned(line: str, node: NodeState) -> bool:
     heading = line.partition("\n")[0]
+    # The unit of a running node is written at once only if that needs no restart, and then the plan has no line for it.
+    if node.running and heading == f"change {UNIT}":
+        return False
     return any(path in heading for path in PLANNED)
 
 

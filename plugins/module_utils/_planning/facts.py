@@ -9,8 +9,8 @@ from typing import Optional
 
 from .._base.identity import LISTENER_FILES, NODE_FILE, TRUST_FILE
 from .._base.secrets import digest_secret, reference_of
-from .._host.comments import is_significant
 from .._host.installation import find_predecessor
+from .._host.live_lines import needs_restart
 from .._host.process_state import appenders_digest
 from .._logging.config import LogConfig, build_log_config
 from .._model.model import Model
@@ -97,7 +97,7 @@ def find_lines(path: str, state: ProcessState, held: dict[str, list[str]]) -> li
     if path not in (JVM_OPTIONS, UNIT):
         return []
     if path in held or path == UNIT or not state["known"]:
-        return [line for line in held.get(path, ()) if is_significant(line[1:])]
+        return [line for line in held.get(path, ()) if needs_restart(line[1:])]
     loaded, disk = state["jvm_options"] or [], state["disk"]["jvm_options"]
     removed = [f"-{option}" for option in loaded if option not in disk]
     added = [f"+{option}" for option in disk if option not in loaded]

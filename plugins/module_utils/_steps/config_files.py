@@ -23,8 +23,8 @@ from .._files.closed_folder import protect_entries
 from .._files.compare import Difference, compare_file, read_bytes, read_text
 from .._files.marked_yaml import has_secrets, hide_marked, hide_quoted
 from .._host.access import has_access
-from .._host.comments import rewrite_comments
 from .._host.info import group_name, user_name
+from .._host.live_lines import rewrite_live_lines
 from .._host.old_files import CONFIG
 from .._results.config_files import ConfigFilesResult, KeptFile, PathAccess
 
@@ -275,20 +275,20 @@ def is_replaced(difference: Difference) -> bool:
     return difference.changed and difference.exists
 
 
-def release_comments(entry: FileEntry) -> FileEntry:
-    """Return a held file as one to write now if only its comments and blank lines differ: they need no restart."""
+def release_live_lines(entry: FileEntry) -> FileEntry:
+    """Return a held file as one to write now if none of its changes needs a restart."""
     if not entry["hold"] or not entry["content"]:
         return entry
     old = read_text(entry["path"])
     if old is None or old == entry["content"]:
         return entry
-    text = rewrite_comments(entry["path"], old, entry["content"])
+    text = rewrite_live_lines(entry["path"], old, entry["content"])
     return entry if text is None else {**entry, "content": text, "hold": False}
 
 
 def write_files(module: AnsibleModule, params: FilesOptions) -> ConfigFilesResult:
     """Write the files and return the module's result."""
-    entries = [release_comments(entry) for entry in params["files"]]
+    entries = [release_live_lines(entry) for entry in params["files"]]
     differences = {
         item["path"]: hide_secrets(
             compare_file(item["path"], desired_content(item), item["sensitive"], frozenset(item["secrets"]))

@@ -223,6 +223,7 @@ from ...module_utils._firewall.host import report_firewalls
 from ...module_utils._host import info as _node_report
 from ...module_utils._host import log_filesystem as _log_filesystem
 from ...module_utils._host import process_state as _loaded_state
+from ...module_utils._host import restart_loop
 from ...module_utils._host import storage as _storage
 from ...module_utils._host.found_settings import list_kept_files
 from ...module_utils._host.hardening import read_hardening
@@ -249,12 +250,12 @@ EXPORTER_UNIT = "/etc/systemd/system/node_exporter.service"
 
 
 def unit(module: AnsibleModule) -> UnitFlags:
-    """Return whether the unit has a process (running, starting or stopping, but not waiting for a restart) and whether it is masked."""
+    """Return whether the unit has a process (running, starting or stopping, but not in a loop of restarts) and whether it is masked."""
     if not module.get_bin_path("systemctl"):
         return {"kafka_active": False, "kafka_masked": False}
-    state = show_unit(UNIT, "MainPID,LoadState")
+    state = show_unit(UNIT, f"{restart_loop.PROPERTIES},LoadState")
     return {
-        "kafka_active": state.get("MainPID", "0") not in ("", "0"),
+        "kafka_active": restart_loop.find_running_pid(state) > 0,
         "kafka_masked": _node_report.is_masked(UNIT, state.get("LoadState", "")),
     }
 

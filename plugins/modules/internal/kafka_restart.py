@@ -11,7 +11,7 @@ short_description: Restart Kafka on one host, and measure the duration
 version_added: 0.1.0
 description:
   - Starts a single restart job in systemd, which continues if the control node dies, so that the broker does not stay down.
-  - Reloads the unit, and resets systemd's counter of starts, because the unit's start limit is meant for crashes.
+  - Reloads the unit, and resets systemd's counter of starts, because a drop-in or another installation's unit may have a start limit.
   - Can replace the unit of another installation, or switch back to it. In that case, too, systemd carries out all steps by itself.
   - Does not wait until Kafka is ready; use M(kraftops.kafka.kafka_node_ready) for that.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]

@@ -15,6 +15,7 @@ description:
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   kill: {description: End the process at once. Needed for a node that is also a broker., type: bool, default: false}
+  unless_running: {description: "Only end a loop of restarts, and leave a node alone that has come up.", type: bool, default: false}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -29,6 +30,7 @@ RETURN = r""" # """
 from ansible.module_utils.basic import AnsibleModule
 
 from ...module_utils._base.programs import run_program
+from ...module_utils._host.restart_loop import PROPERTIES, find_running_pid
 from ...module_utils._host.systemd import show_unit
 from ...module_utils._results.task import TaskResult
 from ...module_utils._steps.step import finish_step
@@ -40,7 +42,9 @@ STOPPED = ("inactive", "failed")
 
 def stop_unit(module: AnsibleModule) -> TaskResult:
     """Stop the unit unless it is stopped."""
-    changed = show_unit(UNIT, "ActiveState").get("ActiveState") not in STOPPED
+    unit = show_unit(UNIT, f"ActiveState,{PROPERTIES}")
+    is_spared = module.params["unless_running"] and find_running_pid(unit) > 0
+    changed = unit.get("ActiveState") not in STOPPED and not is_spared
     if changed and not module.check_mode:
         if module.params["kill"]:
             # The stop job comes first, so that systemd does not restart the killed process.
@@ -52,8 +56,8 @@ def stop_unit(module: AnsibleModule) -> TaskResult:
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(argument_spec={"kill": {"type": "bool", "default": False}}, supports_check_mode=True)
-    finish_step(module, stop_unit)
+    options = {"kill": {"type": "bool", "default": False}, "unless_running": {"type": "bool", "default": False}}
+    finish_step(AnsibleModule(argument_spec=options, supports_check_mode=True), stop_unit)
 
 
 if __name__ == "__main__":

@@ -18,6 +18,12 @@
     stage: [files, secrets, commands]
   register: __kafka_configured
 
+# Its current attempt has read the old files, and would succeed with them as soon as there is a quorum.
+- name: Configure | Stop a node that keeps restarting, so that it starts with these files
+  kraftops.kafka.kafka_stop:
+    unless_running: true
+  when: __kafka_decision.started and __kafka_configured is changed and not __kafka_running and not __kafka_held | bool
+
 - name: Configure | Write the manifest
   kraftops.kafka.component:
     role: kafka

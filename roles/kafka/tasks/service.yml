@@ -4,7 +4,7 @@
     role: kafka
     stage: start
 
-# Without its disk, a node fails until it reaches the start limit of its unit, and systemd then refuses to start it for ten minutes.
+# Resets the count of restarts, and a start limit that was reached under an earlier unit or a user's drop-in.
 - name: Service | Let systemd forget failed starts
   ansible.builtin.command: systemctl reset-failed kafka.service # noqa: command-instead-of-module (the module cannot do it)
   changed_when: false

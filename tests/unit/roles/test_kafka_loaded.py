@@ -22,7 +22,7 @@ class Host:
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        for name in ("run", "etc", "bin", "jdk/bin", "kafka/libs"):
+        for name in ("run", "cache", "etc", "bin", "jdk/bin", "kafka/libs"):
             (folder / name).mkdir(parents=True)
         self.java = folder / "jdk/bin/java"
         self.java.write_text("")
@@ -52,6 +52,7 @@ class Host:
         environment = {
             "PATH": f"{self.folder}/bin:{os.environ['PATH']}",
             "RUNTIME_DIRECTORY": str(self.folder / "run"),
+            "CACHE_DIRECTORY": str(self.folder / "cache"),
             "INVOCATION_ID": "this",
             "KAFKA_UNIT_DIGEST": "abc",
         }
@@ -66,6 +67,13 @@ class Host:
 @pytest.fixture
 def host(tmp_path: Path) -> Host:
     return Host(tmp_path)
+
+
+def test_the_library_that_a_crash_has_left_is_removed(host: Host) -> None:
+    for name in ("snappy-1.1.10-0f6d8a1c-libsnappyjava.so", "other"):
+        (host.folder / "cache" / name).write_text("")
+    assert host.start() == 0
+    assert os.listdir(host.folder / "cache") == ["other"]
 
 
 def test_what_is_kept(host: Host) -> None:

@@ -338,6 +338,14 @@ def test_files_that_were_written_and_not_started_with(site: Site) -> None:
     assert (plan["restart"], told) == (BROKERS, [JVM, UNIT, "/opt/agent.jar"])
 
 
+def test_a_unit_that_is_written_at_once_is_shown_and_restarts_nothing(site: Site) -> None:
+    found = compared({"changed_files": [UNIT]})
+    found["components"]["kafka"]["lines"] = [f"change {UNIT}"]
+    site.hostvars["broker-1"]["__kafka_compared"] = found
+    plan = site.plan()
+    assert (plan["restart"], f"  change {UNIT}" in plan["lines"]) == ([], True)
+
+
 def test_a_unit_by_which_the_process_was_not_started(site: Site) -> None:
     drop_in = f"{UNIT}.d/limits.conf"
     site.state("broker-1")["unit"]["changed_since_start"] = [UNIT, drop_in]

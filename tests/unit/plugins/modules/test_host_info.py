@@ -97,7 +97,8 @@ def test_each_report_proposes_other_ids(host: Path, run_module: Run) -> None:
 def test_kafka_active(host: Path, run_module: Run, process: str, active: bool) -> None:
     systemctl(host, process)
     assert run_module(host_info.main, {})["report"]["kafka_active"] is active
-    assert (host / "asked").read_text() == "show --property=MainPID,LoadState -- kafka.service\n"
+    properties = "MainPID,NRestarts,ExecMainStartTimestampMonotonic,LoadState"
+    assert (host / "asked").read_text() == f"show --property={properties} -- kafka.service\n"
 
 
 @pytest.mark.parametrize("directory", ["/srv/messages", "/elsewhere"])

@@ -22,7 +22,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base import waiting
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_node_ready
-from ansible_collections.kraftops.kafka.plugins.modules.kafka_node_ready import NotReadyError
+from ansible_collections.kraftops.kafka.plugins.modules.kafka_node_ready import NotReadyError, UnitState
 from tests.unit.plugins.programs import answer_programs
 
 Run = Callable[..., dict[str, Any]]
@@ -165,11 +165,11 @@ class Host:
 
     def __init__(self, log: Path) -> None:
         self.log, self.now, self.step = log, 0.0, 0.5
-        self.states: Iterator[tuple[str, int]] = itertools.repeat(("active", 0))
+        self.states: Iterator[UnitState] = itertools.repeat(UnitState("active", "a"))
         self.sleeps = 0
         self.grows = False
 
-    def unit_state(self, _module: Any) -> tuple[str, int]:
+    def unit_state(self, _module: Any) -> UnitState:
         return next(self.states)
 
     def run_command(self, command: list[str]) -> tuple[int, str, str]:
@@ -233,24 +233,46 @@ def test_a_node_is_waited_for(cluster: Cluster, host: Host, run: Run, monkeypatc
     assert host.sleeps == 2
 
 
-STATES: list[tuple[list[tuple[str, int]], str]] = [
-    ([("active", 0), ("failed", 0)], "failed"),
-    ([("active", 0), ("active", 0), ("inactive", 0)], "inactive"),
-    ([("active", 2), ("active", 2), ("activating", 3)], "activating"),
-    ([("active", 2), ("active", 3)], "active"),
+FIRST, SECOND, THIRD = (UnitState("active", invocation) for invocation in "abc")
+FIRST_ENDED, SECOND_ENDED = (UnitState("activating", invocation, has_ended=True) for invocation in "ab")
+STATES = [
+    ([FIRST, UnitState("failed", "a")], None, "failed"),
+    ([FIRST, FIRST, UnitState("inactive", "a")], None, "inactive"),
+    ([FIRST, FIRST_ENDED], 0.0, "activating"),
+    ([FIRST, FIRST, SECOND], 0.0, "active"),
+    ([FIRST, FIRST_ENDED, SECOND, SECOND_ENDED], None, "activating"),
+    ([FIRST_ENDED, SECOND_ENDED], None, "activating"),
+    ([FIRST, SECOND, THIRD], None, "active"),
 ]
 
 
-@pytest.mark.parametrize(("states", "last"), STATES)
+@pytest.mark.parametrize(
+    "states",
+    [
+        [FIRST, FIRST, UnitState("deactivating", "a", has_ended=True), FIRST_ENDED, SECOND, SECOND],
+        [FIRST_ENDED, FIRST_ENDED, SECOND],
+    ],
+)
+def test_a_broker_may_give_up_on_its_quorum_once_more(cluster: Cluster, host: Host, run: Run, states) -> None:
+    def come_up() -> Iterator[UnitState]:
+        yield from states
+        cluster.error = ""
+        yield SECOND
+
+    cluster.error, host.states = "connection refused", come_up()
+    assert run().get("brokers") == [11, 12]
+
+
+@pytest.mark.parametrize(("states", "since", "last"), STATES)
 def test_a_process_that_ends_is_not_waited_for(
-    cluster: Cluster, host: Host, run: Run, states: list[tuple[str, int]], last: str
+    cluster: Cluster, host: Host, run: Run, states: list[UnitState], since: float | None, last: str
 ) -> None:
     cluster.error = "b-11:9092 did not answer: closed"
     host.states = iter(states)
     # Frames of a stack trace do not push out what it is about.
     frames = "".join(f"\tat a.B.c(B.java:{number})\n" for number in range(30)) + "\t... 7 more\n"
     host.log.write_text("".join(f"line {number}\n" for number in range(20)) + frames)
-    result = run()
+    result = run() if since is None else run(since=since)
     shown = "\n".join(f"line {number}" for number in range(10, 20))
     why = f"the process of kafka.service ended ({last}); b-11:9092 did not answer: closed"
     assert result["failed"]
@@ -311,13 +333,13 @@ def test_only_a_recovery_is_waited_for(cluster: Cluster, host: Host, run: Run) -
 
 
 def test_a_process_that_has_ended_recovers_nothing(cluster: Cluster, host: Host, run: Run) -> None:
-    host.states = itertools.repeat(("failed", 0))
+    host.states = itertools.repeat(UnitState("failed", "a"))
     host.log.write_text(UNCLEAN)
     assert run(only_recovery=True)["recovering"] is False
 
 
 def test_check_mode_does_not_wait_for_what_does_not_run(cluster: Cluster, host: Host, run: Run) -> None:
-    host.states = itertools.repeat(("inactive", 0))
+    host.states = itertools.repeat(UnitState("inactive", "a"))
     result = run(check=True)
     assert result["msg"] == "kafka.service is not running; check mode does not wait for it"
     assert (result["changed"], cluster.asked) == (False, [])
@@ -335,14 +357,17 @@ def test_an_address_is_needed(run_module: Run) -> None:
 @pytest.mark.parametrize(
     ("out", "expected"),
     [
-        ("ActiveState=active\nNRestarts=2\n", ("active", 2)),
-        ("", ("", 0)),
-        ("ActiveState=failed\nNRestarts=\n", ("failed", 0)),
+        ("ActiveState=active\nSubState=running\nInvocationID=a\n", FIRST),
+        ("", UnitState("", "")),
+        ("ActiveState=activating\nSubState=start-pre\nInvocationID=a\n", UnitState("activating", "a")),
+        ("ActiveState=activating\nSubState=auto-restart\nInvocationID=a\n", FIRST_ENDED),
+        ("ActiveState=activating\nSubState=auto-restart-queued\nInvocationID=a\n", FIRST_ENDED),
+        ("ActiveState=deactivating\nSubState=stop-sigterm\nInvocationID=a\n", UnitState("deactivating", "a", True)),
     ],
 )
-def test_unit_state(monkeypatch: pytest.MonkeyPatch, out: str, expected: tuple[str, int]) -> None:
+def test_unit_state(monkeypatch: pytest.MonkeyPatch, out: str, expected: UnitState) -> None:
     def run_command(command: list[str]) -> tuple[int, str, str]:
-        assert command == ["systemctl", "show", "--property=ActiveState,NRestarts", "--", "bus.service"]
+        assert command == ["systemctl", "show", "--property=ActiveState,SubState,InvocationID", "--", "bus.service"]
         return 0, out, ""
 
     answer_programs(monkeypatch, run_command)

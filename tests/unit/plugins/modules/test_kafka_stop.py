@@ -46,6 +46,15 @@ def test_a_stopped_unit_is_left_alone(run_module: Run, asked: list[str], state: 
     assert asked == [state]
 
 
+@pytest.mark.parametrize(
+    ("unit", "orders"), [("activating\nMainPID=0\nNRestarts=4", ["stop"]), ("active\nMainPID=7\nNRestarts=0", [])]
+)
+def test_only_a_loop_is_ended_on_request(run_module: Run, asked: list[str], unit: str, orders: list[str]) -> None:
+    asked[0] = unit
+    assert run_module(kafka_stop.main, {"unless_running": True})["changed"] is bool(orders)
+    assert asked[1:] == orders
+
+
 def test_check_mode_stops_nothing(run_module: Run, asked: list[str]) -> None:
     assert run_module(kafka_stop.main, {}, check=True)["changed"]
     assert asked == ["active"]
