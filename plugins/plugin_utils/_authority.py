@@ -7,7 +7,6 @@ from __future__ import annotations
 import contextlib
 import datetime
 import ipaddress
-import os
 import shutil
 import tempfile
 from collections.abc import Callable, Iterable, Mapping
@@ -17,7 +16,7 @@ from typing import Any
 from ansible.errors import AnsibleActionFail
 
 from ..module_utils._base.identity import list_certificates
-from ..module_utils._files.atomic import replace_file
+from ..module_utils._files.atomic import rename_durably, replace_file
 from ..module_utils._files.lasting_folder import find_obstacle
 from ._chain import find_path, format_pem, format_public, is_root, parse_chain
 from ._pem import VAULT, read_pem
@@ -77,9 +76,9 @@ def create_authority(folder: str, cluster: str, days: int) -> bool:
     # Renaming the folder makes both files appear at once, under their final names.
     work = Path(tempfile.mkdtemp(dir=parent, prefix=f".{Path(folder).name}."))
     try:
-        _write_new(work / KEY, key, 0o600)
-        _write_new(work / CERTIFICATE, certificate, 0o644)
-        work.rename(folder)
+        replace_file(str(work / KEY), key, 0o600)
+        replace_file(str(work / CERTIFICATE), certificate)
+        rename_durably(str(work), folder)
     except OSError:
         if not read_authority(folder):
             raise
@@ -112,14 +111,14 @@ def use_newest_authority(folder: str) -> None:
     """Switch signing to the newest authority, which all hosts trust. The previous authority's key is no longer needed."""
     *others, newest = _read_all(folder)
     replace_file(str(Path(folder, CERTIFICATE)), "\n".join([newest, *others, ""]))
-    Path(folder, NEXT_KEY).replace(Path(folder, KEY))
+    rename_durably(str(Path(folder, NEXT_KEY)), str(Path(folder, KEY)))
 
 
 def drop_previous_authorities(folder: str, read: Callable[[str], str]) -> None:
     """Let hosts trust only the authority that signs. `read` returns the decrypted text of a file."""
     signer, path = _read_all(folder)[0], Path(folder, NEXT_KEY)
     if path.exists() and is_key_of(read(str(path)), signer):  # the previous step was interrupted at its end
-        path.replace(Path(folder, KEY))
+        rename_durably(str(path), str(Path(folder, KEY)))
     replace_file(str(Path(folder, CERTIFICATE)), f"{signer}\n")
 
 
@@ -196,9 +195,3 @@ def _general_name(name: str) -> x509.GeneralName:
 def _format_key(key: ec.EllipticCurvePrivateKey) -> bytes:
     plain = serialization.NoEncryption()
     return key.private_bytes(serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, plain)
-
-
-def _write_new(path: Path, content: bytes, mode: int) -> None:
-    with open(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, mode), "wb") as stream:
-        os.fchmod(stream.fileno(), mode)
-        stream.write(content)

@@ -14,6 +14,7 @@ import yaml
 from ansible.plugins.action import ActionBase
 
 from ...module_utils._base.untag import JINJA, untag_value
+from ...module_utils._files.atomic import flush_file, flush_folder, rename_durably
 
 HEADER = "# Written by adopt.yml, from what was found on the running nodes.\n---\n"
 WIDTH = 140
@@ -74,8 +75,10 @@ def _create_folder(folder: Path, texts: dict[str, str], check: bool) -> None:
         for name, text in texts.items():
             (temporary / name).parent.mkdir(exist_ok=True)
             (temporary / name).write_text(text, encoding="utf-8")
+            flush_file(str(temporary / name))
+            flush_folder(str((temporary / name).parent))
         temporary.chmod(0o755)
-        temporary.rename(folder)
+        rename_durably(str(temporary), str(folder))
     except OSError:
         shutil.rmtree(temporary, ignore_errors=True)
         raise

@@ -15,6 +15,7 @@ import time
 from dataclasses import dataclass
 from typing import Callable, Optional, TypedDict
 
+from .._files.atomic import flush_file_system, rename_durably
 from .._files.directories import make_directory
 from .archive import PLAIN, ArchiveError, unpack_archive
 from .catalogue import SourcePlan
@@ -149,6 +150,7 @@ def install_artifact(target: Target, upload: Optional[str], fetch: Fetch) -> Mar
         make_directory(tree)
         _unpack_and_check(target, archive, tree)
         marker = _write_marker(target, tree, digests)
+        flush_file_system(tree)
         _swap(target, tree, work)
         return marker
     finally:
@@ -200,7 +202,7 @@ def _swap(target: Target, tree: str, work: str) -> None:
     if os.path.lexists(target.path):
         os.rename(target.path, old)
     try:
-        os.rename(tree, target.path)
+        rename_durably(tree, target.path)
     except OSError:
         if os.path.lexists(old):
             os.rename(old, target.path)

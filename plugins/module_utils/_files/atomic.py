@@ -1,10 +1,11 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Replace a file atomically: readers see either the old or the new content, never with incorrect permissions."""
+"""Change files so that a power failure does not undo it. Readers see the old or the new content, never with incorrect permissions."""
 
 from __future__ import annotations
 
 import contextlib
+import ctypes
 import errno
 import grp
 import os
@@ -61,7 +62,19 @@ def open_replacement(
             os.unlink(temporary)
         raise
     if durable:
-        _sync_folder(os.path.dirname(path))
+        flush_folder(os.path.dirname(path))
+
+
+def rename_durably(source: str, target: str) -> None:
+    """Rename a file or folder whose content is already on the disk, and flush the new name."""
+    os.rename(source, target)
+    flush_folder(os.path.dirname(os.path.abspath(target)))
+
+
+def remove_durably(path: str) -> None:
+    """Delete a file that must not be back after a power failure."""
+    os.unlink(path)
+    flush_folder(os.path.dirname(os.path.abspath(path)))
 
 
 def owner_ids(path: str, owner: Name, group: Name) -> tuple[int, int]:
@@ -89,11 +102,26 @@ def _group_id(name: Name, path: str) -> int:
         raise OSError(errno.EINVAL, f"cannot set the group: no group {name}", path) from None
 
 
-def _sync_folder(path: str) -> None:
-    """Flush the new name to disk; ignore errors, since some file systems cannot and the file is already in place."""
+def flush_file(path: str) -> None:
+    """Flush a file that another program has written."""
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)
+
+
+def flush_folder(path: str) -> None:
+    """Flush the names in a folder; ignore errors, since some file systems cannot and the change is already in place."""
     with contextlib.suppress(OSError):
-        descriptor = os.open(path, os.O_RDONLY)
-        try:
-            os.fsync(descriptor)
-        finally:
-            os.close(descriptor)
+        flush_file(path)
+
+
+def flush_file_system(path: str) -> None:
+    """Flush the whole file system of a path, which is faster than flushing many files. Only Linux can do that."""
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        if ctypes.CDLL(None, use_errno=True).syncfs(descriptor):
+            raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()), path)
+    finally:
+        os.close(descriptor)

@@ -10,6 +10,7 @@ import uuid
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from .._files.atomic import remove_durably, rename_durably
 from .kafka_files import CLEAN_SHUTDOWN, list_replicas
 from .partition_log import read_beginning
 
@@ -42,11 +43,11 @@ def set_aside(folders: Sequence[str], directories: Sequence[str]) -> list[str]:
     """
     for path in directories if folders else ():
         with contextlib.suppress(OSError):  # there is none, or the disk has failed
-            os.unlink(os.path.join(path, CLEAN_SHUTDOWN))
+            remove_durably(os.path.join(path, CLEAN_SHUTDOWN))
     paths = []
     for folder in folders:
         topic, _hyphen, number = os.path.basename(folder).rpartition("-")
         suffix = f"-{number}.{uuid.uuid4().hex}-stray"
         paths.append(os.path.join(os.path.dirname(folder), topic[: LONGEST_NAME - len(suffix)] + suffix))
-        os.rename(folder, paths[-1])
+        rename_durably(folder, paths[-1])
     return paths

@@ -13,6 +13,8 @@ import tempfile
 from collections.abc import Iterable
 from typing import Optional
 
+from .._files.atomic import flush_file
+
 NAME = ".kraftops.kafka-digest-key"
 _KEY = re.compile(r"[0-9a-f]{64}")
 
@@ -65,6 +67,7 @@ def _make(path: str, key: str) -> None:
     try:
         with os.fdopen(descriptor, "w", encoding="ascii") as stream:
             stream.write(key + "\n")
+        flush_file(temporary)
         with contextlib.suppress(FileExistsError):
             os.link(temporary, path)
     finally:

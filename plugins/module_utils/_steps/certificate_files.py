@@ -13,7 +13,8 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._base.addresses import ip_of
 from .._base.programs import run_program
-from .._files.atomic import replace_file
+from .._files.atomic import flush_file, flush_folder, replace_file
+from .._files.compare import read_text
 from .._host.certificate import read_certificate
 
 # The only kind of key for which every supported Kafka and OpenSSL agree on a small, fast certificate.
@@ -48,13 +49,16 @@ def find_new_key(path: str) -> str:
 def request_certificate(module: AnsibleModule, path: str, subject: str, names: Iterable[str] = ()) -> str:
     """Return a request to sign the private key for a certificate; create the key if there is none."""
     key = find_new_key(path)
-    source = ("-key", key) if os.path.exists(key) else (*NEW_KEY, "-keyout", key)
+    # A power failure can leave the file empty, because openssl writes it in place.
+    source = ("-key", key) if read_text(key) else (*NEW_KEY, "-keyout", key)
     extensions = [f"subjectAltName={','.join(map(_format_name, names))}", "extendedKeyUsage=serverAuth,clientAuth"]
     wanted = [word for extension in extensions for word in ("-addext", extension)] if names else []
     command = [module.get_bin_path("openssl", required=True), "req", "-new", *source, "-subj", subject, *wanted]
     done = run_program(*command, umask=SECRET_UMASK)
     if done.code:
         module.fail_json(msg=f"openssl could not create a key for {path}: {done.err.strip()}")
+    flush_file(key)
+    flush_folder(os.path.dirname(key))
     return done.out
 
 

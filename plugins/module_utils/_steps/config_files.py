@@ -18,7 +18,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._base.programs import run_program
 from .._files import directories
-from .._files.atomic import owner_ids, replace_file
+from .._files.atomic import owner_ids, remove_durably, replace_file
 from .._files.closed_folder import protect_entries
 from .._files.compare import Difference, compare_file, read_bytes, read_text
 from .._files.marked_yaml import has_secrets, hide_marked, hide_quoted
@@ -156,8 +156,7 @@ def keep_file(folder: str, entry: FileEntry) -> KeptFile:
     copy, status = f"{folder}{path}", os.stat(path)
     directories.make_directory(folder, 0o700)
     directories.make_directory(os.path.dirname(copy))
-    with open(os.open(copy, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as stream:
-        stream.write(read_bytes(path) or b"")
+    replace_file(copy, read_bytes(path) or b"", 0o600)
     return {
         "path": path,
         "copy_of": copy,
@@ -310,7 +309,7 @@ def write_files(module: AnsibleModule, params: FilesOptions) -> ConfigFilesResul
     changed = [entry["path"] for entry in free if write_file(module, entry, differences[entry["path"]])]
     if not module.check_mode:
         for stray in strays:
-            os.unlink(stray.path)
+            remove_durably(stray.path)
     diffs = [differences[path].as_diff() for path in changed if differences[path].changed]
     return {
         "changed": bool(created or changed or strays),

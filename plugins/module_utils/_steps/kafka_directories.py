@@ -13,7 +13,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._base.errors import InputError
 from .._base.text import shorten_names
-from .._files.atomic import open_replacement
+from .._files.atomic import open_replacement, remove_durably
 from .._files.remove import remove_entry
 from .._host.kafka_files import (
     CLEAN_SHUTDOWN,
@@ -64,7 +64,7 @@ def prepare_start(module: AnsibleModule) -> DirectoriesResult:
     source = find_source(metadata, data)
     if not module.check_mode:
         for mark in marks:
-            os.unlink(mark)
+            remove_durably(mark)
         if source:
             move_metadata(module, source, metadata)
     return {"changed": bool(marks or source), "moved_from": source}

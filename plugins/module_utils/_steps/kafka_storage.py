@@ -11,7 +11,7 @@ from typing import Optional, TypedDict, Union
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.programs import run_program
-from .._files.atomic import replace_file
+from .._files.atomic import flush_file_system, replace_file
 from .._files.compare import Difference, read_text
 from .._files.directories import make_directory
 from .._files.remove import remove_entry
@@ -122,6 +122,9 @@ def format_directories(module: AnsibleModule, decision: NodeDecision) -> list[st
         with contextlib.suppress(FileNotFoundError):
             os.unlink(os.path.join(path, CLEAN_SHUTDOWN))
     done = run_program(*format_command(module, decision), umask=UMASK)
+    # The tool flushes meta.properties, but not bootstrap.checkpoint, without which a controller cannot start.
+    for path in blank:
+        flush_file_system(path)
     left = [path for path in blank if meta_properties(path) is None]
     if done.code or left:
         message = done.text.strip()

@@ -12,6 +12,7 @@ from ansible.module_utils.basic import AnsibleModule
 from .._base import local_http as _local_http
 from .._base.programs import run_program
 from .._base.waiting import Wait
+from .._files.atomic import flush_file_system
 from .._files.compare import read_text
 from .._host.journal import read_messages
 from .._host.systemd import show_unit
@@ -196,4 +197,6 @@ def settle_units(module: AnsibleModule) -> ActionsResult:
     for unit in units:
         actions += settle_unit(module, unit, unit["name"] in unread)
     actions += remove_units(module, {unit["name"] for unit in units})
+    if actions and not module.check_mode:
+        flush_file_system(FOLDER)  # systemctl does not flush the links that start units at boot
     return {"changed": bool(actions), "actions": actions}

@@ -40,7 +40,7 @@ import os
 from ansible.module_utils.basic import AnsibleModule
 
 from ...module_utils._base.programs import run_program
-from ...module_utils._files.atomic import replace_file
+from ...module_utils._files.atomic import remove_durably, replace_file
 from ...module_utils._files.compare import Difference, read_text
 from ...module_utils._files.directories import make_directory
 from ...module_utils._files.java_properties import parse_properties
@@ -68,7 +68,7 @@ def set_hold(module: AnsibleModule) -> HoldResult:
     difference = Difference(HOLD_FILE, read_text(HOLD_FILE) or "", text)
     if not module.check_mode:
         if not text and difference.changed:
-            os.unlink(HOLD_FILE)
+            remove_durably(HOLD_FILE)
             with contextlib.suppress(OSError):  # it has other drop-ins
                 os.rmdir(os.path.dirname(HOLD_FILE))
         elif difference.changed:

@@ -51,7 +51,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ...module_utils._files.atomic import open_replacement, replace_file
+from ...module_utils._files.atomic import open_replacement, remove_durably, rename_durably, replace_file
 from ...module_utils._guard.actions import Known, Restore
 from ...module_utils._guard.verdict import require_safe
 from ...module_utils._host.kafka_files import META
@@ -86,13 +86,13 @@ def replace_log(module: AnsibleModule, directory: str, epoch: int) -> None:
     """Replace the log. The identity goes first and the new log comes last, so that an interrupted run leaves nothing that could vote."""
     folder, new = os.path.join(directory, FOLDER), os.path.join(directory, f"{FOLDER}.new")
     with contextlib.suppress(FileNotFoundError):
-        os.unlink(os.path.join(directory, META))
+        remove_durably(os.path.join(directory, META))
     for old in (new, folder):
         shutil.rmtree(old, ignore_errors=True)
     make_directories(module, [directory, new], USER)
     unpack_log(module.params["archive"], new)
     forget_leader(new, epoch)
-    os.rename(new, folder)
+    rename_durably(new, folder)
 
 
 def write_identity(module: AnsibleModule, directory: str, identity: dict[str, Any]) -> None:

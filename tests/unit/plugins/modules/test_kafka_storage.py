@@ -19,6 +19,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._host import storage as _storage
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import kafka_storage as _steps
 from ansible_collections.kraftops.kafka.plugins.modules.internal import kafka_storage
+from tests.unit.plugins.power_cut import Disk
 
 Run = Callable[..., dict[str, Any]]
 USER = pwd.getpwuid(os.getuid()).pw_name
@@ -343,3 +344,18 @@ def test_check_mode_on_a_finished_node_is_no_change(node: Node) -> None:
 def test_formatting_needs_to_know_how(run_module: Run) -> None:
     result = run_module(kafka_storage.main, {"stage": "formatted", "decision": {}})
     assert result["msg"] == "stage is formatted but all of the following are missing: java, class_path, config"
+
+
+def test_formatted_directories_are_on_the_disk_before_the_manifest_says_so(
+    node: Node, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    disk, write = Disk(node.folder, monkeypatch), _steps.write_manifest
+    unsafe = []
+
+    def write_manifest(*arguments: Any) -> Any:
+        unsafe.append(disk.list_unsafe(node.folder / "disk"))
+        return write(*arguments)
+
+    monkeypatch.setattr(_steps, "write_manifest", write_manifest)
+    assert node.run("formatted")["formatted"] == node.paths
+    assert unsafe == [[]]

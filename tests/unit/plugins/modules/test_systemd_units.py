@@ -12,6 +12,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import systemd_units as _steps
 from ansible_collections.kraftops.kafka.plugins.modules.internal import systemd_units
 from tests.unit.plugins.clock import HANG, Clock, stop_clocks
+from tests.unit.plugins.power_cut import Disk
 from tests.unit.plugins.programs import answer_programs
 
 NAME = "node_exporter.service"
@@ -213,3 +214,17 @@ def test_a_service_that_starts_again_and_again_without_opening_its_port(
     systemd(NRestarts="7")
     for url, actions in ((web.url, []), ("http://127.0.0.1:1/", [f"restart {NAME}"])):
         assert run_module(systemd_units.main, {"units": [{"name": NAME, "ready_url": url}]}, True)["actions"] == actions
+
+
+def test_only_a_run_that_has_changed_a_unit_flushes_the_links(
+    run_module: Any, systemd: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(_steps, "FOLDER", str(tmp_path))
+    fake, disk = systemd(), Disk(tmp_path, monkeypatch)
+    fake.loaded = ["kafka-old.timer"]
+    arguments = {"units": [], "gone": "kafka-*.timer"}
+    run_module(systemd_units.main, {"units": []})
+    run_module(systemd_units.main, arguments, check=True)
+    assert not disk.flushed
+    run_module(systemd_units.main, arguments)
+    assert disk.list_unsafe(tmp_path) == []

@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from tests.unit.plugins.power_cut import Disk
+
 if TYPE_CHECKING:
     from tests.unit.plugins.modules.artifact_install.conftest import Host, Server
 
@@ -138,3 +140,9 @@ def test_upload(host: Host, tmp_path: Path, server: Server) -> None:
     assert host.run(str(tmp_path), upload=str(tmp_path / "sent"))["digest"] == {"tool": host.program}
     assert "upload_for" not in host.run(str(tmp_path))
     assert server.asked == []
+
+
+def test_a_power_cut_leaves_the_program_whole_or_absent(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
+    disk = Disk(host.path.parent, monkeypatch)
+    host.run()
+    disk.check(host.path)
