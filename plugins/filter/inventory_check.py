@@ -61,6 +61,7 @@ _value:
   description:
     - C(model) is the model, with references in place of secret properties. C(log_levels) has the options for a change of log levels.
     - C(problems) and C(warnings) are the findings. C(answers) has sentences for each cluster, such as which failures it survives.
+    - Each warning has a C(name). Those in C(kafka_acknowledged_warnings) are left out, and C(lines) counts them.
     - C(lines) has the findings and the answers as readable text, and C(findings) has the same lines without the answers.
     - C(defaults) has the defaults of all roles, for tasks that need a variable of another role.
   type: dict

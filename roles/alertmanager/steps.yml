@@ -4,6 +4,7 @@
 - name: Warn about a service that is no longer managed
   when: not alertmanager_install | bool
   leftovers:
+    warning: unmanaged_service
     glob: /etc/systemd/system/alertmanager.service
     pattern: ^ExecStart=/opt/alertmanager/alertmanager-
     msg: >-
@@ -23,6 +24,7 @@
 - name: Warn about another retention
   when: alertmanager_install | bool
   leftovers:
+    warning: retention_changes
     glob: /etc/systemd/system/alertmanager.service
     pattern: --data.retention=([\w.]+)
     declared: ["{{ alertmanager_retention }}"]

@@ -4,6 +4,7 @@
 - name: Warn about a service that is no longer managed
   when: not grafana_install | bool
   leftovers:
+    warning: unmanaged_service
     glob: /etc/systemd/system/grafana.service
     pattern: ^ExecStart=/opt/grafana/grafana-
     msg: >-
@@ -42,6 +43,7 @@
 - name: Warn about a key that the database still needs
   when: grafana_install | bool and not grafana_settings.get('security', {}).get('secret_key')
   leftovers:
+    warning: secret_key_removed
     glob: /etc/grafana/grafana.ini
     pattern: ^secret_key = (?!.*/etc/grafana/secret_key)
     msg: >-
@@ -64,7 +66,10 @@
 
     - name: Create the key that Grafana encrypts passwords with
       when: not grafana_settings.get('security', {}).get('secret_key')
-      grafana_secret_key: {path: /etc/grafana/secret_key, database: "{{ grafana_data_dir }}/grafana.db"}
+      grafana_secret_key:
+        path: /etc/grafana/secret_key
+        database: "{{ grafana_data_dir }}/grafana.db"
+        acknowledged: "{{ kafka_acknowledged_warnings | default([]) }}"
       register: __grafana_secret_key
 
 # An existing Grafana may run in a container, in which case this host does not have the group grafana.

@@ -17,6 +17,7 @@
 - name: Warn about kernel settings that stay loaded
   when: __host_owns_kernel | bool
   leftovers:
+    warning: kernel_settings_stay
     glob: "{{ __host_sysctl_file }}"
     pattern: ^([^#\s]+) =
     declared: "{{ host_sysctl | list }}"

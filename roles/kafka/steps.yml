@@ -146,6 +146,7 @@
 - name: Warn about monitoring hosts that have left the inventory
   stage: probes
   leftovers:
+    warning: services_left_running
     glob: /etc/kafka/monitoring-hosts
     pattern: \S+
     declared: "{{ __kafka_model.monitoring }}"

@@ -3,6 +3,7 @@
 
 - name: Warn about workers that have left the inventory
   leftovers:
+    warning: services_left_running
     glob: /etc/kafka_connect/worker.json
     pattern: '"([^"]+)": "https?://'
     declared: "{{ __kafka_connect_hosts }}"

@@ -4,6 +4,7 @@
 - name: Warn about a service that is no longer managed
   when: not node_exporter_install | bool
   leftovers:
+    warning: unmanaged_service
     glob: /etc/systemd/system/node_exporter.service
     pattern: ^ExecStart=/opt/node_exporter/node_exporter-
     msg: >-

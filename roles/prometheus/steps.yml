@@ -4,6 +4,7 @@
 - name: Warn about a service that is no longer managed
   when: not prometheus_install | bool and not prometheus_existing_unit
   leftovers:
+    warning: unmanaged_service
     glob: /etc/systemd/system/prometheus.service
     pattern: ^ExecStart=/opt/prometheus/prometheus-
     msg: >-
@@ -37,6 +38,7 @@
   when: prometheus_install | bool
   loop: [{name: time, value: "{{ prometheus_retention_time }}"}, {name: size, value: "{{ prometheus_retention_size }}"}]
   leftovers:
+    warning: retention_changes
     glob: /etc/systemd/system/prometheus.service
     pattern: --storage.tsdb.retention.{{ item.name }}=([\w.]+)
     declared: ["{{ item.value }}"]

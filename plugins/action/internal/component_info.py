@@ -12,6 +12,7 @@ from ansible.module_utils.common.validation import check_type_list
 from ansible.plugins.action import ActionBase
 
 from ...module_utils._artifact.catalogue import ArtifactError, SourcePlan
+from ...module_utils._base.problems import ACKNOWLEDGED, count_acknowledged
 from ...module_utils._results.components import ComparedComponent, ComponentInfoResult
 from ...module_utils._steps.artifact_install import ARGUMENTS, InstallOptions
 from ...module_utils._steps.compare import add_details
@@ -75,9 +76,15 @@ class ActionModule(ActionBase):
         for steps in components.values():
             for step in steps:
                 complete_step(step, read)
+                if "leftovers" in step and (given := (task_vars or {}).get(ACKNOWLEDGED)):
+                    step["leftovers"]["acknowledged"] = [str(name) for name in self._templar.template(given)]
         result: ComponentInfoResult = self._execute_module(
             module_args={**arguments, "components": components}, task_vars=task_vars
         )
+        for line in count_acknowledged(
+            sum(item.get("acknowledged", 0) for item in result.get("components", {}).values())
+        ):
+            self._display.display(f"{(task_vars or {}).get('inventory_hostname')}: {line}")
         return result
 
 

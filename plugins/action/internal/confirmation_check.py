@@ -10,7 +10,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 
 from ...module_utils._base.confirmations import CONFIRMATIONS, check_confirmed, find_left_out, list_given
-from ...module_utils._base.problems import list_hosts
+from ...module_utils._base.problems import Advice, count_acknowledged, format_finding
 from ...module_utils._base.untag import untag_value
 from ...module_utils._model.model import Model, from_plain
 from ...plugin_utils._confirmations import is_from_inventory, read_inventory
@@ -27,23 +27,22 @@ class ActionModule(ActionBase):
         result: dict[str, Any] = super().run(tmp, task_vars)
         variables = task_vars or {}
         model = from_plain(variables["__kafka_model"])
-        warnings, problems = list(self._find_leftovers(model, variables)), list(self._find_problems(model, variables))
+        left, acknowledged = model.sift_warnings(self._find_leftovers(model, variables))
+        for line in count_acknowledged(acknowledged):
+            self._display.display(line)
+        warnings, problems = list(map(format_finding, left)), list(self._find_problems(model, variables))
         refusal = {"failed": True, "msg": " ".join([*problems, "No host was contacted."])} if problems else {}
         return {**result, "changed": False, "warnings": warnings, **refusal}
 
-    def _find_leftovers(self, model: Model, variables: dict[str, Any]) -> Iterator[str]:
-        places: dict[str, list[str]] = {}
+    def _find_leftovers(self, model: Model, variables: dict[str, Any]) -> Iterator[Advice]:
         for host in dict.fromkeys([*model.nodes, *model.workers, *model.monitoring]):
             declared = read_inventory(variables, host)
-            for name in declared.keys() & CONFIRMATIONS.keys():
+            for name in sorted(declared.keys() & CONFIRMATIONS.keys()):
                 # A template may pass on a variable of the command line, and be empty without it.
                 if list_given(name, untag_value(variables["hostvars"][host][name])):
-                    places.setdefault(name, []).append(host)
-        for name, hosts in sorted(places.items()):
-            yield (
-                f"{list_hosts(hosts)}: {name} is set in the inventory, where it is ignored: a confirmation applies to one run only. "
-                f"Delete it there, and use -e {name}=... when you need it."
-            )
+                    why = f"{name} is set in the inventory, where it is ignored: a confirmation applies to one run only"
+                    fix = f"Delete it there, and use -e {name}=... when you need it"
+                    yield Advice(host, "", "", why, fix, "confirmation_in_inventory")
 
     def _find_problems(self, model: Model, variables: dict[str, Any]) -> Iterator[str]:
         hosts = untag_value(variables["ansible_play_hosts_all"])

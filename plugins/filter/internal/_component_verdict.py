@@ -36,7 +36,7 @@ _value:
 from dataclasses import asdict
 from typing import Any
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import count_acknowledged, format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
@@ -46,10 +46,12 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.componen
 def component_verdict(model: Any, hostvars: Any, host: str, roles: Any) -> dict[str, list[str]]:
     """Return the findings; see DOCUMENTATION."""
     [(name, results)] = read_results(hostvars, [host]).items()
-    problems, warnings = check_components(from_plain(model), name, untag_value(roles), results)
+    typed = from_plain(model)
+    problems, advice = check_components(typed, name, untag_value(roles), results)
+    warnings, acknowledged = typed.sift_warnings(advice)
     return {
         "problems": [format_finding(asdict(problem)) for problem in problems],
-        "warnings": [format_finding(asdict(warning)) for warning in warnings],
+        "warnings": [format_finding(warning) for warning in warnings] + count_acknowledged(acknowledged),
     }
 
 

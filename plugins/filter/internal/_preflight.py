@@ -91,7 +91,9 @@ from typing import Any
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import select_confirmed, split_items
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.next_step import list_steps
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import (
+    Advice,
     Problem,
+    count_acknowledged,
     find_steps,
     format_finding,
     merge_findings,
@@ -178,11 +180,11 @@ class Verdict:
         monitors = read_results(hostvars, model.monitoring)
         self.monitors = select_done({host: monitor.monitoring_report for host, monitor in monitors.items()})
         self.problems: list[Problem] = []
-        self.warnings: list[Problem] = []
+        self.warnings: list[Advice] = []
         self.steps: dict[str, int] = {}
         self.security: SecurityProgress = {"lines": [], "next": [], "voters": {}}
 
-    def add(self, findings: tuple[Iterable[Problem], Iterable[Problem]]) -> None:
+    def add(self, findings: tuple[Iterable[Problem], Iterable[Advice]]) -> None:
         """Add problems and warnings."""
         self.problems += findings[0]
         self.warnings += findings[1]
@@ -327,14 +329,15 @@ def preflight(
             verdict.check_nodes(cluster.name)
             decisions.update(verdict.check_cluster(cluster, accepted, untag_value(confirm_data_loss)))
     verdict.check_firewalls()
-    result = {
-        "problems": merge_findings([dataclasses.asdict(problem) for problem in verdict.problems]),
-        "warnings": merge_findings([dataclasses.asdict(warning) for warning in verdict.warnings]),
+    problems = merge_findings([dataclasses.asdict(problem) for problem in verdict.problems])
+    warnings, acknowledged = typed.sift_warnings(verdict.warnings)
+    lines = {
+        "problems": [format_finding(problem) for problem in problems],
+        "warnings": [format_finding(warning) for warning in warnings] + count_acknowledged(acknowledged),
     }
-    lines = {key: [format_finding(finding) for finding in findings] for key, findings in result.items()}
     return {
-        "problems": result["problems"],
-        "warnings": result["warnings"],
+        "problems": problems,
+        "warnings": warnings,
         "lines": lines,
         "next_steps": list_steps(find_steps(verdict.problems)),
         "nodes": decisions,

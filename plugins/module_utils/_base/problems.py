@@ -12,9 +12,12 @@ from typing import Any
 from .._results.inventory import PlainFindings
 from .next_step import CORRECT, NextStep
 from .secrets import SECRET_NAME
+from .text import count_things
 
 HIDDEN = "(hidden)"
 LONGEST_VALUE = 80
+ACKNOWLEDGED = "kafka_acknowledged_warnings"
+_PRINTED = ("variable", "value", "why", "fix", "name")
 # Invisible characters, which no parser of numbers or names accepts: control characters, no-break and zero-width
 # spaces, marks of direction and of byte order.
 _UNSEEN = re.compile(
@@ -40,13 +43,20 @@ class Obstacle(Problem):
     step: NextStep
 
 
+@dataclass(frozen=True)
+class Advice(Problem):
+    """A warning. Its name never changes, and is one of the choices of kafka_acknowledged_warnings in the role kafka_preflight."""
+
+    name: str
+
+
 class Findings:
     """Collects problems and warnings; the only mutable object here."""
 
     def __init__(self) -> None:
         """Start with nothing found."""
         self.problems: list[Problem] = []
-        self.warnings: list[Problem] = []
+        self.warnings: list[Advice] = []
         self._secret: set[tuple[str, str]] = set()
 
     def hide(self, host: str, variable: str) -> None:
@@ -61,19 +71,21 @@ class Findings:
         """Add a problem at (host, variable)."""
         self.problems.append(self._finding(where, value, why, fix))
 
-    def warning(self, where: tuple[str, str], value: Any, why: str, fix: str) -> None:
+    def warning(self, name: str, where: tuple[str, str], value: Any, why: str, fix: str) -> None:
         """Add a warning at (host, variable)."""
-        self.warnings.append(self._finding(where, value, why, fix))
+        self.warnings.append(Advice(**vars(self._finding(where, value, why, fix)), name=name))
 
     def _finding(self, where: tuple[str, str], value: Any, why: str, fix: str) -> Problem:
         hidden = value is not None and self.is_hidden(*where)
         return Problem(where[0], where[1], HIDDEN if hidden else show_value(value), why, fix)
 
     def plain(self) -> PlainFindings:
-        """Return both lists as plain data."""
+        """Return both lists as plain data. The warnings lack their names, because only a run can acknowledge them."""
         return {
             "problems": [asdict(problem) for problem in self.problems],
-            "warnings": [asdict(warning) for warning in self.warnings],
+            "warnings": [
+                {key: text for key, text in asdict(warning).items() if key != "name"} for warning in self.warnings
+            ],
         }
 
 
@@ -111,19 +123,22 @@ def list_hosts(hosts: Iterable[str], limit: int = 4) -> str:
 
 def merge_findings(findings: Iterable[dict[str, str]]) -> list[dict[str, str]]:
     """Merge findings that are the same on several hosts into one that names the hosts."""
-    hosts: dict[tuple[str, str, str, str], list[str]] = {}
+    hosts: dict[tuple[tuple[str, str], ...], list[str]] = {}
     for finding in findings:
-        seen = hosts.setdefault((finding["variable"], finding["value"], finding["why"], finding["fix"]), [])
+        seen = hosts.setdefault(tuple((key, finding[key]) for key in _PRINTED if key in finding), [])
         if finding["host"] not in seen:
             seen.append(finding["host"])
-    return [
-        {"host": list_hosts(where), "variable": key[0], "value": key[1], "why": key[2], "fix": key[3]}
-        for key, where in hosts.items()
-    ]
+    return [{"host": list_hosts(where), **dict(fields)} for fields, where in hosts.items()]
 
 
 def format_finding(finding: dict[str, str]) -> str:
-    """Return a finding as one line: `host: variable = value: why. What to do.`"""
+    """Return a finding as one line: `host: variable = value: why. What to do.` A warning ends with `[its_name]`."""
     what = finding["variable"] + (f" = {finding['value']}" if finding["value"] else "")
     parts = [part for part in (finding["host"], what) if part]
-    return f"{': '.join([*parts, finding['why']])}. {finding['fix']}."
+    name = f" [{finding['name']}]" if "name" in finding else ""
+    return f"{': '.join([*parts, finding['why']])}. {finding['fix']}.{name}"
+
+
+def count_acknowledged(count: int) -> list[str]:
+    """Return the line that stands for the acknowledged warnings, if there are any."""
+    return [f"{count_things(count, 'warning')} acknowledged in {ACKNOWLEDGED}."] if count else []

@@ -91,4 +91,5 @@ def _check_heartbeat(cluster: Cluster, found: dict[str, str], findings: Findings
     if heartbeat * 2 > session:
         why = f"more than half of the session timeout of {session} ms, so one lost heartbeat fences a broker"
         where = (cluster.name, "broker.heartbeat.interval.ms")
-        findings.warning(where, str(heartbeat), why, "Raise broker.session.timeout.ms or lower the interval")
+        fix = "Raise broker.session.timeout.ms or lower the interval"
+        findings.warning("heartbeat_interval", where, str(heartbeat), why, fix)

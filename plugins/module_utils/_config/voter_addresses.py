@@ -15,7 +15,7 @@ from typing import Optional
 from .._base.addresses import ip_of, is_loopback, normalize_host
 from .._base.endpoint import Endpoint
 from .._base.next_step import AGAIN, NextStep, Refusal
-from .._base.problems import Problem
+from .._base.problems import Advice
 from .._model.model import Node
 from .._results.stored_logs import MetadataLog, VoterEndpoint
 from .listeners import OPENED_BY_CONTROLLERS, PORTS
@@ -103,7 +103,7 @@ def refuse_moves(
         yield Refusal(f"{why} ({'; '.join(map(str, moves))})", plan_return(moves, has_lost_logs))
 
 
-def advise_names(controllers: Iterable[Node]) -> Iterator[Problem]:
+def advise_names(controllers: Iterable[Node]) -> Iterator[Advice]:
     """Yield a warning for each controller of a new cluster whose IP address was only meant for Ansible."""
     why = (
         "is not set, so the metadata log will record the IP address by which Ansible reaches this controller; if most controllers get "
@@ -112,4 +112,4 @@ def advise_names(controllers: Iterable[Node]) -> Iterator[Problem]:
     fix = f"Set it to a DNS name before the first start, or to that address if it never changes ({PAGE})"
     for node in controllers:
         if not node.has_own_address and ip_of(node.address) and not is_loopback(node.address):
-            yield Problem(node.name, ADDRESS, "", why, fix)
+            yield Advice(node.name, ADDRESS, "", why, fix, "controller_ip_address")

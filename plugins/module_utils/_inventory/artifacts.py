@@ -76,10 +76,10 @@ class Reader(HostReader):
         if error and not isinstance(error, DeclaredMissingError):
             why = f"Grafana cannot be installed: {error.why.rstrip('.')}"
             fix = error.fix.replace('"', "'") or "Add Grafana to that source, or set grafana_install: false"
-            self._findings.warning((self.host, program.variable), program.value, why, fix)
+            self._findings.warning("grafana_not_set_up", (self.host, program.variable), program.value, why, fix)
         elif not error and self.written(GRAFANA_PASSWORD) in (None, ""):
             why, fix = "missing, so Grafana cannot be set up", "Set it from a vault, or set grafana_install: false"
-            self._findings.warning((self.host, GRAFANA_PASSWORD), None, why, fix)
+            self._findings.warning("grafana_not_set_up", (self.host, GRAFANA_PASSWORD), None, why, fix)
 
     def check(self, wanted: list[Wanted], refusals: Refusals) -> None:
         """Report unavailable programs."""
@@ -166,7 +166,7 @@ def check_artifacts(
                 and reader.get(SOURCE) == "official"
                 and not is_obtainable(f"kafka_python-{KAFKA_PYTHON}-py3-none-any.whl")
             ):
-                findings.warning((host, SOURCE), "official", NO_PIP, INSTALL_PIP)
+                findings.warning("pip_missing", (host, SOURCE), "official", NO_PIP, INSTALL_PIP)
                 missing.setdefault(host, {})[BLANK] = [asdict(Problem(host, SOURCE, "official", NO_PIP, INSTALL_PIP))]
             for architecture, narrower in by_architecture.items():
                 if problems := reader.find_problems(programs, narrower):

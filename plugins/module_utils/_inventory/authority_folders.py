@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping
+from functools import partial
 
 from .._base.problems import Findings
 from .._config.certificate_owners import find_owners
@@ -24,13 +25,13 @@ def check_folders(model: Model, readers: Mapping[str, HostReader], findings: Fin
         if cluster.tls_mode == "own":
             _check_new(where, cluster.tls_dir, readers[cluster.nodes[0]], findings)
         elif not os.path.exists(os.path.join(cluster.tls_dir, CERTIFICATE)):
-            findings.warning(
-                where, cluster.tls_dir, f"has no {CERTIFICATE}", "Put the certificate of your root CA there"
-            )
+            fix = "Put the certificate of your root CA there"
+            findings.warning("certificate_missing", where, cluster.tls_dir, f"has no {CERTIFICATE}", fix)
     for owner in (owner for owner in find_owners(model) if owner.mode == "files"):
         if not any(os.path.exists(os.path.join(owner.folder, f"{owner.file}.{end}")) for end in ("crt", "pem")):
             fix = "Put <host>.crt and <host>.key there, as well as kafka_exporter.crt and kafka_exporter.key"
-            findings.warning((owner.file, "kafka_tls_dir"), owner.folder, "has no certificate", fix)
+            why = "has no certificate"
+            findings.warning("certificate_missing", (owner.file, "kafka_tls_dir"), owner.folder, why, fix)
     for name, group in model.connect.items():
         worker = model.workers[group.workers[0]]
         _check_new((name, "kafka_tls_dir"), worker.authority, readers[worker.name], findings)
@@ -47,4 +48,5 @@ def _check_new(where: tuple[str, str], folder: str, reader: HostReader, findings
         why = "missing, and the hosts do not come from an inventory file, so there is no default folder for the CA"
         findings.problem(where, None, why, f"Set {where[1]} to a folder on the control node")
     elif obstacle := find_obstacle(folder, variables):
-        (findings.problem if obstacle.is_awx else findings.warning)(where, folder, obstacle.why, obstacle.fix)
+        report = findings.problem if obstacle.is_awx else partial(findings.warning, "authority_folder")
+        report(where, folder, obstacle.why, obstacle.fix)

@@ -41,4 +41,4 @@ def check_canary(model: Model, readers: Mapping[str, HostReader], findings: Find
     for host in (host for host in readers if host not in model.nodes and not clusters):
         if readers[host].has(VARIABLE) and readers[host].get(VARIABLE):
             why = "has an effect only on the hosts of a cluster in the group kafka"
-            findings.warning((host, VARIABLE), True, why, "Set it for those hosts")
+            findings.warning("no_effect", (host, VARIABLE), True, why, "Set it for those hosts")

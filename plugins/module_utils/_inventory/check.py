@@ -4,12 +4,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
-from dataclasses import replace
+from dataclasses import asdict, replace
 from functools import partial
 from typing import Any
 
+from .._base.confirmations import split_items
 from .._base.grouping import SEE_ALL, add_similar, group_many
-from .._base.problems import Findings, format_finding, list_hosts, merge_findings
+from .._base.problems import ACKNOWLEDGED, Findings, count_acknowledged, format_finding, list_hosts, merge_findings
 from .._base.untag import untag_value
 from .._config.properties import share_properties
 from .._logging.config import check_json_logs, describe_log_limits
@@ -67,7 +68,8 @@ def inventory_check(
     With `short`, many findings of one kind share a line.
     """
     run, other = Findings(), Findings()
-    groups = _drop_foreign_workers(groups, hostvars, run)
+    groups, foreign = _drop_foreign_workers(groups, hostvars, run)
+    ignored = [HostReader(host, hostvars[host], defaults, run) for host in foreign if host in hostvars]
     # Ansible recomputes all variables of a host on every access.
     hosts: dict[str, None] = {}
     for group in _topology.GROUPS:
@@ -102,7 +104,10 @@ def inventory_check(
     properties = _check_properties(model)
     _loggers.warn_unknown(model, readers, log_levels["override"], run)
     quorum, placement = check_quorum(model)[1], _placement.check_placement(model, refused)
-    problems, warnings = _merge_all(topology, quorum, placement, properties, run, other)
+    model = replace(model, acknowledged=_read_acknowledged([*readers.values(), *ignored]))
+    checks = topology, quorum, placement, properties, run, other
+    problems = merge_findings(asdict(problem) for check in checks for problem in check.problems)
+    warnings, acknowledged = model.sift_warnings(warning for check in checks for warning in check.warnings)
     notes = {name: describe_tolerance(model, name) + describe_log_limits(model, name) for name in model.clusters}
     if not problems:
         model = replace(model, declared_partitions=_topics_input.count_partitions(model, readers))
@@ -114,30 +119,28 @@ def inventory_check(
         "problems": problems,
         "warnings": warnings,
         "answers": notes,
-        "lines": _lines(problems, warnings, notes, short),
+        "lines": _lines(problems, warnings, notes, short, acknowledged),
     }
 
 
-def _drop_foreign_workers(groups: Any, hostvars: Mapping[str, Any], findings: Findings) -> Any:
+def _drop_foreign_workers(groups: Any, hostvars: Mapping[str, Any], findings: Findings) -> tuple[Any, list[str]]:
     workers = select_workers(groups, hostvars)
     foreign = [str(host) for host in groups.get(CONNECT) or [] if host not in workers]
     if not foreign:
-        return groups
+        return groups, []
     why = f"not set, and neither are connectors or mirrors, so the group {CONNECT} is ignored for these hosts"
-    findings.warning(
-        (list_hosts(foreign), "kafka_connect_password"), None, why, "Set it if the collection is to run their workers"
-    )
-    return {**groups, CONNECT: workers}
+    fix = "Set it if the collection is to run their workers"
+    findings.warning("connect_group_ignored", (list_hosts(foreign), "kafka_connect_password"), None, why, fix)
+    return {**groups, CONNECT: workers}, foreign
 
 
-def _merge_all(*checks: Findings) -> tuple[list[dict[str, str]], list[dict[str, str]]]:
-    """Return the problems and the warnings of all checks, each only once."""
-    problems, warnings = [], []
-    for findings in checks:
-        plain = findings.plain()
-        problems += plain["problems"]
-        warnings += plain["warnings"]
-    return merge_findings(problems), merge_findings(warnings)
+def _read_acknowledged(readers: list[HostReader]) -> dict[str, list[str]]:
+    """Return the hosts that acknowledge each warning. The check of all variables reports invalid names."""
+    hosts: dict[str, list[str]] = {}
+    for reader in readers:
+        for name in split_items(reader.given(ACKNOWLEDGED)):
+            hosts.setdefault(name, []).append(reader.host)
+    return hosts
 
 
 def _refuse_size(hosts: int) -> InventoryCheck:
@@ -194,11 +197,15 @@ def _warn_numeric_secrets(reader: HostReader, findings: Findings) -> None:
     for name in SECRETS:
         if reader.has(name) and type(reader.given(name)) in (int, float):
             why = "YAML parses it as a number and may have changed it: 010 becomes 8, and 1.10 becomes 1.1"
-            findings.warning((reader.host, name), None, why, "Quote it")
+            findings.warning("numeric_secret", (reader.host, name), None, why, "Quote it")
 
 
 def _lines(
-    problems: list[dict[str, str]], warnings: list[dict[str, str]], notes: dict[str, list[str]], short: bool = False
+    problems: list[dict[str, str]],
+    warnings: list[dict[str, str]],
+    notes: dict[str, list[str]],
+    short: bool = False,
+    acknowledged: int = 0,
 ) -> list[str]:
     """Return the problems and the warnings. Describe which failures each cluster survives only if there are no problems."""
     lines = []
@@ -206,6 +213,7 @@ def _lines(
         lines += [_count(len(problems), "problem"), *_format_findings(problems, short)]
     if warnings:
         lines += [_count(len(warnings), "warning"), *_format_findings(warnings, short)]
+    lines += count_acknowledged(acknowledged)
     if not problems:
         for sentences in notes.values():
             lines += sentences

@@ -79,7 +79,8 @@ def _advertised(model: Model, findings: Findings) -> None:
     for node in model.nodes.values():
         if node.listeners and model.clusters[node.cluster].security == "plaintext":
             why = "has no effect with kafka_security: plaintext, because these listeners always use TLS"
-            findings.warning((node.name, "kafka_listeners"), None, why, "Secure the cluster, or remove the variable")
+            fix = "Secure the cluster, or remove the variable"
+            findings.warning("no_effect", (node.name, "kafka_listeners"), None, why, fix)
         for listener in list_declared(node):
             name, endpoint = listener.name, listener.advertised
             first = owner.setdefault((normalize_host(endpoint.host), endpoint.port), f"{name.lower()} of {node.name}")

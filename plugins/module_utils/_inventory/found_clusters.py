@@ -107,7 +107,8 @@ def check_clusters(model: Model, readers: Readers, findings: Findings) -> None:
             findings.problem((cluster.name, key), None, why, AS_WRITTEN)
         if model.monitoring and cluster.name not in model.found_exporters:
             why = "is not set, so the cluster has no lag exporter, and alerts about consumers cannot fire"
-            findings.warning((cluster.name, PROTOCOL), None, why, "Give the exporter a login (docs/adopt.md)")
+            fix = "Give the exporter a login (docs/adopt.md)"
+            findings.warning("no_lag_exporter", (cluster.name, PROTOCOL), None, why, fix)
 
 
 def _check_node(cluster: Cluster, node: Node, reader: HostReader, findings: Findings) -> None:

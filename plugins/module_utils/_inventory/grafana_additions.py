@@ -52,7 +52,8 @@ class _HostCheck:
         for entry in filter(data_sources.has_expansion, entries):
             why = "every $ reaches Grafana as a literal character, so variables and files are not expanded, and $$ stays $$"
             fix = "Set the actual value, from a vault or a lookup, and write a single $ for a dollar sign"
-            self._findings.warning((self._host, f"{SOURCES}[{entry.get('name')}]"), None, why, fix)
+            where = (self._host, f"{SOURCES}[{entry.get('name')}]")
+            self._findings.warning("dollar_in_data_source", where, None, why, fix)
 
     def check_dashboards(self, has_alertmanager: bool, has_workers: bool) -> None:
         content = str(self._get(CONTENT, ""))
@@ -64,7 +65,7 @@ class _HostCheck:
         if content:
             why = "these dashboards replace all of the collection's dashboards, except for the runbooks"
             fix = f"To add them instead, set {FILES}: ['{os.path.join(content, '*.json')}']"
-            self._findings.warning((self._host, CONTENT), content, why, fix)
+            self._findings.warning("dashboards_replaced", (self._host, CONTENT), content, why, fix)
         if not added and not replacing:
             return
         logs = self._get("grafana_logs_datasource", data_sources.LOGS.type) if self._get("log_shipper_urls", []) else ""
@@ -73,7 +74,7 @@ class _HostCheck:
         selection = select_dashboards(ours, _drop_encrypted(replacing), _drop_encrypted(added), sources)
         self._report(FILES, selection.problems)
         for path, why, fix in selection.warnings:
-            self._findings.warning((self._host, f"{CONTENT}[{path}]"), None, why, fix)
+            self._findings.warning("faulty_dashboard", (self._host, f"{CONTENT}[{path}]"), None, why, fix)
 
     def _report(self, name: str, problems: list[DashboardFault]) -> None:
         # The path goes into the variable's name, because a long value would be truncated.
@@ -93,8 +94,10 @@ class _HostCheck:
         if is_source or (names and not names & written) or not os.path.isabs(folder):
             why = "looks like your dashboards' source, but sets the destination on the host, where the role deletes other *.json files"
             fix = f"Remove {FOLDER}, and list your dashboards in {FILES}"
-            is_reported = (self._host, FOLDER) in self._refused
-            (self._findings.warning if is_reported else self._findings.problem)((self._host, FOLDER), folder, why, fix)
+            if (self._host, FOLDER) in self._refused:
+                self._findings.warning("dashboards_folder", (self._host, FOLDER), folder, why, fix)
+            else:
+                self._findings.problem((self._host, FOLDER), folder, why, fix)
 
     def check_prometheus_login(self) -> None:
         if any((self._host, name) in self._refused for name in (USER, PASSWORD)):
@@ -108,7 +111,7 @@ class _HostCheck:
         if obstacle := find_login_obstacle(self._get("grafana_settings", {})):
             why = f"with {obstacle}, runs cannot check the administrator's password, or whether Grafana can query Prometheus"
             fix = f"After a change, test the data source {data_sources.PROMETHEUS.name} in Grafana"
-            self._findings.warning((self._host, "grafana_settings"), None, why, fix)
+            self._findings.warning("grafana_not_checked", (self._host, "grafana_settings"), None, why, fix)
 
 
 def _drop_encrypted(texts: Mapping[str, str]) -> dict[str, str]:

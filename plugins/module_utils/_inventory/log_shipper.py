@@ -45,7 +45,8 @@ class Reader(HostReader):
             self.report(lacks, None, values.BadValueError(f"missing, but {has} is set", "Set both or neither"))
         if self.get(PASSWORD) and any(url.startswith("http:") for url in urls):
             fix = "Use https, or a trusted network"
-            self._findings.warning((self.host, URLS), urls, "the password is sent over the network in plain text", fix)
+            why = "the password is sent over the network in plain text"
+            self._findings.warning("password_without_tls", (self.host, URLS), urls, why, fix)
 
 
 def check_shipper(

@@ -124,4 +124,4 @@ def warn_unknown(
                 else "Keep this entry only if a plug-in has that logger"
             )
             why = f"Kafka {version} has no logger with this name or prefix, so the level has no effect"
-            findings.warning((node.name, f"{wanted[-1]}[{logger}]"), None, why, fix)
+            findings.warning("unknown_logger", (node.name, f"{wanted[-1]}[{logger}]"), None, why, fix)

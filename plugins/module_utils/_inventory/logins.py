@@ -65,7 +65,8 @@ def _check_broker(cluster: Cluster, broker: Node, reader: HostReader, findings: 
             findings.problem(where, None, f"cannot use {PLAIN} with kafka_security: plaintext, because {why}", fix)
     if cluster.oauth and not any(OAUTH in listener.mechanisms for listener in listeners):
         why = f"has no effect, because no listener has the mechanism {OAUTH}"
-        findings.warning((broker.name, SETTINGS), None, why, f"Add it to {MECHANISMS}, or to an entry of {LISTENERS}")
+        fix = f"Add it to {MECHANISMS}, or to an entry of {LISTENERS}"
+        findings.warning("no_effect", (broker.name, SETTINGS), None, why, fix)
 
 
 def _check_agreement(brokers: list[Node], findings: Findings) -> None:

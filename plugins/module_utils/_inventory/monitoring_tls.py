@@ -46,9 +46,8 @@ def check_jmx_proxy(reader: HostReader, findings: Findings) -> None:
         findings.problem((reader.host, JMX_PROXY), True, why, f"Set {SWITCH}: true for all hosts")
     elif not is_loopback(address := reader.get(AGENT_ADDRESS)):
         why = "Kafka's metrics can still be read without TLS at this address"
-        findings.warning(
-            (reader.host, AGENT_ADDRESS), address, why, "Set it to 127.0.0.1; this requires a rolling restart"
-        )
+        fix = "Set it to 127.0.0.1; this requires a rolling restart"
+        findings.warning("metrics_without_tls", (reader.host, AGENT_ADDRESS), address, why, fix)
 
 
 def _check_arguments(reader: HostReader, findings: Findings) -> None:

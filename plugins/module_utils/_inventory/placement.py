@@ -7,6 +7,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Container, Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 
 from .._base.problems import Findings, list_hosts
 from .._config.handover import find_successors, is_between_steps
@@ -76,11 +77,11 @@ def check_placement(model: Model, refused: Container[tuple[str, str]] = ()) -> F
 
 def check_racks(cluster: Placement, findings: Findings) -> None:
     """Report missing and misspelt racks, and racks whose loss would stop the cluster."""
-    report = findings.warning if cluster.policy == "warn" else findings.problem
+    report = partial(findings.warning, "rack_placement") if cluster.policy == "warn" else findings.problem
     without_rack = [host for host, rack in cluster.racks.items() if not rack]
     if len(without_rack) == len(cluster.racks):
         why = "no host has a rack, so the placement cannot be checked"
-        findings.warning(cluster.locate("rack"), None, why, "Set it on every host, or ignore this warning")
+        findings.warning("no_racks", cluster.locate("rack"), None, why, "Set it on every host, or ignore this warning")
     elif without_rack:
         why = f"missing on {list_hosts(without_rack)}, but set on other hosts of the cluster"
         report(cluster.locate("rack"), None, why, "Set it on every host of the cluster, or on none")
@@ -134,7 +135,7 @@ def check_replication(cluster: Placement, findings: Findings) -> None:
         findings.problem(where, factor, why, f"Add brokers, or lower {lower} for this cluster")
     if factor == min_isr == 1 and brokers == 1:
         why = "only 1 replica: if the broker is lost, so is the data"
-        findings.warning(where, factor, why, "Use 3 brokers for anything but testing")
+        findings.warning("one_replica", where, factor, why, "Use 3 brokers for anything but testing")
     elif min_isr >= factor:
         why = f"not less than {cluster.prefix}replication_factor ({factor}), so one restart stops acks=all writes"
         fix = (
@@ -150,7 +151,8 @@ def warn_combined(cluster: Placement, findings: Findings) -> None:
     both = [host for host in cluster.controllers if host in cluster.brokers]
     if both and not cluster.successors:
         why = f"combined nodes ({list_hosts(both)}) are not recommended for production: both roles restart together"
-        findings.warning(cluster.locate("controllers"), None, why, "Use dedicated hosts for the controllers")
+        fix = "Use dedicated hosts for the controllers"
+        findings.warning("combined_nodes", cluster.locate("controllers"), None, why, fix)
 
 
 def _controller_racks(cluster: Placement, report: Report) -> None:
@@ -183,4 +185,4 @@ def _broker_racks(cluster: Placement, report: Report, findings: Findings) -> Non
     if largest > REFUSE_LOPSIDED * smallest:
         report(cluster.locate("rack"), None, why, fix)
     elif largest > WARN_LOPSIDED * smallest:
-        findings.warning(cluster.locate("rack"), None, why, fix)
+        findings.warning("uneven_racks", cluster.locate("rack"), None, why, fix)

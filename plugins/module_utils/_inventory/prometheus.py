@@ -38,7 +38,7 @@ def check_prometheus(
         if reader.given(CONTENT) and CONTENT not in reader.refused:
             why = "replaces all of the collection's alerts and recording rules, which its dashboards need"
             fix = f"To keep them and add your own rules, use {RULE_FILES} or {RULES} instead"
-            findings.warning((host, CONTENT), reader.given(CONTENT), why, fix)
+            findings.warning("alerts_replaced", (host, CONTENT), reader.given(CONTENT), why, fix)
         if node.prometheus_install:
             _check_arguments(reader, "prometheus", findings)
         else:
@@ -61,7 +61,7 @@ def _check_existing(reader: HostReader, added: Additions, findings: Findings) ->
     if added.remote_write:
         why = "has no effect with prometheus_install: false, because Prometheus reads it only from its main file"
         fix = "Add `remote_write` to the configuration of the existing Prometheus, and remove this variable"
-        findings.warning((reader.host, REMOTE_WRITE), None, why, fix)
+        findings.warning("no_effect", (reader.host, REMOTE_WRITE), None, why, fix)
     for name, other in ((USER, PASSWORD), (PASSWORD, USER)):
         if reader.given(other) and reader.given(name) in (None, "") and name not in reader.refused:
             findings.problem((reader.host, name), None, f"missing, but {other} is set", "Set both, or neither")

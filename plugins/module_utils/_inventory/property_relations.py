@@ -63,7 +63,7 @@ def check_relations(
         given = [name for name, _unit in members if name in properties and head_of(name) == members[0][0]]
         for name in given[1:]:
             why = f"has no effect: Kafka uses {given[0]} instead"
-            findings.warning((host, name), properties[name], why, "Remove one of them")
+            findings.warning("no_effect", (host, name), properties[name], why, "Remove one of them")
     for low, high, than in _wrong(properties, version):
         small, large = (_said(name, properties, version) for name in (low, high))
         why = f"{than} {high} ({large}): {NOT_STARTED}"

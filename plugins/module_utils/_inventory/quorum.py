@@ -64,7 +64,7 @@ def _check_migration(cluster: Cluster, voters: int, findings: Findings) -> None:
         why = f"{voters} controllers are allowed only while migrating from combined nodes to dedicated controllers"
         combined = list_hosts(find_combined(cluster))
         fix = f"Run kraftops.kafka.site to add the new ones, remove {combined} from kafka_controllers, and run it again"
-        findings.warning(where, None, why, f"{fix} (docs/nodes.md)")
+        findings.warning("controllers_migrating", where, None, why, f"{fix} (docs/nodes.md)")
 
 
 def check_size(voters: int, allowed: list[int], findings: Findings, cluster: str = "", prefix: str = "") -> None:
@@ -82,4 +82,4 @@ def check_size(voters: int, allowed: list[int], findings: Findings, cluster: str
         findings.problem(where, None, why, f"Use {wanted} controllers, or add {voters} to {prefix}quorum_sizes")
     elif voters == 1:
         why = "only 1 controller: if it is lost, so is the cluster's metadata"
-        findings.warning(where, None, why, "Use 3 controllers for anything but testing")
+        findings.warning("one_controller", where, None, why, "Use 3 controllers for anything but testing")

@@ -258,14 +258,14 @@ class HostReader:
         raw = getattr(self._own, "_vars", {})
         for place in self.shared.remember(("comments", name), value, lambda _value: find_cut_secrets(name, raw)):
             why = "Ansible treats the part between {# and #} as a comment, and removes it from the secret"
-            self._findings.warning((self.host, place), None, why, USE_UNSAFE)
+            self._findings.warning("comment_in_secret", (self.host, place), None, why, USE_UNSAFE)
 
     def _warn_line_breaks(self, name: str, value: Any) -> None:
         """Only warn about the secrets inside a variable, because some programs trim them. Users' passwords have their own check."""
         if name in (*SECRET_HOLDERS, *PROPERTY_VARIABLES) and name != "kafka_users":
             for place in self.shared.remember(("line breaks", name), value, partial(find_line_breaks, name)):
                 why = "ends with a line break, which may be taken as part of the secret"
-                self._findings.warning((self.host, place), None, why, WITHOUT_LINE_BREAK)
+                self._findings.warning("line_break_in_secret", (self.host, place), None, why, WITHOUT_LINE_BREAK)
 
 
 def _find_fault(name: str, parse: Callable[[Any], Any], value: Any) -> Optional[values.BadValueError]:

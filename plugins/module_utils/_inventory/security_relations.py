@@ -57,7 +57,7 @@ def _check_suites(cluster: Cluster, node: Node, listener: Listener, findings: Fi
     older = suites - OF_TLS_13
     if older and key_types != KEY_TYPES and not handshake.can_agree(older, older, key_types):
         why = f"none of its suites for TLS 1.2 fits {keys}, so only clients with TLS 1.3 can connect"
-        findings.warning(where, value, why, f"Add {for_12}")
+        findings.warning("only_tls_1_3", where, value, why, f"Add {for_12}")
     return True
 
 
@@ -100,7 +100,8 @@ def _warn_unused(broker: Node, listeners: list[Listener], findings: Findings) ->
     for key in broker.properties:
         name = base_name(key)
         if name in handshake.KEYS and not listeners:
-            findings.warning((broker.name, key), None, "has no effect with kafka_security: plaintext", "Remove it")
+            why = "has no effect with kafka_security: plaintext"
+            findings.warning("no_effect", (broker.name, key), None, why, "Remove it")
         elif name == LIFETIME or name.startswith(OF_OAUTH):
             used = [
                 format_prefix(listener, mechanism)
@@ -109,4 +110,5 @@ def _warn_unused(broker: Node, listeners: list[Listener], findings: Findings) ->
             ]
             if not any(prefix.startswith(key.removesuffix(name)) for prefix in used):
                 why = "has no effect, because it applies to no listener with such logins"
-                findings.warning((broker.name, key), None, why, "Remove it, or enable the mechanism on the listener")
+                fix = "Remove it, or enable the mechanism on the listener"
+                findings.warning("no_effect", (broker.name, key), None, why, fix)

@@ -7,6 +7,7 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Iterator
+from functools import partial
 
 from .._base.problems import Findings
 from .._base.values import HIDDEN_DIRECTORIES
@@ -81,10 +82,11 @@ def _check_directory(node: Node, key: str, path: str, findings: Findings) -> Non
         findings.problem(where, path, why, f"Give the cache a directory of its own, and add that to {DIRECTORIES}")
     elif not any(is_within(path, directory) for directory in writable):
         # A plug-in certainly writes to its cache. It may only read another directory.
-        report = findings.problem if is_cache else findings.warning
+        report = findings.problem if is_cache else partial(findings.warning, "plugin_directory")
         report(where, path, "names a directory that is read-only for kafka.service", declare)
     elif is_cache and path not in (*WRITABLE, *node.plugin_dirs):
-        findings.warning(where, path, "names a directory that the collection does not create", declare)
+        why = "names a directory that the collection does not create"
+        findings.warning("plugin_directory", where, path, why, declare)
 
 
 def _find_overlaps(node: Node, cache: str) -> list[str]:

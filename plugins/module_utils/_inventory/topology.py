@@ -252,7 +252,7 @@ def _numeric_racks(readers: Readers, nodes: dict[str, Node], findings: Findings)
     for rack, where in hosts.items():
         why = "YAML parses it as a number: 1 and 01 become the same, and 010 becomes 8"
         fix = "Quote rack names, or start them with a letter"
-        findings.warning((list_hosts(where), "kafka_rack"), rack, why, fix)
+        findings.warning("numeric_rack", (list_hosts(where), "kafka_rack"), rack, why, fix)
 
 
 def _padded_ids(readers: Readers, nodes: dict[str, Node], findings: Findings) -> None:
@@ -418,7 +418,7 @@ def _exporter_ports(
     ports = number_clusters(without_port, base, set(declared.values()))
     why = f"not set for clusters {list_hosts(without_port)}: each cluster keeps its current port on {monitors[0]}"
     fix = f"A new cluster gets the first free port from {base}. To choose a port, set this variable for the hosts of the cluster"
-    findings.warning(("", EXPORTER_PORT), None, why, fix)
+    findings.warning("exporter_port_not_set", ("", EXPORTER_PORT), None, why, fix)
     return {**ports, **declared}, without_port
 
 
@@ -431,7 +431,7 @@ def _cluster(nodes: list[Node], readers: Readers, exporter_port: int, findings: 
     common = {variable: _agreed(variable, nodes, readers, findings) for variable in CLUSTER_WIDE}
     if common["kafka_version"] in AVOID:
         why, fix = AVOID[common["kafka_version"]]
-        findings.warning((name, "kafka_version"), common["kafka_version"], why, fix)
+        findings.warning("kafka_version", (name, "kafka_version"), common["kafka_version"], why, fix)
     controllers = [node for node in nodes if node.is_controller]
     brokers = [node for node in nodes if node.is_broker]
     if common["kafka_roll_batch_size"] == WHOLE_RACK and (unplaced := [node.name for node in brokers if not node.rack]):

@@ -253,18 +253,16 @@ def warn_unread(readers: Mapping[str, HostReader], known: Collection[str], findi
         for name in unread:
             if name not in used:
                 hosts.setdefault(name, []).append(host)
-    others: dict[tuple[str, str], list[str]] = {}
+    others: dict[tuple[tuple[str, ...], str], list[str]] = {}
     for name, where in hosts.items():
         if hint := hints[name]:
             why = "this variable is not used" + (f", {MEANS[hint]}" if hint in MEANS else "")
-            findings.warning((list_hosts(where), name), None, why, f"Did you mean {hint}? {RENAME}")
+            for host in where:
+                findings.warning("unused_variable", (host, name), None, why, f"Did you mean {hint}? {RENAME}")
         else:
-            others.setdefault((list_hosts(where), prefix_of(name)), []).append(name)
-    for (listed_hosts, _prefix), unknown in others.items():
+            others.setdefault((tuple(where), prefix_of(name)), []).append(name)
+    for (sharing, _prefix), unknown in others.items():
         why = f"{'this variable is' if len(unknown) == 1 else 'these variables are'} not used by this collection"
-        findings.warning(
-            (listed_hosts, list_hosts(sorted(unknown), 8)),
-            None,
-            why,
-            f"Check {'its name' if len(unknown) == 1 else 'their names'} in the roles' documentation, or use another prefix",
-        )
+        fix = f"Check {'its name' if len(unknown) == 1 else 'their names'} in the roles' documentation, or use another prefix"
+        for host in sharing:
+            findings.warning("unused_variable", (host, list_hosts(sorted(unknown), 8)), None, why, fix)

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping
+from dataclasses import replace
 from typing import Any, Optional
 
 from .._access.declared import (
@@ -20,7 +21,7 @@ from .._access.declared import (
 )
 from .._admin.access import DEFAULT
 from .._base.mechanisms import OAUTH, PLAIN, SCRAM, WITH_PASSWORD
-from .._base.problems import Findings, list_hosts
+from .._base.problems import Advice, Findings, list_hosts
 from .._base.subjects import is_subject
 from .._base.text import shorten_names
 from .._config import jaas
@@ -87,12 +88,10 @@ def _report(cluster: Cluster, node: Node, declaration: Declaration, findings: Fi
         check_own_names(cluster, node, findings)
     if node.is_broker:
         _check_listeners(cluster, node, declaration, findings)
-        for variable, why, fix in _find_other_logins(cluster, node, declaration.access) if declaration.access else ():
-            findings.warning((node.name, variable), None, why, fix)
+        findings.warnings += _find_other_logins(cluster, node, declaration.access) if declaration.access else ()
     for variable, why, fix in declaration.problems:
         findings.problem((node.name, variable), None, why, fix)
-    for variable, why, fix in declaration.warnings:
-        findings.warning((node.name, variable), None, why, fix)
+    findings.warnings += [replace(warning, host=node.name) for warning in declaration.warnings]
 
 
 def _name_login(name: str, item: Any) -> str:
@@ -113,9 +112,8 @@ def _check_agreement(brokers: Mapping[Declaration, list[str]], findings: Finding
         values = [declaration.given.get(name) for declaration in brokers]
         if any(value != values[0] for value in values):
             why = f"differs between brokers: {' / '.join(map(list_hosts, brokers.values()))}"
-            findings.warning(
-                ("", name), None, f"{why}; the first broker in the run decides", "Set it once for the whole cluster"
-            )
+            why = f"{why}; the first broker in the run decides"
+            findings.warning("users_differ", ("", name), None, why, "Set it once for the whole cluster")
 
 
 def _find_ineffective(cluster: Cluster, access: Access) -> Iterator[Finding]:
@@ -146,7 +144,7 @@ def _find_ineffective(cluster: Cluster, access: Access) -> Iterator[Finding]:
             yield USERS, why, "Remove the user from kafka_users, or from kafka_super_users or kafka_monitor_principal"
 
 
-def _find_undeclared(cluster: Cluster, access: Access) -> Iterator[Finding]:
+def _find_undeclared(cluster: Cluster, access: Access) -> Iterator[Advice]:
     """Yield names that may be typos, and absent users who are not locked out completely."""
     known = {DEFAULT, "", ANONYMOUS, cluster.monitor_principal, *find_super_users(cluster)}
     known |= {user.name for user in access.users}
@@ -157,16 +155,17 @@ def _find_undeclared(cluster: Cluster, access: Access) -> Iterator[Finding]:
     for variable, names in named.items():
         if names - known and not cluster.is_found:  # a found cluster has users of its own
             why = f"names {shorten_names(sorted(names - known))}, which {USERS} does not declare"
-            yield variable, why, "Check the spelling: Kafka accepts any name, but only an exact match applies"
+            fix = "Check the spelling: Kafka accepts any name, but only an exact match applies"
+            yield Advice("", variable, "", why, fix, "undeclared_user")
     denied = {acl.principal for acl in access.acls if acl.permission == DENY}
     absent = [user.name for user in access.users if user.state == ABSENT and not user.has_password]
     left = [name for name in absent if f"User:{name}" not in denied]
     if left and any(acl.principal == "User:*" and acl.permission == ALLOW for acl in access.acls):
         why = f"{shorten_names(left)}: has state: absent, but its certificate or token still has the permissions of *"
-        yield USERS, why, f"Add a deny rule to {ACLS}"
+        yield Advice("", USERS, "", why, f"Add a deny rule to {ACLS}", "absent_user_has_access")
 
 
-def _find_other_logins(cluster: Cluster, broker: Node, access: Access) -> Iterator[Finding]:
+def _find_other_logins(cluster: Cluster, broker: Node, access: Access) -> Iterator[Advice]:
     """Yield where a mechanism of a broker does not follow state: absent or keep_password."""
     listeners = list_for_clients(cluster, broker)
     with_plain = [listener.name for listener in listeners if PLAIN in listener.mechanisms]
@@ -175,14 +174,17 @@ def _find_other_logins(cluster: Cluster, broker: Node, access: Access) -> Iterat
     if with_plain and absent and cluster.is_found:
         places = " and ".join(sorted({_locate_plain_passwords(broker, name) for name in with_plain}))
         why = f"{shorten_names(absent)}: state: absent does not end a login with {PLAIN} in a found cluster"
-        yield USERS, why, f"Remove the user from {places} on each broker, and run kraftops.kafka.site"
+        fix = f"Remove the user from {places} on each broker, and run kraftops.kafka.site"
+        yield Advice(broker.name, USERS, "", why, fix, "absent_user_has_access")
     if with_plain and kept and not cluster.is_found:
         why = f"{shorten_names(kept)}: has keep_password, so it can log in with SCRAM, but not with {PLAIN}"
-        yield USERS, why, f"Declare the password of each user who needs {PLAIN}"
+        fix = f"Declare the password of each user who needs {PLAIN}"
+        yield Advice(broker.name, USERS, "", why, fix, "kept_password")
     super_users = [name for name in absent if name in cluster.super_users]
     if super_users and any(OAUTH in listener.mechanisms for listener in listeners):
         why = f"{shorten_names(super_users)}: has state: absent, but a token with this name still has the rights of a super user"
-        yield USERS, why, f"Remove it from {'super.users' if cluster.is_found else 'kafka_super_users'}"
+        fix = f"Remove it from {'super.users' if cluster.is_found else 'kafka_super_users'}"
+        yield Advice(broker.name, USERS, "", why, fix, "absent_user_has_access")
 
 
 def _locate_plain_passwords(broker: Node, listener: str) -> str:

@@ -8,6 +8,7 @@ as a list, splits it at commas, and leaves the value unchanged; here a value is 
 
 from __future__ import annotations
 
+import difflib
 from collections.abc import Collection, Mapping
 from functools import partial
 from typing import Any, TypedDict
@@ -77,6 +78,8 @@ def readers_of(options: Mapping[str, OptionSpec]) -> Readable:
 
 
 def _reader(option: OptionSpec) -> Parse:
+    if "choices" in option and option["type"] == "list":
+        return _list_of_names(option["choices"])
     if "choices" in option:
         return values.one_of(*option["choices"])
     if option["type"] == "list":
@@ -90,6 +93,16 @@ def _list_of(kind: str) -> Parse:
     what, example = ("mappings", '[{"name": "a"}]') if kind == "dict" else ("strings", '["a", "b"]')
     parse = _dict_inside if kind == "dict" else _SCALARS[kind]
     return lambda value: values.parse_elements(value, parse, what, example, secret=kind == "dict")
+
+
+def _list_of_names(names: list[str]) -> Parse:
+    def parse(value: Any) -> str:
+        if value not in names:
+            nearest = difflib.get_close_matches(str(value).strip("[]"), names, cutoff=0)
+            raise values.BadValueError("not a known name", f"The nearest names are {', '.join(nearest)}")
+        return str(value)
+
+    return lambda value: values.parse_elements(value, parse, "names", f'["{names[0]}"]')
 
 
 def _list_of_entries(options: Mapping[str, OptionSpec]) -> Parse:

@@ -8,7 +8,7 @@ import math
 from collections.abc import Mapping
 from dataclasses import replace
 
-from .._base.problems import Problem
+from .._base.problems import Advice, Problem
 from .._base.units import format_size, write_size
 from .._model.model import Model, Node
 from .._results.host_report import HostReport, LogFilesystem
@@ -17,7 +17,7 @@ from .config import GC_LOG, HEAP_DUMP, compute_log_limits, list_rolled_files
 from .sizes import compute_total, fit_log_sizes, has_room, shrink_files
 
 
-def judge_logs(model: Model, reports: Mapping[str, HostReport]) -> tuple[list[Problem], list[Problem]]:
+def judge_logs(model: Model, reports: Mapping[str, HostReport]) -> tuple[list[Problem], list[Advice]]:
     """Return a problem for each node whose logs do not fit, and a warning for each that gets smaller files than the default."""
     fitted, warnings = fit_log_sizes(model, reports), []
     for name, node in fitted.nodes.items():
@@ -26,7 +26,7 @@ def judge_logs(model: Model, reports: Mapping[str, HostReport]) -> tuple[list[Pr
         if size != default and disk and has_room(node, disk):
             why = f"Kafka's logs are rolled at {format_size(size)} instead of {format_size(default)}, so that they fit their file system"
             fix = f"Set it to {write_size(size)} to accept that, or give {node.app_log_dir} a larger file system"
-            warnings.append(Problem(name, "kafka_log_file_size", "", why, fix))
+            warnings.append(Advice(name, "kafka_log_file_size", "", why, fix, "smaller_log_files"))
     return check_logs(fitted, reports), warnings
 
 

@@ -5,12 +5,13 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass, field
 from functools import lru_cache
 from typing import Any
 
 from .._base.mechanisms import SCRAM_512
+from .._base.problems import Advice, merge_findings
 from .._base.program_dirs import USUAL
 from .._results.host_report import DeclaredSystem
 from .._results.inventory import PlainModel
@@ -236,6 +237,8 @@ class Model:
     workers: dict[str, Worker] = field(default_factory=dict)
     connect: dict[str, ConnectGroup] = field(default_factory=dict)
     """By cluster; only for clusters that have workers."""
+    acknowledged: dict[str, list[str]] = field(default_factory=dict)
+    """By the name of a warning, the hosts that have it in kafka_acknowledged_warnings."""
 
     @property
     def monitored_clusters(self) -> dict[str, Cluster | ExternalCluster]:
@@ -246,6 +249,23 @@ class Model:
     def monitored_nodes(self) -> dict[str, Node | ExternalNode]:
         """The nodes of all those."""
         return {**self.nodes, **self.external_nodes}
+
+    def is_acknowledged(self, name: str, subject: str) -> bool:
+        """Return whether a host has acknowledged its warning. For one about a cluster or the inventory, any of their hosts can."""
+        hosts = self.acknowledged.get(name, [])
+        if subject in self.services:
+            return subject in hosts
+        if subject in self.clusters:
+            return any(host in hosts for host in self.clusters[subject].nodes)
+        return bool(hosts)
+
+    def sift_warnings(self, warnings: Iterable[Advice]) -> tuple[list[dict[str, str]], int]:
+        """Return the warnings to print, merged, and the number of lines that the acknowledged ones would take."""
+        shown: list[dict[str, str]] = []
+        counted: list[dict[str, str]] = []
+        for warning in warnings:
+            (counted if self.is_acknowledged(warning.name, warning.host) else shown).append(asdict(warning))
+        return merge_findings(shown), len(merge_findings(counted))
 
     def nodes_of(self, cluster: str) -> list[Node]:
         """Return a cluster's nodes, controllers first."""
@@ -263,6 +283,7 @@ class Model:
 # Only the strings of JSON can have these. Before 2.19, ansible-core would take them for templates in a fact.
 _OPENING = re.compile(r"\{(?=[{%#])")
 _ONLY_FOR_PYTHON = {
+    "acknowledged",
     "services",
     "systems",
     "firewalls",

@@ -6,10 +6,9 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator
-from dataclasses import asdict
 from typing import NamedTuple
 
-from .._base.problems import Problem, format_finding
+from .._base.problems import Advice, count_acknowledged, format_finding
 from .._base.units import (
     format_duration,
     format_size,
@@ -94,13 +93,15 @@ def describe_needs(model: Model, host: str, usage: Usage) -> list[str]:
         disk = f"{format_size(needs.disk_bytes)} of disk space for {format_duration(needs.retention_seconds)}"
     source = "as it reports" if usage.active_series else "estimated from the inventory"
     memory = format_size(needs.memory_bytes // MIB * MIB)
+    shown, acknowledged = model.sift_warnings(warnings)
     return [
         f"{host}: Prometheus needs about {memory} of memory, and {disk} ({needs.series:,} series, {source}).",
-        *(f"Warning: {format_finding(asdict(warning))}" for warning in warnings),
+        *(f"Warning: {format_finding(warning)}" for warning in shown),
+        *count_acknowledged(acknowledged),
     ]
 
 
-def _check_memory(model: Model, host: str, usage: Usage, needs: Estimate) -> Iterator[Problem]:
+def _check_memory(model: Model, host: str, usage: Usage, needs: Estimate) -> Iterator[Advice]:
     node = model.nodes.get(host)
     total = needs.memory_bytes + OTHER_MEMORY + (node.heap_bytes + BESIDE_HEAP if node else 0)
     if not has_memory(usage.memory_bytes, total):
@@ -110,10 +111,10 @@ def _check_memory(model: Model, host: str, usage: Usage, needs: Estimate) -> Ite
             f"Give the host {math.ceil(total / USABLE / GIB)} GiB, or collect fewer series with "
             "kafka_exporter_topic_exclude, kafka_exporter_group_exclude or jmx_exporter_profile: large"
         )
-        yield Problem(host, "hardware", "", why, fix)
+        yield Advice(host, "hardware", "", why, fix, "prometheus_memory")
 
 
-def _check_disk(monitor: MonitoringNode, usage: Usage, needs: Estimate) -> Iterator[Problem]:
+def _check_disk(monitor: MonitoringNode, usage: Usage, needs: Estimate) -> Iterator[Advice]:
     limit = read_prometheus_size(monitor.prometheus_retention_size) or math.inf
     space = usage.free_bytes + usage.stored_bytes
     room, wanted = space * USABLE, needs.disk_bytes if needs.retention_seconds else limit
@@ -138,7 +139,7 @@ def _check_disk(monitor: MonitoringNode, usage: Usage, needs: Estimate) -> Itera
     if hours := needs.count_hours(allowed * USABLE):
         fix += f". To keep fewer, set {TIME}: {write_hours(hours)}"
         fix += f" and {SIZE}: {write_prometheus_size(room)}" if limit > room else ""
-    yield Problem(monitor.name, *where, why, fix)
+    yield Advice(monitor.name, *where, why, fix, "prometheus_disk")
 
 
 def _format_hours(hours: int) -> str:

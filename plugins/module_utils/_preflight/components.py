@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
-from .._base.problems import Problem
+from .._base.problems import Advice, Problem
 from .._config.certificate_owners import EXPORTER
 from .._host.operating_systems import ARCHITECTURES
 from .._model.model import Model
@@ -38,7 +38,7 @@ def check_trust(host: str, certificates: Iterable[HostCertificate]) -> list[Prob
 
 def check_components(
     model: Model, host: str, roles: Collection[str], results: HostResults
-) -> tuple[list[Problem], list[Problem]]:
+) -> tuple[list[Problem], list[Advice]]:
     """Return problems and warnings of one host that was asked."""
     if "report" not in results.components_report:
         return check_unread(host, cause_of(results.components_report))

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Optional
 
-from .._base.problems import Problem
+from .._base.problems import Advice, Problem
 from .._config.property_types import split_list
 from .._model.external import ExternalNode
 from .._results.host_report import HostReport
@@ -24,11 +24,11 @@ def find_node_id(process: Installation) -> Optional[int]:
     )
 
 
-def check_process(node: ExternalNode, processes: Sequence[Installation]) -> tuple[list[Problem], list[Problem]]:
+def check_process(node: ExternalNode, processes: Sequence[Installation]) -> tuple[list[Problem], list[Advice]]:
     """Return problems and warnings; of several Kafka processes on a host, the one with the node's id counts."""
     if not processes:
         why = "no Kafka process runs outside a container, so the inventory cannot be compared with it"
-        return [], [Problem(node.name, "", "", why, "Run again when Kafka is running")]
+        return [], [Advice(node.name, "", "", why, "Run again when Kafka is running", "kafka_not_running")]
     process = next((item for item in processes if find_node_id(item) == node.node_id), processes[0])
     return list(_compare(node, process)), []
 

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from .._base.next_step import NextStep
-from .._base.problems import Obstacle, Problem
+from .._base.problems import Advice, Obstacle, Problem
 from .._base.text import shorten_names
 from .._config.listener import read_ports
 from .._config.listeners import listener_ports
@@ -73,7 +73,7 @@ def check_firewalls(
     nodes: Mapping[str, HostReport],
     monitors: Mapping[str, HostReport],
     outside: Collection[str],
-) -> tuple[list[Problem], list[Problem]]:
+) -> tuple[list[Problem], list[Advice]]:
     """Return problems and warnings of the hosts that were read; `steps` are those of the nodes after this run.
 
     The nodes `outside` the limit of the run are not restarted by it.
@@ -87,7 +87,7 @@ def check_firewalls(
         if "kafka" in report.get("roles", ()) and not report["manifest"]
     }
     problems: list[Problem] = []
-    warnings: list[Problem] = []
+    warnings: list[Advice] = []
     for host, report in {**monitors, **nodes}.items():
         roles = [*report.get("roles", ()), *(monitors[host].get("roles", ()) if host in monitors else ())]
         moving = find_new_ports(model, host, report) if host in nodes and host not in outside else ()
@@ -109,7 +109,7 @@ def _list_ports(model: Model, host: str) -> set[int]:
 
 def check_firewall(
     model: Model, host: str, report: HostReport, joining: Collection[str] = (), moving: Collection[int] = ()
-) -> tuple[list[Problem], list[Problem]]:
+) -> tuple[list[Problem], list[Advice]]:
     """Return problems and warnings of one host; `joining` are the addresses of the new nodes that this run starts.
 
     Rules can be too involved to judge, so a run stops only if our own rules would block a new node or a port that is `moving`.
@@ -134,19 +134,19 @@ def check_firewall(
                     Obstacle(*finding, NextStep("Open the ports first", "site", tags="firewall,monitoring"))
                 )
             else:
-                warnings.append(Problem(*finding))
+                warnings.append(Advice(*finding, "closed_ports"))
         warnings += _warn_public(host, view, managed)
         if not managed:
             warnings += _warn_left(host, view.firewall)
     return problems, warnings
 
 
-def _warn_left(host: str, firewall: Firewall) -> Iterator[Problem]:
+def _warn_left(host: str, firewall: Firewall) -> Iterator[Advice]:
     """Yield the rules of earlier runs. Removing them would cut the nodes off from each other."""
     if ports := sorted({entry.port for entry in list_own(firewall)}):
         why = f"{firewall.name} keeps the rules of earlier runs for the ports {shorten_names(map(str, ports))}, and no run updates them"
         fix = f"Set it to true, or add your own rules and then delete {REMOVALS[firewall.name]}"
-        yield Problem(host, SWITCH, "false", why, fix)
+        yield Advice(host, SWITCH, "false", why, fix, "old_firewall_rules")
 
 
 def _advise(managed: bool, opens: bool) -> str:
@@ -160,31 +160,30 @@ def _advise(managed: bool, opens: bool) -> str:
     return f"Open these ports, or set {SWITCH}: true to have the run do it (docs/systems.md)"
 
 
-def _check_silent(host: str, error: str, opens: bool) -> tuple[list[Problem], list[Problem]]:
+def _check_silent(host: str, error: str, opens: bool) -> tuple[list[Problem], list[Advice]]:
     if error:
-        finding = Problem(host, "firewall", "", f"runs, but its rules cannot be read: {error.rstrip('.')}", "Repair it")
-        return ([finding], []) if opens else ([], [finding])
+        finding = (host, "firewall", "", f"runs, but its rules cannot be read: {error.rstrip('.')}", "Repair it")
+        return ([Problem(*finding)], []) if opens else ([], [Advice(*finding, "firewall_not_read")])
     why = "neither firewalld nor ufw runs, so no port is opened or closed"
-    return [], [
-        Problem(host, SWITCH, "true", why, "Start one of them with SSH allowed, and run again immediately")
-    ] if opens else []
+    fix = "Start one of them with SSH allowed, and run again immediately"
+    return [], [Advice(host, SWITCH, "true", why, fix, "no_firewall")] if opens else []
 
 
-def _warn_unresolved(host: str, sources: Mapping[str, list[str]]) -> Iterator[Problem]:
+def _warn_unresolved(host: str, sources: Mapping[str, list[str]]) -> Iterator[Advice]:
     if unknown := [source for source, networks in sources.items() if not networks]:
         why = f"this host cannot resolve {shorten_names(unknown)}, so no rule is added for that name, and no per-host rule is removed"
-        yield Problem(
-            host, SWITCH, "true", why, "Make the name resolve here, or set that host's kafka_address to an IP address"
-        )
+        fix = "Make the name resolve here, or set that host's kafka_address to an IP address"
+        yield Advice(host, SWITCH, "true", why, fix, "firewall_name_unresolved")
 
 
-def _warn_public(host: str, view: HostFirewall, managed: bool) -> Iterator[Problem]:
+def _warn_public(host: str, view: HostFirewall, managed: bool) -> Iterator[Advice]:
     """Yield the ports that no application or person can reach, and those that everyone can but should not."""
     name, declared = view.firewall.name, "" if managed else f"{SWITCH}: true and "
     lonely = [item for item in view.openings if item.public and not item.declared and not view.has_rule(item)]
     for key in sorted({item.public for item in lonely}):
         why = f"closes {name_ports([item for item in lonely if item.public == key])} to all {key}"
-        yield Problem(host, name, "", why, f"Open these ports to their networks, or set {declared}{ROLE}_{key}")
+        fix = f"Open these ports to their networks, or set {declared}{ROLE}_{key}"
+        yield Advice(host, name, "", why, fix, "closed_public_ports")
     exposed = [
         item
         for item in view.openings
@@ -192,4 +191,5 @@ def _warn_public(host: str, view: HostFirewall, managed: bool) -> Iterator[Probl
     ]
     if managed and exposed:
         why = f"leaves {name_ports(exposed)} open to everyone, by a rule or policy that is not the collection's"
-        yield Problem(host, name, "", why, "Remove it unless it is intended; firewalld's cockpit service opens 9090")
+        fix = "Remove it unless it is intended; firewalld's cockpit service opens 9090"
+        yield Advice(host, name, "", why, fix, "exposed_ports")

@@ -7,14 +7,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from itertools import combinations
 
-from .._base.problems import Problem
+from .._base.problems import Advice, Problem
 from .._results.host_report import HostReport, MachineIdentity
 
 
-def check_machines(reports: Mapping[str, HostReport]) -> tuple[list[Problem], list[Problem]]:
+def check_machines(reports: Mapping[str, HostReport]) -> tuple[list[Problem], list[Advice]]:
     """Return problems and warnings: every host of a run must be a separate machine."""
     problems: list[Problem] = []
-    warnings: list[Problem] = []
+    warnings: list[Advice] = []
     identified = {host: report for host, report in reports.items() if "identity" in report}
     for (host, first), (other, second) in combinations(sorted(identified.items()), 2):
         if host in {problem.host for problem in problems}:
@@ -28,7 +28,7 @@ def check_machines(reports: Mapping[str, HostReport]) -> tuple[list[Problem], li
         elif is_copy(first, second):
             why = f"has the same machine id as {host}, so one is a clone: DHCP may give both the same address"
             fix = "Empty /etc/machine-id, run systemd-machine-id-setup and restart the host"
-            warnings.append(Problem(other, "machine id", first["identity"]["machine_id"], why, fix))
+            warnings.append(Advice(other, "machine id", first["identity"]["machine_id"], why, fix, "cloned_machine"))
     return problems, warnings
 
 

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from .._base.next_step import AGAIN, NextStep
-from .._base.problems import Obstacle, Problem
+from .._base.problems import Advice, Obstacle
 from .._model.model import Node
 from .._results.host_report import HostReport
 
@@ -52,12 +52,13 @@ def left_alone(
     return reasons
 
 
-def advise_maintenance(alone: Mapping[str, str]) -> list[Problem]:
+def advise_maintenance(alone: Mapping[str, str]) -> list[Advice]:
     """Return a warning for each skipped node."""
     warnings = []
     for host, why in alone.items():
         variable, value, fix = WAY_BACK[why]
-        warnings.append(Problem(host, variable, value, "skipped; safety checks treat it as unavailable", fix))
+        why = "skipped; safety checks treat it as unavailable"
+        warnings.append(Advice(host, variable, value, why, fix, "node_skipped"))
     return warnings
 
 

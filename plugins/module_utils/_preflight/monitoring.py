@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from .._base.problems import Problem
+from .._base.problems import Advice, Problem
 from .._base.units import format_size, read_prometheus_size
 from .._model.model import Model, MonitoringNode
 from .._results.directories import Directory
@@ -30,10 +30,10 @@ def monitor_names(model: Model) -> list[str]:
 
 def check_monitors(
     model: Model, reports: dict[str, HostReport], causes: dict[str, Cause]
-) -> tuple[list[Problem], list[Problem]]:
+) -> tuple[list[Problem], list[Advice]]:
     """Return problems and warnings of the monitoring hosts in this run."""
     problems = check_names(model.monitoring_nodes.values(), reports) + check_clocks(reports)
-    warnings: list[Problem] = []
+    warnings: list[Advice] = []
     for name in model.monitoring:
         if name in reports:
             refused, warned = check_monitor(model, name, reports[name])
@@ -46,7 +46,7 @@ def check_monitors(
     return problems, warnings
 
 
-def check_monitor(model: Model, name: str, report: HostReport) -> tuple[list[Problem], list[Problem]]:
+def check_monitor(model: Model, name: str, report: HostReport) -> tuple[list[Problem], list[Advice]]:
     """Return problems and warnings of one monitoring host that was read."""
     services = find_installed(model, name, monitoring=True)
     problems, warnings = check_host(name, report, services)
@@ -60,17 +60,12 @@ def check_monitor(model: Model, name: str, report: HostReport) -> tuple[list[Pro
         problems.append(Problem(name, "hardware", "", why, "Give the host more memory"))
     elif node and not has_memory(report["memory_bytes"], together := node.heap_bytes + BESIDE_HEAP + LEAST_MEMORY):
         why = f"this host has {text}, but Kafka and the monitoring together need {format_size(together)}"
-        warnings.append(Problem(name, "kafka_heap", node.heap, why, "Lower kafka_heap, or give the host more memory"))
+        fix = "Lower kafka_heap, or give the host more memory"
+        warnings.append(Advice(name, "kafka_heap", node.heap, why, fix, "monitoring_memory"))
     elif not has_memory(report["memory_bytes"], GOOD_MEMORY):
-        warnings.append(
-            Problem(
-                name,
-                "hardware",
-                "",
-                f"has {text}; {format_size(GOOD_MEMORY)} or more is recommended",
-                "Give the host more memory for production load",
-            )
-        )
+        why = f"has {text}; {format_size(GOOD_MEMORY)} or more is recommended"
+        fix = "Give the host more memory for production load"
+        warnings.append(Advice(name, "hardware", "", why, fix, "monitoring_memory"))
     variables = {path: variable for service in services for variable, path in service.directories.items()}
     for disk in report["directories"]:
         refused, warned = check_disk(model.monitoring_nodes[name], variables[disk["path"]], disk)
@@ -79,10 +74,10 @@ def check_monitor(model: Model, name: str, report: HostReport) -> tuple[list[Pro
     return problems, warnings
 
 
-def check_disk(monitor: MonitoringNode, variable: str, disk: Directory) -> tuple[list[Problem], list[Problem]]:
+def check_disk(monitor: MonitoringNode, variable: str, disk: Directory) -> tuple[list[Problem], list[Advice]]:
     """Return problems and warnings about one directory of a monitoring host; `variable` sets its path."""
     problems: list[Problem] = []
-    warnings: list[Problem] = []
+    warnings: list[Advice] = []
     faults = []
     if disk.get("is_other"):
         faults.append(("exists but is not a directory", "Use another path, or move it away"))
@@ -96,10 +91,19 @@ def check_disk(monitor: MonitoringNode, variable: str, disk: Directory) -> tuple
         return problems, warnings
     if disk["fstype"] in NETWORK_FILESYSTEMS:
         why = f"is on {disk['fstype']}, and Prometheus loses series on network file systems"
-        warnings.append(Problem(monitor.name, variable, disk["path"], why, "Use a local disk"))
+        warnings.append(Advice(monitor.name, variable, disk["path"], why, "Use a local disk", "network_file_system"))
     retention = read_prometheus_size(monitor.prometheus_retention_size or "0B")
     if retention > disk["size_bytes"]:
         why = f"Prometheus may fill {disk['mountpoint']}, which has only {format_size(disk['size_bytes'])}"
         fix = "Lower it below the size of that file system, or use a larger file system"
-        warnings.append(Problem(monitor.name, "prometheus_retention_size", monitor.prometheus_retention_size, why, fix))
+        warnings.append(
+            Advice(
+                monitor.name,
+                "prometheus_retention_size",
+                monitor.prometheus_retention_size,
+                why,
+                fix,
+                "prometheus_disk",
+            )
+        )
     return problems, warnings

@@ -4,7 +4,9 @@
 
 from __future__ import annotations
 
-from .._base.problems import Problem
+from collections.abc import Iterator
+
+from .._base.problems import Advice, Problem
 from .._base.units import format_size
 from .._base.versions import LINES, minor_of
 from .._host.operating_systems import read_system
@@ -122,37 +124,37 @@ def check_clocks(reports: dict[str, HostReport]) -> list[Problem]:
     return problems
 
 
-def storage_advice(node: Node, report: HostReport) -> list[Problem]:
+def storage_advice(node: Node, report: HostReport) -> list[Advice]:
     """Return advice about the disks; none of it stops a run."""
-    advice = []
+    advice: list[Advice] = []
     for disk in report["directories"]:
-        for why, fix in disk_advice(node, disk, bool(report["container"])):
-            variable = "kafka_metadata_log_dir" if disk["path"] == node.metadata_log_dir else "kafka_log_dirs"
-            advice.append(Problem(node.name, variable, disk["path"], why, fix))
+        advice += disk_advice(node, disk, bool(report["container"]))
     return advice
 
 
-def disk_advice(node: Node, disk: Directory, in_container: bool) -> list[tuple[str, str]]:
-    """Return (why, what to do) for one directory."""
-    advice = []
-    if disk["fstype"] in NETWORK_FILESYSTEMS:
-        advice.append((f"is on {disk['fstype']}, a network file system", "Use a local disk with XFS or ext4"))
-    elif disk["fstype"] not in LOCAL_FILESYSTEMS and not in_container:
-        advice.append((f"is on {disk['fstype']}", "Prefer XFS, on which Kafka is tested most, or ext4"))
+def disk_advice(node: Node, disk: Directory, in_container: bool) -> Iterator[Advice]:
+    """Yield the advice for one directory."""
+    is_metadata, kind = disk["path"] == node.metadata_log_dir, disk["fstype"]
+    where = node.name, "kafka_metadata_log_dir" if is_metadata else "kafka_log_dirs", disk["path"]
+    if kind in NETWORK_FILESYSTEMS:
+        why = f"is on {kind}, a network file system"
+        yield Advice(*where, why, "Use a local disk with XFS or ext4", "network_file_system")
+    elif kind not in LOCAL_FILESYSTEMS and not in_container:
+        yield Advice(*where, f"is on {kind}", "Prefer XFS, on which Kafka is tested most, or ext4", "file_system_type")
     if in_container:
-        return advice
+        return
     if "noatime" not in disk["options"]:
-        advice.append(
-            ("is mounted without noatime, so every read causes a write", "Add noatime to its line in /etc/fstab")
-        )
+        why = "is mounted without noatime, so every read causes a write"
+        yield Advice(*where, why, "Add noatime to its line in /etc/fstab", "access_times")
     if disk["mountpoint"] == "/":
-        advice.append(("is on the root file system", "Use a dedicated disk, so that a full disk stops only Kafka"))
-    if disk["rotational"] and node.role != "broker" and disk["path"] == node.metadata_log_dir:
-        advice.append(("is on a spinning disk, and a controller flushes every change", "Use an SSD"))
-    return advice
+        fix = "Use a dedicated disk, so that a full disk stops only Kafka"
+        yield Advice(*where, "is on the root file system", fix, "root_file_system")
+    if disk["rotational"] and node.role != "broker" and is_metadata:
+        why = "is on a spinning disk, and a controller flushes every change"
+        yield Advice(*where, why, "Use an SSD", "spinning_disk")
 
 
-def hardware_advice(node: Node, report: HostReport) -> list[Problem]:
+def hardware_advice(node: Node, report: HostReport) -> list[Advice]:
     """Return advice about cores and memory; none of it stops a run."""
     if report["container"]:
         return []
@@ -160,24 +162,23 @@ def hardware_advice(node: Node, report: HostReport) -> list[Problem]:
     cores, memory = report["cpus"], report["memory_bytes"]
     if cores < (4 if "broker" in node.roles else 2):
         why = f"has {cores} cores" + ("; compression and TLS need 4 or more" if "broker" in node.roles else "")
-        advice.append(Problem(node.name, "hardware", "", why, "Use a larger host for production load"))
+        advice.append(Advice(node.name, "hardware", "", why, "Use a larger host for production load", "few_cores"))
     if "broker" in node.roles and node.heap_bytes * 2 > memory:
         why = f"more than half of {format_size(memory)} of memory; Kafka reads and writes through the page cache"
-        advice.append(
-            Problem(node.name, "kafka_heap", node.heap, why, "Leave at least half of the memory to the page cache")
-        )
+        fix = "Leave at least half of the memory to the page cache"
+        advice.append(Advice(node.name, "kafka_heap", node.heap, why, fix, "small_page_cache"))
     return advice
 
 
-def check_unread(name: str, cause: Cause) -> tuple[list[Problem], list[Problem]]:
+def check_unread(name: str, cause: Cause) -> tuple[list[Problem], list[Advice]]:
     """Return why a host could not be read: a problem if it is misconfigured, a warning if it is unreachable."""
-    finding = Problem(name, "", "", cause.why, cause.fix)
-    return ([finding], []) if cause.refused else ([], [finding])
+    finding = (name, "", "", cause.why, cause.fix)
+    return ([Problem(*finding)], []) if cause.refused else ([], [Advice(*finding, "host_unreachable")])
 
 
 def check_node(
     node: Node, services: list[Service], report: HostReport, version: str
-) -> tuple[list[Problem], list[Problem]]:
+) -> tuple[list[Problem], list[Advice]]:
     """Return problems and warnings of one host that was read, except about its identity."""
     problems, warnings = check_host(node.name, report, services)
     problems += check_memory(node, report)
@@ -203,7 +204,7 @@ def check_cluster(
     reports: dict[str, HostReport],
     causes: dict[str, Cause],
     monitors: dict[str, HostReport],
-) -> tuple[list[Problem], list[Problem]]:
+) -> tuple[list[Problem], list[Advice]]:
     """Return problems and warnings of one cluster's hosts, except about identity. Names and clocks include monitoring hosts."""
     answered = {node.name: reports[node.name] for node in nodes if node.name in reports}
     others = {name: report for name, report in monitors.items() if name not in answered}
@@ -212,7 +213,7 @@ def check_cluster(
         + check_names(nodes, {**answered, **others})
         + check_clocks({**answered, **others} if answered else {})
     )
-    warnings: list[Problem] = []
+    warnings: list[Advice] = []
     for node in nodes:
         name = node.name
         if name in answered:

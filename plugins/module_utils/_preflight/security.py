@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 
 from .._base.confirmations import split_items
 from .._base.next_step import AGAIN, NO_LIMIT, NextStep, advise_start
-from .._base.problems import Obstacle, Problem, list_hosts
+from .._base.problems import Advice, Obstacle, Problem, list_hosts
 from .._config.found import MARK
 from .._config.listener import CLIENT, CLIENT_TLS
 from .._config.listeners import (
@@ -31,7 +31,7 @@ from .._model.model import Cluster, Model, Node
 from .._results.host_report import HostReport
 from .._results.preflight import VoterListeners
 
-Findings = tuple[list[Problem], list[Problem]]
+Findings = tuple[list[Problem], list[Advice]]
 
 VARIABLE, CONFIRM = "kafka_security", "kafka_confirm_security"
 # What each step does, in the migration to TLS and in the migration back to plaintext.
@@ -172,7 +172,7 @@ def _include(missing: list[str], course: Course, reports: Mapping[str, HostRepor
     return NextStep("Run again with all nodes", AGAIN, limit=NO_LIMIT)
 
 
-def _advise(cluster: Cluster, course: Course) -> list[Problem]:
+def _advise(cluster: Cluster, course: Course) -> list[Advice]:
     """Return a warning if a cluster differs from what the inventory asks for."""
     steps = set(course.after.values())
     if steps == {course.target}:
@@ -187,7 +187,8 @@ def _advise(cluster: Cluster, course: Course) -> list[Problem]:
     )
     if len(steps) == 1 and min(steps) in (PLAINTEXT, ENCRYPTED):
         fix += f", or set {VARIABLE}: {'plaintext' if course.target else course.security}"
-    return [Problem(cluster.name, VARIABLE, cluster.security, f"{state}, and this run does not change that", fix)]
+    why = f"{state}, and this run does not change that"
+    return [Advice(cluster.name, VARIABLE, cluster.security, why, fix, "security_step_pending")]
 
 
 def _ask(cluster: Cluster, course: Course, after: int, reports: Mapping[str, HostReport]) -> list[Problem]:

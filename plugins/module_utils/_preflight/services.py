@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from .._base.problems import Problem
+from .._base.problems import Advice, Problem
 from .._model.model import Model
 from .._model.service import Service
 from .._results.host_report import HostReport, PortListener
@@ -80,7 +80,7 @@ def is_held_by(listener: PortListener, service: Service) -> bool:
     return not listener["pid"] and listener["user"] == service.user
 
 
-def moved_ports(name: str, services: Iterable[Service], report: HostReport) -> list[Problem]:
+def moved_ports(name: str, services: Iterable[Service], report: HostReport) -> list[Advice]:
     """Return a warning for each service whose port changes: firewalls, links and other scrapers must follow."""
     owners, warnings = port_owners(services), []
     for port, service in owners.items():
@@ -89,5 +89,5 @@ def moved_ports(name: str, services: Iterable[Service], report: HostReport) -> l
         if others and port not in held:
             why = f"{service.unit} now listens on {others} and will move to this port"
             fix = "Update everything that connects to it, or keep its current port in the inventory"
-            warnings.append(Problem(name, "port", str(port), why, fix))
+            warnings.append(Advice(name, "port", str(port), why, fix, "port_changes"))
     return warnings

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from .._base.problems import Problem
+from .._base.problems import Advice, Problem
 from .._host.hardening import CACHE, OPT, TOOLS
 from .._host.operating_systems import ARCHITECTURES, DNF, find_system, read_system, supported_systems
 from .._model.service import Service
@@ -33,7 +33,7 @@ NOEXEC = {
 }
 
 
-def check_host(name: str, report: HostReport, services: Iterable[Service]) -> tuple[list[Problem], list[Problem]]:
+def check_host(name: str, report: HostReport, services: Iterable[Service]) -> tuple[list[Problem], list[Advice]]:
     """Return problems and warnings about the system of one host, for the services that the collection runs there."""
     if problems := check_system(name, report):
         return problems, []
@@ -84,41 +84,46 @@ def check_packages(name: str, report: HostReport) -> Iterator[Problem]:
         yield Problem(name, "packages", ", ".join(answer["wanted"]), why, fix)
 
 
-def check_noexec(name: str, report: HostReport, services: Iterable[Service]) -> tuple[list[Problem], list[Problem]]:
+def check_noexec(name: str, report: HostReport, services: Iterable[Service]) -> tuple[list[Problem], list[Advice]]:
     """Return the folders in which programs cannot start: a problem if this run would start a service there, otherwise a warning."""
     starts = any(service.in_opt and service.component in report.get("roles", ()) for service in services)
     runs_kafka = bool(report.get("log_filesystem"))
     problems: list[Problem] = []
-    warnings: list[Problem] = []
+    warnings: list[Advice] = []
     for path, point in report.get("hardening", {}).get("noexec", {}).items():
         if path == OPT or runs_kafka:
             why = f"{point} is mounted noexec, so {NOEXEC[path]}"
-            finding = Problem(name, "directory", path, why, f"Remove noexec, or mount {path} separately without noexec")
-            (problems if path == OPT and starts else warnings).append(finding)
+            fix = f"Remove noexec, or mount {path} separately without noexec"
+            if path == OPT and starts:
+                problems.append(Problem(name, "directory", path, why, fix))
+            else:
+                warnings.append(Advice(name, "directory", path, why, fix, "noexec"))
     return problems, warnings
 
 
-def warn_untested(name: str, report: HostReport) -> Iterator[Problem]:
+def warn_untested(name: str, report: HostReport) -> Iterator[Advice]:
     """Yield warnings about untested systems and unchecked packages."""
     system, release = read_system(report), report["os"]
     advice = f"Try it on a test cluster first ({PAGE})"
     if system and not find_system(release["id"], release["version"]):
         why = f"is treated like {system.title} {system.version} because of host_system_like; this is not tested"
-        yield Problem(name, "operating system", release["name"], why, advice)
+        yield Advice(name, "operating system", release["name"], why, advice, "untested_system")
     elif system and system.manager == DNF:
-        yield Problem(name, "operating system", release["name"], NEVER_RUN, advice)
+        yield Advice(name, "operating system", release["name"], NEVER_RUN, advice, "untested_system")
     answer = report.get("packages") or {}
     if answer.get("unasked"):
         why = f"not checked, because {answer['unasked']}"
-        yield Problem(name, "packages", ", ".join(answer["wanted"]), why, "Check for a stuck package manager process")
+        fix = "Check for a stuck package manager process"
+        yield Advice(name, "packages", ", ".join(answer["wanted"]), why, fix, "packages_not_checked")
 
 
-def warn_hardening(name: str, report: HostReport) -> Iterator[Problem]:
+def warn_hardening(name: str, report: HostReport) -> Iterator[Advice]:
     """Yield hardening settings that may block services. These are only warnings, because the host may allow the services in other ways."""
     hardening = report.get("hardening", {})
     if hardening.get("fapolicyd"):
         why = f"is running, and none of its rules names {OPT}, so it will keep Kafka and the exporters from starting"
-        yield Problem(name, "fapolicyd", "", why, f"Add the rules in {PAGE} first")
+        yield Advice(name, "fapolicyd", "", why, f"Add the rules in {PAGE} first", "fapolicyd")
     if hardening.get("fips"):
         why = "is on, and the collection is not tested with it; Java may refuse Kafka's key files, and SCRAM passwords under 32 characters"
-        yield Problem(name, "FIPS mode", "", why, f"Use longer passwords, and try it on a test cluster first ({PAGE})")
+        fix = f"Use longer passwords, and try it on a test cluster first ({PAGE})"
+        yield Advice(name, "FIPS mode", "", why, fix, "fips_mode")

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from .._base.next_step import AGAIN, NO_TAGS, NextStep
-from .._base.problems import Obstacle, Problem
+from .._base.problems import Advice, Obstacle, Problem
 from .._model.model import Node
 from .._results.host_report import HostGroup, HostReport, HostUser
 
@@ -18,7 +18,7 @@ NO_LOGIN = ("nologin", "false", "sync", "true")
 KEEP = "Rename or remove it, or set host_keep_kafka_user: true to run Kafka as this user, unchanged"
 
 
-def check_kafka_user(node: Node, report: HostReport) -> tuple[list[Problem], list[Problem]]:
+def check_kafka_user(node: Node, report: HostReport) -> tuple[list[Problem], list[Advice]]:
     """Return problems and warnings about the user and the group kafka. On a host that is already set up, only wrong ids are problems."""
     name, user, group = node.name, report.get("users", {}).get(KAFKA), report.get("groups", {}).get(KAFKA)
     fixed = compare_ids(node, user, group)
@@ -30,10 +30,12 @@ def check_kafka_user(node: Node, report: HostReport) -> tuple[list[Problem], lis
         problems.append(Problem(name, "user", KAFKA, why, KEEP))
     elif other and not keep:
         why = f"has changed: {', '.join(other)}; the run does not change it back"
-        warnings.append(Problem(name, "user", KAFKA, why, "Restore it (usermod), or set host_keep_kafka_user: true"))
+        fix = "Restore it (usermod), or set host_keep_kafka_user: true"
+        warnings.append(Advice(name, "user", KAFKA, why, fix, "kafka_user_changed"))
     if group and group["members"]:
         why = f"has members other than Kafka's user: {', '.join(group['members'])}; they can read Kafka's settings and logs"
-        warnings.append(Problem(name, "group", KAFKA, why, "Remove them from the group unless this is intended"))
+        fix = "Remove them from the group unless this is intended"
+        warnings.append(Advice(name, "group", KAFKA, why, fix, "kafka_group_members"))
     return problems, warnings
 
 
@@ -73,7 +75,7 @@ def describe_oddities(user: HostUser) -> list[str]:
     return oddities + ([] if user["shell"] == SHELL else [f"shell {user['shell']}"])
 
 
-def check_other_users(name: str, users: list[str], report: HostReport) -> tuple[list[Problem], list[Problem]]:
+def check_other_users(name: str, users: list[str], report: HostReport) -> tuple[list[Problem], list[Advice]]:
     """Return problems and warnings about the users of exporters and monitoring; packages create some of them too."""
     problems, warnings = [], []
     for user in users:
@@ -86,5 +88,6 @@ def check_other_users(name: str, users: list[str], report: HostReport) -> tuple[
             problems.append(Problem(name, "user", user, why, "Rename or remove it"))
         elif account["shell"].rsplit("/", 1)[-1] not in NO_LOGIN:
             why = f"already exists with the shell {account['shell']}; left unchanged, and the service runs as this user"
-            warnings.append(Problem(name, "user", user, why, "Rename or remove it if it is a person's account"))
+            fix = "Rename or remove it if it is a person's account"
+            warnings.append(Advice(name, "user", user, why, fix, "service_user_shell"))
     return problems, warnings

@@ -34,6 +34,12 @@ class CertificateDetails(TaskResult, total=False):
     trusted: bool
 
 
+class CountedWarnings(TaskResult, total=False):
+    """How many warnings were not shown, because the inventory acknowledges them."""
+
+    acknowledged: int
+
+
 class StepDetails(FileDetails, CertificateDetails):
     """How all steps of one kind differ. For firewall_rules, `held` has lines of text, and readers only test whether it is empty."""
 
@@ -48,6 +54,7 @@ class ComparedComponent(TypedDict, total=False):
     usage: dict[str, int]
     """For Prometheus, the fields of `Usage` in _steps/prometheus_usage.py."""
     registered: StepAnswers
+    acknowledged: int
 
 
 class ComponentInfoResult(TaskResult, total=False):
@@ -56,7 +63,7 @@ class ComponentInfoResult(TaskResult, total=False):
     components: dict[str, ComparedComponent]
 
 
-class StepResult(StepDetails, StepAnswers, ComponentInfoResult, total=False):
+class StepResult(StepDetails, StepAnswers, CountedWarnings, ComponentInfoResult, total=False):
     """What the run and the comparison read of the result of any step. For a kind without a module, it comes from component_info."""
 
     usage: dict[str, int]

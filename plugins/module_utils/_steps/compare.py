@@ -252,6 +252,8 @@ def compare_component(module: AnsibleModule, steps: Iterable[Mapping[str, Any]])
             compared["lines"] += KINDS[name].describe(arguments, result)
         if result["changed"] or result.get("held"):
             add_details(compared["steps"].setdefault(name, {}), result)
+        if result.get("acknowledged"):
+            compared["acknowledged"] = compared.get("acknowledged", 0) + result["acknowledged"]
         if "usage" in result:
             compared["usage"] = result["usage"]
         if "register" in step:

@@ -12,11 +12,13 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._files.atomic import replace_file
 from .._files.directories import make_directory
-from .._results.task import TaskResult
+from .._results.components import CountedWarnings
+from .step import give_warning
 
 ARGUMENTS = {
     "path": {"type": "path", "required": True},
     "database": {"type": "path", "required": True},
+    "acknowledged": {"type": "list", "elements": "str", "default": []},
 }
 OWNER = "root"
 GROUP = "grafana"
@@ -35,7 +37,7 @@ class KeyOptions(TypedDict):
     database: str
 
 
-class KeyResult(TaskResult, total=False):
+class KeyResult(CountedWarnings, total=False):
     """The result of grafana_secret_key."""
 
     available: bool
@@ -54,8 +56,8 @@ def keep_key(module: AnsibleModule) -> KeyResult:
     if os.path.exists(path):
         return {"changed": correct_permissions(module), "available": True}
     if os.path.exists(params["database"]):
-        module.warn(NO_KEY.format(**params))
-        return {"changed": False, "available": False}
+        counted = give_warning(module, "grafana_default_key", NO_KEY.format(**params))
+        return {"changed": False, "available": False, "acknowledged": counted}
     if not module.check_mode:
         make_directory(os.path.dirname(path))
         replace_file(path, secrets.token_hex(32), MODE, OWNER, GROUP)

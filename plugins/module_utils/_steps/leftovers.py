@@ -12,7 +12,8 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._base.text import shorten_names
 from .._host.info import read_text
-from .._results.task import TaskResult
+from .._results.components import CountedWarnings
+from .step import give_warning
 
 ARGUMENTS = {
     "glob": {"type": "str", "required": True},
@@ -20,11 +21,14 @@ ARGUMENTS = {
     "pattern": {"type": "str"},
     "declared": {"type": "list", "elements": "str", "default": []},
     "msg": {"type": "str", "required": True},
+    "warning": {"type": "str", "default": "left_behind"},
+    # The action adds it from the inventory.
+    "acknowledged": {"type": "list", "elements": "str", "default": []},
 }
 PLACEHOLDER = "<found>"
 
 
-def warn_leftovers(module: AnsibleModule) -> TaskResult:
+def warn_leftovers(module: AnsibleModule) -> CountedWarnings:
     """Warn once about all that is found and not declared."""
     names = paths = glob.glob(module.params["glob"])
     if pattern := module.params["pattern"]:
@@ -34,5 +38,6 @@ def warn_leftovers(module: AnsibleModule) -> TaskResult:
     # Another spelling of a directory that is in use must never be offered for deletion.
     declared = {os.path.realpath(name) for name in module.params["declared"]}
     if left := sorted({name for name in names if os.path.realpath(name) not in declared}):
-        module.warn(module.params["msg"].replace(PLACEHOLDER, shorten_names(left)))
+        text = module.params["msg"].replace(PLACEHOLDER, shorten_names(left))
+        return {"changed": False, "acknowledged": give_warning(module, module.params["warning"], text)}
     return {"changed": False}

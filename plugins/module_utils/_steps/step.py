@@ -48,6 +48,14 @@ def report_errors(module: AnsibleModule) -> Iterator[None]:
         module.fail_json(msg=f"{problem}.")
 
 
+def give_warning(module: AnsibleModule, name: str, text: str) -> int:
+    """Show a warning with its name, unless the option `acknowledged` has that name. Return how many are only to be counted."""
+    if name in module.params["acknowledged"]:
+        return 1
+    module.warn(f"{text} [{name}]")
+    return 0
+
+
 def finish_step(module: AnsibleModule, action: Callable[[AnsibleModule], Mapping[str, object]]) -> None:
     """End a module with the result of its step."""
     with report_errors(module):

@@ -26,6 +26,7 @@ attributes:
 options:
   path: {description: File of the key; its folder is created., type: path, required: true}
   database: {description: File of Grafana's database., type: path, required: true}
+  acknowledged: {description: Names of warnings that are only counted., type: list, elements: str, default: [], version_added: 0.4.0}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

@@ -2,6 +2,9 @@
 # Directories to confirm as new or replaced, each as host:/directory. For use on the command line (-e).
 kafka_accept_new_disk: []
 
+# Names of the warnings that runs only count, as each warning prints it in brackets (docs/warnings.md).
+kafka_acknowledged_warnings: []
+
 # Name of the cluster for which kraftops.kafka.security may open a secured cluster, or cut off clients without TLS. For use on the command line (-e).
 kafka_confirm_security: ""
 

@@ -10,6 +10,93 @@ argument_specs:
         description: Directories to confirm as new or replaced, each as host:/directory. For use on the command line (-e).
         type: raw
         default: []
+      kafka_acknowledged_warnings:
+        description: Names of the warnings that runs only count, as each warning prints it in brackets (docs/warnings.md). Set it for all hosts,
+          a group or a host. It has no effect on a problem that stops a run.
+        type: list
+        elements: str
+        default: []
+        choices:
+          - absent_user_has_access
+          - access_times
+          - alerts_replaced
+          - authority_folder
+          - certificate_missing
+          - cloned_machine
+          - closed_ports
+          - closed_public_ports
+          - combined_nodes
+          - comment_in_secret
+          - confirmation_in_inventory
+          - connect_group_ignored
+          - controller_ip_address
+          - controllers_migrating
+          - dashboards_folder
+          - dashboards_replaced
+          - dollar_in_data_source
+          - exporter_port_not_set
+          - exposed_ports
+          - fapolicyd
+          - faulty_dashboard
+          - few_cores
+          - file_system_type
+          - fips_mode
+          - firewall_name_unresolved
+          - firewall_not_read
+          - grafana_default_key
+          - grafana_not_checked
+          - grafana_not_set_up
+          - heartbeat_interval
+          - host_unreachable
+          - kafka_group_members
+          - kafka_not_running
+          - kafka_user_changed
+          - kafka_version
+          - kept_password
+          - kernel_settings_stay
+          - left_behind
+          - line_break_in_secret
+          - metrics_without_tls
+          - monitoring_memory
+          - network_file_system
+          - no_effect
+          - no_firewall
+          - no_lag_exporter
+          - no_racks
+          - node_skipped
+          - noexec
+          - numeric_rack
+          - numeric_secret
+          - old_firewall_rules
+          - one_controller
+          - one_replica
+          - only_tls_1_3
+          - packages_not_checked
+          - password_without_tls
+          - pip_missing
+          - plugin_directory
+          - port_changes
+          - prometheus_disk
+          - prometheus_memory
+          - rack_placement
+          - readable_secrets
+          - retention_changes
+          - root_file_system
+          - secret_key_removed
+          - security_step_pending
+          - service_user_shell
+          - services_left_running
+          - shared_program_dir
+          - small_page_cache
+          - smaller_log_files
+          - spinning_disk
+          - undeclared_user
+          - uneven_racks
+          - unknown_logger
+          - unmanaged_service
+          - untested_system
+          - unused_variable
+          - users_differ
       kafka_confirm_security:
         description: Name of the cluster for which a run may turn security off, or cut off clients that have no TLS or no ACL. For
           use on the command line (-e).

@@ -21,7 +21,7 @@
   kraftops.kafka.show_text:
     lines: "{{ __kafka_preflight.lines.warnings }}"
   run_once: true
-  when: __kafka_preflight.warnings | length > 0
+  when: __kafka_preflight.lines.warnings | length > 0
 
 - name: Preflight | Show all problems
   kraftops.kafka.show_text:

@@ -74,7 +74,7 @@ CASES = {
         SITE,
         2,
         [
-            "controller-3: did not answer: no route to host. Make it reachable and run again; this run skips it.",
+            "controller-3: did not answer: no route to host. Make it reachable and run again; this run skips it. [host_unreachable]",
             "orders: locked on 2 of 3 controllers, not on controller-3 (does not answer).",
             "controller-3: did not answer; skipped",
             "1 action(s) were not completed (listed above).",

@@ -151,6 +151,8 @@ def test_a_node_names_what_stays_and_loses_mtail(host, replay):
     assert kernel.startswith("host_sysctl no longer has fs.nr_open. The kernel keeps")
     assert "older log files stay in /srv/logs." in logs
     assert "keeps the data streams logs-kafka.*-orders" in shipped
+    assert (kernel.endswith(" [kernel_settings_stay]"), logs.endswith(" [left_behind]")) == (True, True)
+    assert host.compare(plan(mtail_enabled=False, kafka_acknowledged_warnings=["left_behind"])) == [kernel]
     host.apply(reverted)
     assert (host.compare(reverted), (host.units / "kafka_mtail.service").exists()) == ([], False)
 

@@ -88,7 +88,7 @@ BAD_LINES = [
     "kafka_rack: missing on broker-1, broker-3, broker-2, but set on other hosts of the cluster. Set it "
     "on every host of the cluster, or on none.",
     "1 warning:",
-    "broker-3: kafka_por: this variable is not used. Did you mean kafka_port? Rename it, or use another prefix.",
+    "broker-3: kafka_por: this variable is not used. Did you mean kafka_port? Rename it, or use another prefix. [unused_variable]",
 ]
 
 
@@ -121,15 +121,15 @@ def test_by_name_from_an_empty_directory(validate: Any, bad: Path) -> None:
 
 COMBINED = (
     "small: kafka_controllers: combined nodes (node-1, node-2, node-3) are not recommended for production: both roles restart "
-    "together. Use dedicated hosts for the controllers."
+    "together. Use dedicated hosts for the controllers. [combined_nodes]"
 )
 SMALL = [
     "legacy: kafka_controllers: only 1 controller: if it is lost, so is the cluster's metadata. "
-    "Use 3 controllers for anything but testing.",
+    "Use 3 controllers for anything but testing. [one_controller]",
     "legacy: kafka_replication_factor = 1: only 1 replica: if the broker is lost, so is the data. "
-    "Use 3 brokers for anything but testing.",
+    "Use 3 brokers for anything but testing. [one_replica]",
     "legacy: kafka_rack: no host has a rack, so the placement cannot be checked. "
-    "Set it on every host, or ignore this warning.",
+    "Set it on every host, or ignore this warning. [no_racks]",
 ]
 ONE_HOST = [
     *(line.replace("legacy", "dev") for line in SMALL[:2]),
@@ -235,9 +235,9 @@ FIELD_LINES = [
 ]
 FIELD_WARNINGS = [
     "m1: alertmanager_receiver: this variable is not used, so alerts reach no one. Did you mean alertmanager_receivers? "
-    "Rename it, or use another prefix.",
+    "Rename it, or use another prefix. [unused_variable]",
     "m1: prometheus_anything: this variable is not used by this collection. Check its name in the roles' documentation, or use "
-    "another prefix.",
+    "another prefix. [unused_variable]",
 ]
 
 

@@ -62,8 +62,8 @@ class Inventory:
         return [format_finding(one) for one in self.check()["problems"]]
 
     def warnings(self) -> list[str]:
-        """Return the warnings as lines."""
-        return [format_finding(one) for one in self.check()["warnings"]]
+        """Return the warnings as lines, without their names."""
+        return [format_finding(one).removesuffix(f" [{one['name']}]") for one in self.check()["warnings"]]
 
     def model(self) -> dict[str, Any]:
         """Return the model."""

@@ -23,7 +23,7 @@ def test_problems_come_first_and_alone(inventory: Any) -> None:
         "broker-2: kafka_node_id = 11: already the id of broker-1. Give each node its own id.",
         "1 warning:",
         "orders: kafka_version = 4.2.0: rolling upgrades with transactional producers can fail (KAFKA-20322). "
-        "Use 4.2.2 or a later version.",
+        "Use 4.2.2 or a later version. [kafka_version]",
     ]
 
 

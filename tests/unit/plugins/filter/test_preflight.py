@@ -131,13 +131,13 @@ ALONE = [
         "maintenance",
         "in maintenance",
         "broker-2: kafka_maintenance = true: skipped; safety checks treat it as unavailable. "
-        "Remove kafka_maintenance when the node may be changed again.",
+        "Remove kafka_maintenance when the node may be changed again. [node_skipped]",
     ),
     (
         "masked",
         "its unit is masked",
         "broker-2: kafka.service = masked: skipped; safety checks treat it as unavailable. "
-        "Unmask it (systemctl unmask --runtime kafka.service) when the node may be changed again.",
+        "Unmask it (systemctl unmask --runtime kafka.service) when the node may be changed again. [node_skipped]",
     ),
 ]
 

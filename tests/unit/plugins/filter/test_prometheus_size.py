@@ -38,7 +38,7 @@ def test_the_inventory_counts_until_prometheus_reports():
         "monitor: Prometheus needs about 753 MiB of memory, and 16.5 GiB of disk space for 15 days "
         "(128,000 series, estimated from the inventory).",
         f"Warning: monitor: {SIZE} = 10GB: keeps about 8 days 17 hours of metrics, but {TIME} is 15d. "
-        f"To keep all metrics, set {SIZE}: 21GB. To keep fewer, set {TIME}: 6d.",
+        f"To keep all metrics, set {SIZE}: 21GB. To keep fewer, set {TIME}: 6d. [prometheus_disk]",
     ]
     assert describe(topics=TOPICS, active_series=20_000) == []
 

@@ -39,6 +39,7 @@ def test_groups(inventory: Any) -> None:
 def test_empty_inventory(defaults: Any) -> None:
     found = topology({"all": []}, {}, defaults)
     assert read_plain(found["model"]) == {
+        "acknowledged": {},
         "declared_partitions": 0,
         "connect": {},
         "workers": {},

@@ -52,7 +52,7 @@ def test_hidden(variable: str) -> None:
 def test_merged_keeps_order_and_names_hosts_once() -> None:
     findings = Findings()
     for host, value in (("b", 1), ("a", 1), ("b", 1), ("a", 2)):
-        findings.warning((host, "v"), value, "why", "Fix")
+        findings.warning("no_effect", (host, "v"), value, "why", "Fix")
     assert [format_finding(one) for one in merge_findings(findings.plain()["warnings"])] == [
         "b, a: v = 1: why. Fix.",
         "a: v = 2: why. Fix.",

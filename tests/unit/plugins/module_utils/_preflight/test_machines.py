@@ -67,6 +67,6 @@ def test_a_copy_of_a_disk_is_a_warning(fleet: Any, container: str) -> None:
     result = fleet.preflight()
     line = (
         "broker-2: machine id = id of broker-1: has the same machine id as broker-1, so one is a clone: DHCP may give both "
-        "the same address. Empty /etc/machine-id, run systemd-machine-id-setup and restart the host."
+        "the same address. Empty /etc/machine-id, run systemd-machine-id-setup and restart the host. [cloned_machine]"
     )
     assert (result["problems"], result["lines"]["warnings"]) == ([], [] if container else [line])

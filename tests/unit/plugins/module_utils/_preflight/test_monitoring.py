@@ -72,7 +72,10 @@ def test_system_and_memory(running: Any) -> None:
     report["os"] = {"id": "ubuntu", "version": "24.04", "name": "Ubuntu 24.04.2 LTS"}
     report["memory_bytes"] = GIB
     result = running.preflight()["lines"]
-    warning = f"{NAME}: hardware: has 1 GiB of memory; 2 GiB or more is recommended. Give the host more memory for production load."
+    warning = (
+        f"{NAME}: hardware: has 1 GiB of memory; 2 GiB or more is recommended. "
+        "Give the host more memory for production load. [monitoring_memory]"
+    )
     assert (result["problems"], result["warnings"]) == ([], [warning])
 
 
@@ -113,7 +116,9 @@ def test_a_host_that_is_away_is_told_and_left_out(running: Any) -> None:
     result = running.preflight()
     why = "did not answer: connection refused"
     assert result["problems"] == []
-    assert result["lines"]["warnings"] == [f"{NAME}: {why}. Make it reachable and run again; this run skips it."]
+    assert result["lines"]["warnings"] == [
+        f"{NAME}: {why}. Make it reachable and run again; this run skips it. [host_unreachable]"
+    ]
 
 
 def test_a_host_without_sudo_is_refused(running: Any) -> None:
@@ -140,5 +145,5 @@ def test_a_port_that_changes_is_said(running: Any) -> None:
     report["listeners"] = [{**listener, "port": 9400}, {**listener, "port": 9401, "unit": "other.service"}]
     assert running.preflight()["lines"]["warnings"] == [
         "monitor-1: port = 9308: kafka_exporter-orders now listens on 9400 and will move to this port. "
-        "Update everything that connects to it, or keep its current port in the inventory."
+        "Update everything that connects to it, or keep its current port in the inventory. [port_changes]"
     ]

@@ -200,7 +200,7 @@ def test_a_silent_node_is_a_warning_and_left_out(running: Any) -> None:
     running.silent = {NAME}
     assert findings(running) == []
     assert findings(running, "warnings") == [
-        f"{NAME}: did not answer: no route to host. Make it reachable and run again; this run skips it."
+        f"{NAME}: did not answer: no route to host. Make it reachable and run again; this run skips it. [host_unreachable]"
     ]
 
 
@@ -246,20 +246,30 @@ def test_an_unsynchronised_clock(fleet: Any, container: str) -> None:
 
 
 DISKS: list[tuple[str, str, dict[str, Any], str]] = [
-    (NAME, DATA, {"fstype": "nfs4"}, "is on nfs4, a network file system. Use a local disk with XFS or ext4"),
-    (NAME, DATA, {"fstype": "btrfs"}, "is on btrfs. Prefer XFS, on which Kafka is tested most, or ext4"),
+    (
+        NAME,
+        DATA,
+        {"fstype": "nfs4"},
+        "is on nfs4, a network file system. Use a local disk with XFS or ext4. [network_file_system]",
+    ),
+    (
+        NAME,
+        DATA,
+        {"fstype": "btrfs"},
+        "is on btrfs. Prefer XFS, on which Kafka is tested most, or ext4. [file_system_type]",
+    ),
     (NAME, DATA, {"fstype": "ext4"}, ""),
     (
         NAME,
         DATA,
         {"options": ["rw", "relatime"]},
-        "is mounted without noatime, so every read causes a write. Add noatime to its line in /etc/fstab",
+        "is mounted without noatime, so every read causes a write. Add noatime to its line in /etc/fstab. [access_times]",
     ),
     (
         NAME,
         DATA,
         {"mountpoint": "/"},
-        "is on the root file system. Use a dedicated disk, so that a full disk stops only Kafka",
+        "is on the root file system. Use a dedicated disk, so that a full disk stops only Kafka. [root_file_system]",
     ),
     (NAME, DATA, {"rotational": True}, ""),
     (NAME, METADATA, {"rotational": True}, ""),
@@ -267,7 +277,7 @@ DISKS: list[tuple[str, str, dict[str, Any], str]] = [
         "controller-1",
         METADATA,
         {"rotational": True},
-        "is on a spinning disk, and a controller flushes every change. Use an SSD",
+        "is on a spinning disk, and a controller flushes every change. Use an SSD. [spinning_disk]",
     ),
     ("controller-1", METADATA, {"rotational": None}, ""),
 ]
@@ -277,7 +287,7 @@ DISKS: list[tuple[str, str, dict[str, Any], str]] = [
 def test_advice_on_disks(fleet: Any, name: str, path: str, change: dict[str, Any], text: str) -> None:
     fleet.disk(name, path).update(change)
     variable = "kafka_log_dirs" if path == DATA else "kafka_metadata_log_dir"
-    assert findings(fleet, "warnings") == ([f"{name}: {variable} = {path}: {text}."] if text else [])
+    assert findings(fleet, "warnings") == ([f"{name}: {variable} = {path}: {text}"] if text else [])
     assert findings(fleet) == []
 
 
@@ -297,7 +307,7 @@ HARDWARE: list[tuple[str, dict[str, Any], str]] = [
 @pytest.mark.parametrize(("name", "change", "text"), HARDWARE)
 def test_advice_on_hardware(fleet: Any, name: str, change: dict[str, Any], text: str) -> None:
     fleet.reports[name].update(change)
-    assert findings(fleet, "warnings") == ([f"{name}: {text}."] if text else [])
+    assert findings(fleet, "warnings") == ([f"{name}: {text}. [few_cores]"] if text else [])
 
 
 @pytest.mark.parametrize(("name", "warned"), [(NAME, True), ("controller-1", False)])
@@ -306,7 +316,7 @@ def test_advice_on_the_page_cache(fleet: Any, name: str, warned: bool) -> None:
     fleet.reports[name]["memory_bytes"] = 8 * GIB
     line = (
         f"{name}: kafka_heap = 5g: more than half of 8 GiB of memory; Kafka reads and writes through the page cache. "
-        "Leave at least half of the memory to the page cache."
+        "Leave at least half of the memory to the page cache. [small_page_cache]"
     )
     assert findings(fleet, "warnings") == ([line] if warned else [])
 
@@ -316,7 +326,8 @@ def test_no_advice_in_containers_but_on_network_file_systems(fleet: Any) -> None
     fleet.disk(NAME, DATA).update(fstype="overlay", options=["rw"], mountpoint="/", rotational=True)
     fleet.disk(NAME, METADATA).update(fstype="nfs", options=["rw"], mountpoint="/", rotational=True)
     assert findings(fleet, "warnings") == [
-        f"{NAME}: kafka_metadata_log_dir = {METADATA}: is on nfs, a network file system. Use a local disk with XFS or ext4."
+        f"{NAME}: kafka_metadata_log_dir = {METADATA}: is on nfs, a network file system. "
+        "Use a local disk with XFS or ext4. [network_file_system]"
     ]
 
 

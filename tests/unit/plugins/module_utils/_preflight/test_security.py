@@ -90,7 +90,7 @@ def test_an_ordinary_run_leaves_a_running_cluster_as_it_is(running: Any) -> None
     ):
         put(running, listeners, target)
         assert list(steps(running)) == [step]
-        assert running.preflight()["lines"] == {"problems": [], "warnings": [line]}
+        assert running.preflight()["lines"] == {"problems": [], "warnings": [f"{line} [security_step_pending]"]}
 
 
 def test_an_ordinary_run_keeps_each_node_of_an_interrupted_step(running: Any) -> None:

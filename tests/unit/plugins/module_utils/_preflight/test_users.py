@@ -41,7 +41,7 @@ def test_on_a_host_of_ours_it_is_a_warning(running: Any) -> None:
     put(running, {"shell": "/bin/bash"})
     what = "has changed: shell /bin/bash; the run does not change it back"
     fix = "Restore it (usermod), or set host_keep_kafka_user: true."
-    assert findings(running) == ([], [f"{NAME}: user = kafka: {what}. {fix}"])
+    assert findings(running) == ([], [f"{NAME}: user = kafka: {what}. {fix} [kafka_user_changed]"])
 
 
 @pytest.mark.parametrize("state", ["fleet", "running"])
@@ -60,7 +60,7 @@ def test_members_of_the_group_read_secrets(fleet: Any) -> None:
     fleet.reports[NAME]["groups"]["kafka"] = {"gid": 999, "members": ["app", "me"]}
     what = "has members other than Kafka's user: app, me; they can read Kafka's settings and logs"
     fix = "Remove them from the group unless this is intended."
-    assert findings(fleet) == ([], [f"{NAME}: group = kafka: {what}. {fix}"])
+    assert findings(fleet) == ([], [f"{NAME}: group = kafka: {what}. {fix} [kafka_group_members]"])
 
 
 def test_users_of_monitoring(fleet: Any) -> None:
@@ -73,7 +73,9 @@ def test_users_of_monitoring(fleet: Any) -> None:
     shell = "with the shell /bin/bash; left unchanged, and the service runs as this user"
     assert findings(fleet) == (
         [f"monitor-1: user = grafana: already exists {group}"],
-        [f"monitor-1: user = alertmanager: already exists {shell}. Rename or remove it if it is a person's account."],
+        [
+            f"monitor-1: user = alertmanager: already exists {shell}. Rename or remove it if it is a person's account. [service_user_shell]"
+        ],
     )
 
 
