@@ -31,6 +31,8 @@
     state: "{{ omit if __kafka_stays_stopped | bool else 'started' }}"
     daemon_reload: "{{ __kafka_configured is changed or __kafka_loaded.state.unit.need_daemon_reload | default(false) }}"
   register: __kafka_started
+  # A node that keeps restarting needs no command, but counts as started by this run, which waits for it below.
+  changed_when: __kafka_started is changed or not (__kafka_running or __kafka_held | bool)
   # A node of another installation runs already, and changes its unit at its turn.
   when: not __kafka_predecessor and not (ansible_check_mode and __kafka_configured is changed)
 
