@@ -15,7 +15,7 @@ from .._base.monitoring_tls import make_context
 SERIES = re.compile(
     r'^node_network_(receive_bytes_total|transmit_bytes_total|speed_bytes)\{device="([^"]+)"\} (\S+)', re.M
 )
-# Declared speeds of devices that do not report their own (docs/metrics.md).
+# A declared speed wins, because a virtual device may report more than it is allowed to use (docs/metrics.md).
 SAID = re.compile(r'^kafka_host_network_speed_bytes\{device="([^"]+)"\} (\S+)', re.M)
 Sample = Mapping[str, Mapping[str, float]]
 
@@ -26,8 +26,7 @@ def parse_counters(text: str) -> dict[str, dict[str, float]]:
     for name, device, value in SERIES.findall(text):
         counters.setdefault(device, {})[name] = float(value)
     for device, value in SAID.findall(text):
-        if counters.get(device, {}).get("speed_bytes", 0) <= 0:
-            counters.setdefault(device, {})["speed_bytes"] = float(value)
+        counters.setdefault(device, {})["speed_bytes"] = float(value)
     return {
         device: values for device, values in counters.items() if values.get("speed_bytes", 0) > 0 and len(values) == 3
     }

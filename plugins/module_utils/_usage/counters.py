@@ -176,12 +176,12 @@ def _read_shapers() -> dict[str, Link]:
 
 
 def _read_links(declared: Mapping[str, float], root: str) -> dict[tuple[str, str], Link]:
-    """Return the links by device and direction. As in the alerts, a declared speed counts if the device reports none."""
+    """Return the links by device and direction. As in the alerts, a declared speed wins over the reported one."""
     shapers, links = _read_shapers(), {}
     for name, line in re.findall(r"^ *(\S+): *(\d.*)", read_text(f"{root}/proc/net/dev"), re.MULTILINE):
         if name != "lo":
             columns, megabits = line.split(), read_text(f"{root}/sys/class/net/{name}/speed").strip()
-            speed = 125_000 * ((int(megabits) if megabits.isdecimal() else 0) or float(declared.get(name, 0)))
+            speed = 125_000 * float(declared.get(name) or (megabits if megabits.isdecimal() else 0))
             links[name, "receives"] = Link(int(columns[0]), speed)
             links[name, "sends"] = shapers.get(name, Link(0, speed))._replace(total=int(columns[8]))
     return links

@@ -11,7 +11,7 @@ short_description: Write facts about a Kafka host as metrics for node_exporter
 version_added: 0.1.0
 description:
   - Writes the mount of each log directory (C(kafka_log_dir_info)), to join disk metrics with Kafka's, and the speed of network devices
-    (C(kafka_host_network_speed_bytes)) that the host itself does not know.
+    (C(kafka_host_network_speed_bytes)) that the inventory declares.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes.diff]
 options:
   path: {description: The file; its folder must exist., type: path, required: true}

@@ -26,7 +26,7 @@ options:
   directory: {description: The directory of its metadata log., type: path}
   job: {description: This host's part of the plan., type: dict}
   round: {description: The round to start., type: str, choices: [replicated, alone, latency]}
-  network_speed: {description: "Mbit/s by device, where the kernel does not know the speed.", type: dict, default: {}}
+  network_speed: {description: "Mbit/s by device, in place of the reported speed.", type: dict, default: {}}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

@@ -21,7 +21,7 @@ options:
   minutes: {description: How far back logs are read., type: int, default: 15}
   timeout: {description: Seconds after which parts that are still being read are left out., type: int, required: true}
   watch: {description: Seconds between two readings of requests and resources; 0 to leave them out., type: int, default: 0}
-  network_speed: {description: Mbit/s of the network devices that do not report their speed., type: dict, default: {}}
+  network_speed: {description: Mbit/s by network device in place of the reported speed., type: dict, default: {}}
   prometheus_url: {description: Where this host reaches its own Prometheus if it runs one., type: str, default: ""}
   sample_limit: {description: The most samples that Prometheus accepts in one scrape; 0 for no limit., type: int, default: 0}
 author: The kraftops.kafka maintainers (@kraftops)

@@ -8,7 +8,7 @@ node_exporter_version: "1.12.1"
 node_exporter_port: 9100
 # Address that the metrics port is bound to.
 node_exporter_bind_address: 0.0.0.0
-# Speed of network devices in Mbit/s, for hosts that do not report it (virtual machines): {eth0: 10000}.
+# Speed of network devices in Mbit/s, for virtual machines that report none or a wrong one: {eth0: 10000}.
 node_exporter_network_speed: {}
 # Folder of the textfile collector, which exports the *.prom files in it.
 node_exporter_textfile_dir: /var/lib/node_exporter/textfile

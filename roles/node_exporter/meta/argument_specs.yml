@@ -26,7 +26,7 @@ argument_specs:
         default: "0.0.0.0"
       node_exporter_network_speed:
         type: dict
-        description: "Speed of network devices in Mbit/s, for hosts that do not report it (virtual machines): {eth0: 10000}."
+        description: "Speed of network devices in Mbit/s, for virtual machines that report none or a wrong one: {eth0: 10000}."
         default: {}
       node_exporter_textfile_dir:
         type: str

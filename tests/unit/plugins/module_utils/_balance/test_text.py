@@ -259,9 +259,7 @@ def test_network() -> None:
     assert (
         parse_counters(f'{silent}kafka_host_network_speed_bytes{{device="eth0"}} 2000\n')["eth0"]["speed_bytes"] == 2000
     )
-    assert (
-        parse_counters(f'{text}kafka_host_network_speed_bytes{{device="eth0"}} 2000\n')["eth0"]["speed_bytes"] == 1000
-    )
+    assert parse_counters(f'{text}kafka_host_network_speed_bytes{{device="eth0"}} 500\n')["eth0"]["speed_bytes"] == 500
 
 
 def test_links_are_looked_at_in_the_same_moment(monkeypatch: pytest.MonkeyPatch) -> None:

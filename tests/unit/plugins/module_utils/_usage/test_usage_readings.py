@@ -66,6 +66,11 @@ def test_a_declared_speed_counts_where_the_device_has_none():
     assert list_utilisation(replay(unknown, {"eth0": 16}, sent=5_000_000))["network"] == 0.5
 
 
+def test_a_declared_speed_wins_over_the_reported_one():
+    reported = {"sys/class/net/eth0/speed": "10000\n"}
+    assert list_utilisation(replay(reported, {"eth0": 16}, sent=5_000_000))["network"] == 0.5
+
+
 @pytest.mark.parametrize(("delays", "shortages"), [(7, 0), (90, 1)])
 def test_a_half_used_shaper_is_full_if_it_delays_packets(monkeypatch, delays, shortages):
     text = """qdisc tbf 8001: dev eth0 root refcnt 3 rate 4Mbit burst 32Kb lat 200ms
