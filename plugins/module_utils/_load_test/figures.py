@@ -11,7 +11,7 @@ from .._base.text import shorten_names
 from .._model.model import Model, Node
 from .._model.results import RunResults
 from .._results.load_test import BrokerFigures, ClusterFigures, Headroom, Limit, Measurement
-from .._usage.shortages import CPU
+from .._usage.shortages import CPU, DISK
 from .rounds import ALONE, LATENCY, REPLICATED
 
 # The limits of the test itself, as opposed to a resource of the cluster.
@@ -22,16 +22,23 @@ FULL, SLOW = 0.85, 0.5
 
 def find_limit(measured: Measurement) -> Limit:
     """Return what held one broker back in a round."""
-    if measured["rate"] >= 0.95 * measured["allowed_rate"]:
-        return {"resource": BYTE_BOUND, "text": "the test may write no faster. Raise kafka_load_test_max_bytes"}
     if measured["shortages"]:
         resource, text = measured["shortages"][0]["resource"], measured["shortages"][0]["text"]
         own = f". The test's producers took {measured['producer_cores']:.2f} cores" if resource == CPU else ""
         return {"resource": resource, "text": text + own}
+    if (ratio := measured.get("flush_ratio", 0)) >= 1:
+        return {"resource": DISK, "text": f"flushing the page cache took {ratio:.1f} times as long as writing to it"}
+    if measured["rate"] >= 0.95 * measured["allowed_rate"]:
+        return {"resource": BYTE_BOUND, "text": "the test may write no faster. Raise kafka_load_test_max_bytes"}
     more = "Raise kafka_load_test_producers"
     if measured["producer_thread"] >= FULL:
         return {"resource": GENERATOR, "text": f"a thread of a producer used a whole core. {more}"}
     return {"resource": UNKNOWN, "text": f"no resource was used up, so the load may have been too light. {more}"}
+
+
+def find_stored_rate(measured: Measurement) -> float:
+    """Return the rate at which the messages of a round reached the disks."""
+    return measured["rate"] / (1 + measured.get("flush_ratio", 0))
 
 
 def find_peer_rate(brokers: Mapping[str, BrokerFigures], host: str) -> float:
@@ -77,8 +84,8 @@ def describe_cluster(model: Model, name: str, results: RunResults) -> ClusterFig
     for host in cluster.brokers:
         rounds = results[host].load_rounds["rounds"]
         brokers[host] = {
-            "bytes_per_second": rounds[REPLICATED]["rate"],
-            "alone_bytes_per_second": rounds[ALONE]["rate"],
+            "bytes_per_second": find_stored_rate(rounds[REPLICATED]),
+            "alone_bytes_per_second": find_stored_rate(rounds[ALONE]),
             "mean_latency_ms": rounds[LATENCY]["mean_ms"],
             "worst_latency_ms": rounds[LATENCY]["worst_ms"],
             "limit": find_limit(rounds[REPLICATED]),

@@ -26,6 +26,8 @@ UNIT = "kafka_load_test.service"
 FOLDER = Path("/run/kafka_load_test")
 # The time allowed for each of three things: the start of the other hosts, that of the producers, and the changes of the topic.
 START_SECONDS = 60
+# The time allowed for the flush after a round. A slow disk needs minutes for a large page cache.
+FLUSH_SECONDS = 900
 
 
 class Order(TypedDict):
@@ -67,7 +69,7 @@ def _is_running() -> bool:
 
 
 def _find_time_limit(order: Order) -> int:
-    return plan_round(order["job"], order["round"]).seconds + 3 * START_SECONDS
+    return plan_round(order["job"], order["round"]).seconds + 3 * START_SECONDS + FLUSH_SECONDS
 
 
 def start_round(order: Order) -> None:

@@ -7,12 +7,14 @@ from __future__ import annotations
 import math
 import re
 import time
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, suppress
 
 from .._admin.node import AdminError, first_current
 from .._admin.topic_ids import TopicIdsNode
 from .._base.endpoint import Endpoint
 from .._base.waiting import Wait
+from .._files.atomic import flush_file_system
 from .._host.systemd import show_unit
 from .._results.load_test import LoadJob, Measurement
 from .._usage.counters import read_counters
@@ -48,15 +50,26 @@ def run_round() -> None:
             command = build_command(job["version"], topic, planned, unit.FOLDER / "payloads")
             logs = [unit.FOLDER / f"producer-{number}.log" for number in range(planned.producers)]
             producers = [stack.enter_context(closing(Producer(command, log))) for log in logs]
+            started = time.monotonic()
             rounds[name] = _measure(order, planned, producers, watch)
             for _attempt in Wait(0 if name == LATENCY else TAIL_SECONDS):
                 watch.check()
+        written = time.monotonic() - started
+        rounds[name]["flush_ratio"] = _time_flush(job["directories"]) / written
     except (AdminError, OSError, StoppedError) as problem:
         stopped = str(problem)
     unit.write_outcome({"rounds": rounds, "stopped": stopped})
     # The playbook tries again, and reports a failure.
     with suppress(AdminError), first_current(TopicIdsNode, brokers) as node:
         delete_topics(node)
+
+
+def _time_flush(directories: list[str]) -> float:
+    """Return the seconds until the disks have stored everything. Kafka acknowledges a message as soon as it is in the page cache."""
+    started = time.monotonic()
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(flush_file_system, directories))
+    return time.monotonic() - started
 
 
 def _wait_for_peers(watch: Watch, job: LoadJob, name: str) -> None:

@@ -63,9 +63,7 @@ class Limit(TypedDict):
     text: str
 
 
-class Measurement(TypedDict):
-    """One round on one broker. The producers' CPU is in cores: of all their threads, and of the busiest one."""
-
+class _Measurement(TypedDict):
     rate: float
     allowed_rate: float
     mean_ms: float
@@ -74,6 +72,13 @@ class Measurement(TypedDict):
     producer_thread: float
     shortages: list[Limit]
     utilisation: dict[str, float]
+
+
+class Measurement(_Measurement, total=False):
+    """One round on one broker. The producers' CPU is in cores: of all their threads, and of the busiest one."""
+
+    flush_ratio: float
+    """The time that the disks needed after the round to store its messages, divided by the time of writing."""
 
 
 class FlushTime(TypedDict):

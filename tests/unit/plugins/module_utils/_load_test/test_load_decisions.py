@@ -97,6 +97,21 @@ def test_a_limit_of_the_test_is_not_called_the_capacity(changes, limit):
     assert lines[3].startswith(f"Limit: {limit};")
 
 
+def test_a_saturated_disk_is_the_limit_even_at_the_byte_bound():
+    rounds = make_rounds(allowed_rate=30e6, shortages=[{"resource": "disk", "text": "the disk is saturated"}])
+    figures = report_test(MODEL, make_results(rounds=rounds))["clusters"]["orders"]
+    assert (figures["limit"]["resource"], figures["is_lower_bound"]) == ("disk", False)
+
+
+@pytest.mark.parametrize(
+    ("ratio", "throughput", "limit"), [(0.5, "at least 60.0 MB/s", "byte bound"), (2, "30.0 MB/s", "disk")]
+)
+def test_the_speed_of_the_page_cache_is_not_promised(ratio, throughput, limit):
+    lines = report_test(MODEL, make_results(rounds=make_rounds(allowed_rate=30e6, flush_ratio=ratio)))["lines"]
+    assert lines[1].startswith(f"Throughput: {throughput}")
+    assert lines[3].startswith(f"Limit: {limit};")
+
+
 def test_the_rule_of_half_applies_with_a_rack_lost():
     results = make_results(survey=make_survey(write_rate=20e6), rounds=make_rounds(shortages=SHORT_OF_CPU))
     assert "40% of the capacity, and 60% without rack a. It should stay" in report_test(MODEL, results)["lines"][4]

@@ -19,6 +19,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._load_test.survey i
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._host_library import find_library
 from tests.unit.plugins.clock import HANG
 from tests.unit.plugins.load_results import make_job
+from tests.unit.plugins.power_cut import Disk
 from tests.unit.plugins.programs import answer_programs
 
 PROGRESS = """\
@@ -78,6 +79,12 @@ def run_round(cluster, output, end=f"exec sleep {HANG}", reserve=0):
 def test_the_warm_up_does_not_count(cluster):
     measured = run_round(cluster, PROGRESS)["rounds"]["replicated"]
     assert (measured["rate"], measured["mean_ms"], measured["worst_ms"]) == (4e6, 4, 30)
+
+
+def test_a_round_ends_with_a_flush_of_its_directories(cluster, monkeypatch):
+    disk = Disk(unit.FOLDER, monkeypatch)
+    assert run_round(cluster, PROGRESS)["rounds"]["replicated"]["flush_ratio"] > 0
+    assert disk.list_unsafe(unit.FOLDER / "payloads") == []
 
 
 @pytest.mark.parametrize(
