@@ -11,6 +11,7 @@ thresholds:
   throttle_ms: {default: 100, unit: milliseconds, says: "how long a quota delays a request"}
   open_files: {default: 0.8, unit: ratio, says: share of the file descriptors in use}
   flush_ms: {default: 1000, unit: milliseconds, says: "time to flush a log to disk (99th percentile)"}
+  flush_write_ms: {default: 50, unit: milliseconds, says: average duration of a write below which slow flushes are ignored}
   heap_used: {default: 0.9, unit: ratio, says: share of the heap in use}
   gc_time: {default: 0.1, unit: ratio, says: share of time spent in garbage collection}
 groups:
@@ -154,7 +155,10 @@ groups:
         severity: warning
         since: "3.9"
         dashboard: kafka-hosts
-        expr: kafka_log_logflushstats_logflushrateandtimems{quantile="0.99"} > [[ flush_ms ]]
+        # Kafka times the flush of a whole segment, which takes seconds even on a healthy disk. So single writes must be slow too.
+        expr: >-
+          kafka_log_logflushstats_logflushrateandtimems{quantile="0.99"} > [[ flush_ms ]] and on (cluster, instance)
+          rate(node_disk_write_time_seconds_total[5m]) / (rate(node_disk_writes_completed_total[5m]) > 0) * 1000 > [[ flush_write_ms ]]
         for: 15m
         keep_firing_for: 10m
         summary: "Disks of {{ $labels.instance }} are slow to flush"

@@ -124,8 +124,8 @@ REPLICATION = (
         ),
         graph(
             "Log flush time",
-            "99th percentile of fsync as measured by Kafka: the disk's latency. Normal: below 100 ms on SSD. Above 1 "
-            "s, writes stall.",
+            "99th percentile of fsync as measured by Kafka: it flushes a whole segment of up to 1 GiB at once. Normal: "
+            "up to several seconds. If it rises, check the disk's write latency.",
             each(f'kafka_log_logflushstats_logflushrateandtimems{{{BROKER}, quantile="0.99"}}'),
             unit="ms",
         ),

@@ -74,9 +74,15 @@ KafkaFileDescriptorsHigh:
   quiet: [{open: 790}]
 KafkaFlushSlow:
   labels: {cluster: a, instance: b1, quantile: "0.99"}
-  series: {'kafka_log_logflushstats_logflushrateandtimems{cluster="a", instance="b1", quantile="0.99"}': $time}
-  fires: [{time: 1010}]
-  quiet: [{time: 990}]
+  from: 1m
+  settles: 6m
+  # Seconds that 1000 writes take together.
+  series:
+    kafka_log_logflushstats_logflushrateandtimems{cluster="a", instance="b1", quantile="0.99"}: $time
+    node_disk_write_time_seconds_total{cluster="a", instance="b1", device="sda"}: $writing
+    node_disk_writes_completed_total{cluster="a", instance="b1", device="sda"}: 0+1000
+  fires: [{time: 1010, writing: 0+51}]
+  quiet: [{time: 990, writing: 0+51}, {time: 8000, writing: 0+49}]
 KafkaJvmHeapHigh:
   labels: {cluster: a, instance: b1, job: kafka, area: heap}
   series:
