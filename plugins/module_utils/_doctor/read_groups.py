@@ -43,9 +43,10 @@ def read_offsets(node: GroupsNode, groups: Mapping[str, Listed]) -> Offsets:
         group: {name: Share(offset, None) for name, offset in offsets.items()}
         for group, offsets in node.read_commits(groups.keys() - shares).items()
     }
-    for group, offsets in node.read_shares(shares).items():
-        if all(share.lag is not None for share in offsets.values()):
-            found[group] = offsets
+    with contextlib.suppress(AdminError):  # the state of share groups is on other brokers, which may be down
+        for group, offsets in node.read_shares(shares).items():
+            if all(share.lag is not None for share in offsets.values()):
+                found[group] = offsets
     return found
 
 

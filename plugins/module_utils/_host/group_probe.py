@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from .._admin.groups import SHARE, Share
 from .._admin.moves import Name
-from .._admin.node import ask_all
+from .._admin.node import AdminError, ask_all
 from .._admin.topics import LATEST, Metadata
 from .._base.endpoint import Endpoint
 from .._files.textfile import Gauge
@@ -32,7 +32,10 @@ def read_offsets(metadata: Metadata) -> list[Offsets]:
         with ProbedNode(endpoint, longest_ms=LONGEST_MS) as node:
             stable = node.find_held(node.find_offsets(dict.fromkeys(led, LATEST)))
             groups = [name for name, group in node.list_groups().items() if group.protocol == SHARE]
-            return Offsets(node.read_shares(groups), stable)
+            try:
+                return Offsets(node.read_shares(groups), stable)
+            except AdminError:  # the state of share groups is on other brokers, which may be down
+                return Offsets({}, stable)
 
     return list(ask_all(metadata.endpoints, ask)[0].values())
 

@@ -17,7 +17,7 @@ UNCOMMITTED = -1
 HELP = {
     "kafka_brokers": "Active brokers.",
     "kafka_broker_info": "The address of an active broker.",
-    "kafka_lag_exporter_broker_up": "Whether a broker has answered all requests of the last reading.",
+    "kafka_lag_exporter_broker_up": "Whether a broker has answered all requests of the last reading, apart from share groups.",
     "kafka_lag_exporter_last_update_timestamp_seconds": "When the offsets were read.",
     "kafka_lag_exporter_reading_seconds": "How long the last reading took.",
     "kafka_topic_partitions": "Partitions of a topic.",
@@ -96,7 +96,9 @@ def _find_positions(group: Group, heads: Mapping[Name, int]) -> dict[str, dict[i
         lag = head - offset if head is not None and head >= offset else None
         positions.setdefault(topic, {})[number] = Position(offset, lag)
     for (topic, number), share in group.shares.items():
-        positions.setdefault(topic, {})[number] = Position(share.start, share.lag)
+        # Share groups are read after the heads, and must not seem to be beyond the log.
+        start = min(share.start, heads.get((topic, number), share.start))
+        positions.setdefault(topic, {})[number] = Position(start, share.lag)
     return positions
 
 

@@ -42,6 +42,15 @@ class Reading:
     heads: dict[Name, int] = field(default_factory=dict)
     oldest: dict[Name, int] = field(default_factory=dict)
     failures: dict[int, str] = field(default_factory=dict)
+    share_failures: dict[int, str] = field(default_factory=dict)
+    """The errors of brokers that have answered everything but the request about share groups."""
+
+
+class _Coordinated(NamedTuple):
+    """The groups of one coordinator. Of its share groups, only the numbers of members are known yet."""
+
+    groups: dict[str, Group]
+    share_members: dict[str, Optional[int]]
 
 
 class _Connections:
@@ -115,23 +124,27 @@ class Reader:
         heads, without_heads = ask_all(nodes, lambda node_id, node: _read_ends(node_id, node, reading, LATEST))
         for node_id in nodes:
             reading.oldest.update(oldest.get(node_id, {}))
-            reading.groups.update(groups.get(node_id, {}))
+            reading.groups.update(groups[node_id].groups if node_id in groups else {})
             reading.heads.update(heads.get(node_id, {}))
         # A broker's first error names the cause.
         reading.failures.update({**without_heads, **without_groups, **without_oldest})
+        # Last, because the coordinator must ask other brokers, and a late answer closes the connection.
+        asked = {node_id: found.share_members for node_id, found in groups.items() if node_id in heads}
+        shares, reading.share_failures = ask_all(asked, lambda node_id, names: nodes[node_id].read_shares(names))
+        for node_id, answer in shares.items():
+            reading.groups.update({name: Group(asked[node_id][name], {}, found) for name, found in answer.items()})
 
-    def _read_groups(self, node: ClientNode) -> dict[str, Group]:
+    def _read_groups(self, node: ClientNode) -> _Coordinated:
         listed = {name: group for name, group in node.list_groups().items() if self._filters.covers(name)}
         listed.pop(canary.GROUP, None)
         members = node.find_members({name: group for name, group in listed.items() if group.state != EMPTY})
         members.update({name: [] for name, group in listed.items() if group.state == EMPTY})
-        shares = node.read_shares(name for name, group in listed.items() if group.protocol == SHARE)
+        counts = {name: len(found) for name, found in members.items()}
         commits = node.read_commits(name for name, group in listed.items() if group.protocol != SHARE)
-        groups = {}
-        for name in (*commits, *shares):
-            count = len(members[name]) if name in members else None
-            groups[name] = Group(count, commits.get(name, {}), shares.get(name, {}))
-        return groups
+        return _Coordinated(
+            {name: Group(counts.get(name), offsets, {}) for name, offsets in commits.items()},
+            {name: counts.get(name) for name, group in listed.items() if group.protocol == SHARE},
+        )
 
 
 def _read_ends(node_id: int, node: ClientNode, reading: Reading, end: int) -> dict[Name, int]:

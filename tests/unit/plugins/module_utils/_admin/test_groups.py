@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import math
+from contextlib import nullcontext
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -11,11 +12,13 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin import commit_log
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.commit_log import CommitLogNode, parse_commit
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.groups import EARLIEST, Listed, Member, Share
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.groups import EARLIEST, SHARE, Listed, Member, Share
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.messages import message_classes
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import LATEST
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor import read_groups
 from ansible_collections.kraftops.kafka.plugins.module_utils._files.textfile import render_metrics
+from ansible_collections.kraftops.kafka.plugins.module_utils._host import group_probe
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.group_probe import Offsets, group_metrics
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.lag_filters import Filters
 
@@ -103,3 +106,17 @@ def test_the_probe_exports_each_series_once_and_follows_the_filters():
         'kafka_sharegroup_lag{consumergroup="queue",topic="jobs",partition="0"} 3',
         'kafka_partition_last_stable_offset{topic="orders",partition="2"} 40',
     ]
+
+
+def test_a_late_answer_about_share_groups_costs_the_doctor_and_the_probe_only_those(monkeypatch):
+    def fail(_groups):
+        raise AdminError("did not answer")
+
+    groups, held = {"billing": Listed("Stable", "classic"), "queue": Listed("Stable", SHARE)}, {("orders", 0): 5}
+    node = SimpleNamespace(
+        list_groups=lambda: groups, read_shares=fail, find_offsets=dict, find_held=lambda _heads: held
+    )
+    node.read_commits = lambda names: dict.fromkeys(names, held)
+    assert list(read_groups.read_offsets(node, groups)) == ["billing"]
+    monkeypatch.setattr(group_probe, "ProbedNode", lambda *_arguments, **_options: nullcontext(node))
+    assert group_probe.read_offsets(SimpleNamespace(partitions=(), endpoints={1: None})) == [Offsets({}, held)]

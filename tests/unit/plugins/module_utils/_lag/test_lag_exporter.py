@@ -13,7 +13,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.client_node import ClientNode
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.found_login import Login
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.groups import EARLIEST, Listed, Share
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.groups import EARLIEST, SHARE, Listed, Share
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError, Registration
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Metadata, Partition
 from ansible_collections.kraftops.kafka.plugins.module_utils._base import canary
@@ -116,6 +116,22 @@ def test_a_coordinator_that_is_loading_still_has_its_partitions(reader, brokers)
     brokers[1].is_loading = True
     reading = reader.read()
     assert (list(reading.groups), len(reading.heads), list(reading.failures)) == (["g0"], 2, [1])
+
+
+def test_a_late_answer_about_share_groups_costs_only_those(reader, brokers):
+    def lose_connection(*_arguments):
+        brokers[0].read_commits = brokers[0].find_offsets = lose_connection
+        raise AdminError("did not answer")
+
+    brokers[0].list_groups = lambda: {"g0": Listed("Empty", "classic"), "s0": Listed("Empty", SHARE)}
+    brokers[1].list_groups = lambda: {"s1": Listed("Empty", SHARE)}
+    brokers[0].read_shares = lose_connection
+    brokers[1].read_shares = lambda groups: {name: {("t", 1): Share(12, 0)} for name in groups}
+    reading = reader.read()
+    assert (list(reading.groups), reading.groups["s1"].members, len(reading.heads)) == (["g0", "s1"], 0, 2)
+    assert (reading.failures, reading.share_failures) == ({}, {0: "did not answer"})
+    # The share group has passed the head that was read before it.
+    assert 'current_offset{consumergroup="s1",topic="t",partition="1"} 10\n' in render_page(reading, 1)
 
 
 def test_a_broker_with_old_metadata_misleads_only_one_reading(reader, brokers):
