@@ -28,6 +28,7 @@ from .._host import journal, process_state, systemd
 from .._host.certificate import find_expiry, read_certificate
 from .._host.hold import CONTROLLER, read_hold
 from .._host.info import find_container, read_text
+from .._host.java_update import find_java_update
 from .._host.metadata_log import read_metadata_log
 from .._host.mounts import mountpoint_of
 from .._host.node_file import read_invocation
@@ -275,7 +276,8 @@ def read_process(options: ReadOptions) -> ProcessSymptoms:
     """Return the state of Kafka's process, the cluster's lock, and the changes that are pending a restart."""
     node, pid = _get_node(options), _find_pid()
     limit = re.search(r"^Max open files +(\d+)", read_text(f"/proc/{pid}/limits"), re.MULTILINE)
-    has_copies = bool(pid) and process_state.read_loaded(process_state.FOLDER, False)["invocation"] == read_invocation()
+    loaded = process_state.read_loaded(process_state.FOLDER, reveal=False)
+    has_copies = bool(pid) and loaded["invocation"] == read_invocation()
     return {
         "uptime": uptime_seconds(pid) if pid else None,
         "suspended": read_text(f"/proc/{pid}/stat").rpartition(") ")[2][:1] in ("T", "t"),
@@ -283,6 +285,7 @@ def read_process(options: ReadOptions) -> ProcessSymptoms:
         "file_limit": int(limit.group(1)) if limit else 0,
         "recovery": read_recovery(os.path.join(node["log_dir"], "server.log")) if pid else None,
         "pending": find_pending(node["role"]) if has_copies else [],
+        "java_update": find_java_update(loaded["java"]) if has_copies else None,
         "lock": read_lock(),
     }
 

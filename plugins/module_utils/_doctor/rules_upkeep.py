@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Rules about the work that a node does in the background: garbage collection and compaction."""
+"""Rules about a node's upkeep: garbage collection, compaction, and updates of Java."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from .._base.next_step import NextStep
 from .._base.text import count_things, shorten_names
 from .._base.units import format_duration, format_size
+from .._host.java_update import describe_java_update
 from .case import Case
 from .rule import Finding, Stage, Subject, format_step, make_rule
 
@@ -73,3 +74,13 @@ def find_partitions_uncleanable(case: Case) -> Iterator[Finding]:
                 "Search log-cleaner.log for 'uncleanable', and fix the cause. After a restart, the broker tries again",
                 format_restart(host.name),
             )
+
+
+@make_rule(Stage.RISK, "KafkaRestartPending")
+def find_java_replaced(case: Case) -> Iterator[Finding]:
+    """Find processes whose Java has been updated since their start."""
+    for host, _node in case.nodes:
+        if update := host.process.get("java_update"):
+            advice = "Restart the nodes. Until then, they lack its fixes, and plug-ins may be unable to start programs"
+            command = format_step(NextStep("", "rolling_restart"))
+            yield Finding([host.name], "Java has been replaced", [describe_java_update(update)], advice, command)

@@ -15,6 +15,7 @@ from . import process_state as _loaded_state
 from .hold import read_hold
 from .info import read_text
 from .installation import OWN_OPTIONS, describe_process, find_processes
+from .java_update import find_java_update
 from .process_state import LoadedStart
 from .restart_loop import find_running_pid
 from .restart_requests import find_served, read_marks, read_requests
@@ -64,7 +65,7 @@ def report_process(
     environment = read_text(f"/proc/{pid}/environ").replace("\0", "\n") if pid else ""
     own = loaded if not why else None
     marks = read_marks(state.get("InvocationID", ""))
-    return {
+    report: ProcessState = {
         "running": pid > 0,
         "active_state": state.get("ActiveState", ""),
         "pid": pid,
@@ -89,3 +90,6 @@ def report_process(
         },
         "unit": _loaded_state.unit_state(own, state, environment or None),
     }
+    if update := find_java_update(report["java"]):
+        report["java_update"] = update
+    return report

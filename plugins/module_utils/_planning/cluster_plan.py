@@ -14,6 +14,7 @@ from .._base.versions import METADATA
 from .._config.properties import complete_properties
 from .._config.synonyms import head_of
 from .._config.update_mode import CLEARS_ELR
+from .._host.java_update import format_java_updates
 from .._model.model import Model
 from .._model.results import RunResults, find_health
 from .._results.health import ClusterInfoResult, TieredUse
@@ -66,7 +67,7 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
         plan = replace(plan, phase=settle_phase(plan.phase, declared))
 
     plain = _describe_plan(model, state, results, options, plan, upgrade)
-    plain["lines"] += describe_tiering(state, tiered)
+    plain["lines"] += [*describe_tiering(state, tiered), *_format_old_java(plan, results)]
     return {
         "clusters": {name: plain},
         "lines": plain["lines"],
@@ -228,6 +229,13 @@ def _format_served(state: ClusterState, options: Options) -> list[str]:
         f"{state.name}: continuing the {options.resume} that was requested at {since}; nodes already done: {', '.join(served)}. "
         "Once it is complete, a new request will include these nodes again."
     ]
+
+
+def _format_old_java(plan: ChangePlan, results: RunResults) -> list[str]:
+    """Name the nodes that keep a replaced Java. That is no difference, because the time of such a restart is the operator's choice."""
+    restarting = {restart.host for restart in plan.phase.restarts}
+    staying = [host for host in results if host not in restarting]
+    return format_java_updates({host: results[host].loaded["state"].get("java_update") for host in staying})
 
 
 def _format_reach(plan: ChangePlan, state: ClusterState) -> list[str]:

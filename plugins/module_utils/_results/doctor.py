@@ -10,6 +10,7 @@ from .connect_probe import ProbeRecord
 from .health import QuorumSummary
 from .lock import Lock
 from .logs import GcPauses, RecentLogs
+from .process_info import JavaUpdate
 from .rejections import Rejections
 from .services import ProcessEnd, ServiceState
 from .stored_logs import LogRecovery, MetadataLog
@@ -58,6 +59,7 @@ class ProcessSymptoms(TypedDict, total=False):
     file_limit: int
     recovery: Optional[LogRecovery]
     pending: list[str]
+    java_update: Optional[JavaUpdate]
     lock: Optional[Lock]
 
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 from typing import Optional, TypedDict
 
 from .lock import Lock
+from .process_info import JavaUpdate
 from .stored_logs import LogRecovery, MetadataLog
 from .task import TaskResult
 
@@ -28,6 +29,7 @@ class NodeStatus(TypedDict, total=False):
     restarts: int
     pid: int
     version: str
+    java_update: JavaUpdate
     uptime_seconds: Optional[int]
     disks: list[DiskUsage]
     log_bytes: int

@@ -37,6 +37,13 @@ class LoadedJava(TypedDict):
     runtime_version: str
 
 
+class JavaUpdate(TypedDict):
+    """The versions of a Java that has been replaced since the start."""
+
+    running: str
+    installed: str
+
+
 class LoadedKafka(TypedDict):
     """The Kafka of a start."""
 
@@ -77,9 +84,7 @@ class UnitState(TypedDict):
     pending: list[str]
 
 
-class ProcessState(TypedDict):
-    """The process of a node. What it has loaded is None unless that is `known`."""
-
+class _ProcessState(TypedDict):
     running: bool
     active_state: str
     pid: int
@@ -98,6 +103,12 @@ class ProcessState(TypedDict):
     changed_files: Optional[list[str]]
     disk: DiskState
     unit: UnitState
+
+
+class ProcessState(_ProcessState, total=False):
+    """The process of a node. What it has loaded is None unless that is `known`."""
+
+    java_update: JavaUpdate
 
 
 class ProcessInfoResult(TaskResult, total=False):

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from .._host import process, process_state
 from .._host.hold import read_hold
 from .._host.info import is_masked
+from .._host.java_update import find_java_update
 from .._host.recovery import read_recovery
 from .._host.systemd import show_unit
 from .._results.node_status import DiskUsage, NodeStatus
@@ -34,9 +35,12 @@ def read_status(directories: Iterable[str], log_dir: str) -> NodeStatus:
     """Read everything."""
     unit = show_unit(UNIT, PROPERTIES)
     pid, held = int(unit.get("MainPID") or 0), read_hold()
-    hold: NodeStatus = {"held": held} if held else {}
+    rare: NodeStatus = {"held": held} if held else {}
+    java = process_state.read_loaded(process_state.FOLDER, reveal=False)["java"] if pid else None
+    if update := find_java_update(java):
+        rare["java_update"] = update
     return {
-        **hold,
+        **rare,
         "state": f"{unit.get('ActiveState', 'unknown')} {unit.get('SubState', '')}".strip(),
         "masked": is_masked(UNIT, unit.get("LoadState", "")),
         "restarts": int(unit.get("NRestarts") or 0),

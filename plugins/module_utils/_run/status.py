@@ -9,6 +9,7 @@ from typing import Optional
 
 from .._base.units import format_duration, format_size
 from .._base.versions import find_unfinalized
+from .._host.java_update import format_java_updates
 from .._model.model import Cluster, Node
 from .._results.health import BrokerSummary, ClusterInfoResult, ClusterSummary, QuorumSummary
 from .._results.node_status import NodeStatus
@@ -76,6 +77,7 @@ def render_status(seen: Seen) -> list[str]:
         *held_lines(seen),
         *lock_lines(seen),
         *pending_lines(seen),
+        *format_java_updates({name: status.get("java_update") for name, status in seen.statuses.items()}),
         *version_lines(seen),
         *quorum_lines(seen),
         *balance_lines(seen),

@@ -69,6 +69,7 @@ state:
         - C(appenders) is a digest of log4j.properties (3.9) without its levels, which are set live; empty for log4j2.
       type: dict
     java: {description: "C(path), C(version) and C(runtime_version) at the start; or null.", type: dict}
+    java_update: {description: The versions C(running) and C(installed)., returned: if Java has been replaced since the start, type: dict}
     kafka: {description: "C(class_path) and C(version) at the start; or null.", type: dict}
     files: {description: "Digests of the other files that were read at start, by path; or null.", type: dict}
     changed_files: {description: "Files among them that have changed since, except the unit's own; or null.", type: list}

@@ -688,3 +688,16 @@ def test_the_file_of_another_installation_is_not_written_before_its_turn(site):
     site.hostvars["broker-2"]["__kafka_report"]["report"] = {"directories": [{"path": "/data"}], "others": [old]}
     plan = site.plan()
     assert (plan["restart"], set(ORDER) - set(plan["staged"])) == (["broker-2"], {"broker-2"})
+
+
+def test_a_replaced_java_is_named_and_restarts_nothing(site: Site) -> None:
+    for host in ("broker-1", "broker-2"):
+        site.state(host)["java_update"] = {"running": "21.0.12+7", "installed": "21.0.13+2"}
+    text = (
+        "Kafka still runs Java 21.0.12+7, but 21.0.13+2 is installed. To load it, run kraftops.kafka.rolling_restart."
+    )
+    plan = site.plan()
+    assert (plan["lines"], plan["restart"], plan["changed"]) == ([*NOTHING, f"broker-1, broker-2: {text}"], [], False)
+    site.state("broker-1")["jvm_options"] = ["-Xmx2g"]
+    plan = site.plan()
+    assert (plan["lines"][-1], plan["restart"]) == (f"broker-2: {text}", ["broker-1"])

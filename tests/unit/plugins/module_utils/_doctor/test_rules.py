@@ -295,6 +295,12 @@ CASES = [
     ),
     ("files_running_out", [B1], "900 of 1000", [put(B1, "process", files=900)]),
     ("restart_pending", [B1], "jvm.options", [put(B1, "process", pending=["jvm.options"])]),
+    (
+        "java_replaced",
+        [B1],
+        "still runs Java 21.0.12+7",
+        [put(B1, "process", java_update={"running": "21.0.12+7", "installed": "21.0.13+2"})],
+    ),
     ("run_in_progress", [B1], "ben", [put(B1, "process", lock=LOCK)]),
 ]
 HARMLESS = {
