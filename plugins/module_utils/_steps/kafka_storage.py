@@ -122,7 +122,7 @@ def format_directories(module: AnsibleModule, decision: NodeDecision) -> list[st
         with contextlib.suppress(FileNotFoundError):
             os.unlink(os.path.join(path, CLEAN_SHUTDOWN))
     done = run_program(*format_command(module, decision), umask=UMASK)
-    # The tool flushes meta.properties, but not bootstrap.checkpoint, without which a controller cannot start.
+    # The tool flushes meta.properties, but not bootstrap.checkpoint, and a controller cannot start with an empty one.
     for path in blank:
         flush_file_system(path)
     left = [path for path in blank if meta_properties(path) is None]

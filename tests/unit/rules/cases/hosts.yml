@@ -180,27 +180,27 @@ KafkaHostClockSkew:
     node_timex_estimated_error_seconds{job="node", instance="h1"}: $error
   settles: 1m
   fires:
-    - &clocks {clock: 2.1+60, second: 0+60, third: 0+60, scrape: 0.05, kernel: 0, error: 0}
-    - {<<: *clocks, clock: -2.1+60}
-    - {<<: *clocks, clock: 185+60, scrape: 9}
-    - {<<: *clocks, third: null}
+    - {clock: 2.1+60, second: 0+60, third: 0+60, scrape: 0.05, kernel: 0, error: 0}
+    - {clock: -2.1+60, second: 0+60, third: 0+60, scrape: 0.05, kernel: 0, error: 0}
+    - {clock: 185+60, second: 0+60, third: 0+60, scrape: 9, kernel: 0, error: 0}
+    - {clock: 2.1+60, second: 0+60, third: null, scrape: 0.05, kernel: 0, error: 0}
     # h1 is the monitoring host, so all other clocks look wrong to Prometheus.
-    - {<<: *clocks, clock: 0+60, second: 180+60, third: 180+60}
-    - {<<: *clocks, clock: 0+60, second: -180+60, third: -180+60}
-    - {<<: *clocks, clock: 0+60, kernel: 0.051}
-    - {<<: *clocks, clock: 0+60, kernel: -0.051}
+    - {clock: 0+60, second: 180+60, third: 180+60, scrape: 0.05, kernel: 0, error: 0}
+    - {clock: 0+60, second: -180+60, third: -180+60, scrape: 0.05, kernel: 0, error: 0}
+    - {clock: 0+60, second: 0+60, third: 0+60, scrape: 0.05, kernel: 0.051, error: 0}
+    - {clock: 0+60, second: 0+60, third: 0+60, scrape: 0.05, kernel: -0.051, error: 0}
     # One host runs everything, and chrony finds that its clock is wrong.
-    - &one_host {<<: *clocks, clock: 0+60, second: null, third: null, error: 0.001 2.1x20}
-    - {<<: *one_host, error: 0.001 16x20}
+    - {clock: 0+60, second: null, third: null, scrape: 0.05, kernel: 0, error: 0.001 2.1x20}
+    - {clock: 0+60, second: null, third: null, scrape: 0.05, kernel: 0, error: 0.001 16x20}
   quiet:
-    - {<<: *clocks, clock: 1.9+60}
-    - {<<: *clocks, clock: -1.9+60}
-    - {<<: *clocks, clock: 8+60, scrape: 9}
-    - {<<: *clocks, clock: 0+60, kernel: 0.049}
-    - {<<: *clocks, clock: 0+60, error: 0.001 16x20}
-    - {<<: *one_host, error: 0.001 1.9x20}
+    - {clock: 1.9+60, second: 0+60, third: 0+60, scrape: 0.05, kernel: 0, error: 0}
+    - {clock: -1.9+60, second: 0+60, third: 0+60, scrape: 0.05, kernel: 0, error: 0}
+    - {clock: 8+60, second: 0+60, third: 0+60, scrape: 9, kernel: 0, error: 0}
+    - {clock: 0+60, second: 0+60, third: 0+60, scrape: 0.05, kernel: 0.049, error: 0}
+    - {clock: 0+60, second: 0+60, third: 0+60, scrape: 0.05, kernel: 0, error: 0.001 16x20}
+    - {clock: 0+60, second: null, third: null, scrape: 0.05, kernel: 0, error: 0.001 1.9x20}
     # The kernel's value without a time server.
-    - {<<: *one_host, error: 16}
+    - {clock: 0+60, second: null, third: null, scrape: 0.05, kernel: 0, error: 16}
 KafkaHostClockNotSynchronised:
   labels: {cluster: a, instance: b1}
   series:
