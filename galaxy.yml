@@ -1,7 +1,7 @@
 ---
 namespace: kraftops
 name: kafka
-version: 0.3.0
+version: 0.4.0
 readme: README.md
 authors:
   - The kraftops.kafka maintainers

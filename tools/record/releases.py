@@ -27,9 +27,9 @@ FIXTURES = ROOT / "tests/fixtures/releases"
 # Every name that must keep working, including the internal roles and plugins.
 NAMES_FILE = FIXTURES / "names.json"
 # The commit of each version in the changelog, oldest first.
-VERSIONS = {"0.1.0": "ada10789", "0.2.0": "61e2ec0a"}
+VERSIONS = {"0.1.0": "ada10789", "0.2.0": "61e2ec0a", "0.3.0": "c5b17464"}
 # Every commit whose names and stored files are recorded, oldest first. Those without a version are development builds.
-RELEASES = ("66ae3f4", "99717142", "ada10789", "83f46d82", "7d460eab", "61e2ec0a")
+RELEASES = ("66ae3f4", "99717142", "ada10789", "83f46d82", "7d460eab", "61e2ec0a", "c5b17464")
 PREFIX = "kraftops.kafka."
 IN_COLLECTIONS = "ansible_collections/kraftops/kafka"
 
