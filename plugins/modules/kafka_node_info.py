@@ -41,11 +41,7 @@ status:
     restarts: {description: How often systemd has restarted the process automatically., type: int}
     pid: {description: "The process, 0 if there is none.", type: int}
     version: {description: "The version of the running process, empty if unknown.", type: str}
-    java_update:
-      description: The versions C(running) and C(installed).
-      returned: if Java has been replaced since Kafka started
-      type: dict
-      version_added: 0.4.0
+    java_update: {description: The versions C(running) and C(installed)., returned: if Java was replaced, type: dict, version_added: 0.4.0}
     uptime_seconds: {description: "Uptime of the process, null if there is none.", type: int}
     disks: {description: "C(path) of each directory, with C(total_bytes) and C(free_bytes) of its file system.", type: list}
     log_bytes: {description: The size of Kafka's own logs., type: int}

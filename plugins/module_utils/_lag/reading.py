@@ -138,8 +138,8 @@ class Reader:
         listed = {name: group for name, group in node.list_groups().items() if self._filters.covers(name)}
         listed.pop(canary.GROUP, None)
         members = node.find_members({name: group for name, group in listed.items() if group.state != EMPTY})
-        members.update({name: [] for name, group in listed.items() if group.state == EMPTY})
         counts = {name: len(found) for name, found in members.items()}
+        counts.update({name: 0 for name, group in listed.items() if group.state == EMPTY})
         commits = node.read_commits(name for name, group in listed.items() if group.protocol != SHARE)
         return _Coordinated(
             {name: Group(counts.get(name), offsets, {}) for name, offsets in commits.items()},

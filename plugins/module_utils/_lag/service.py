@@ -69,9 +69,8 @@ class Exporter(ThreadingTCPServer):
             body = render_page(reading, seconds).encode()
             expires = time.monotonic() + VALID_READINGS * max(self._interval, seconds, TIMEOUT)
             self._page = Page(body, HTTPStatus.OK, expires)
-            failures = "; ".join(
-                [*reading.failures.values(), *(f"share groups: {why}" for why in reading.share_failures.values())]
-            )
+            of_shares = [f"share groups: {why}" for why in reading.share_failures.values()]
+            failures = "; ".join([*reading.failures.values(), *of_shares])
             state = f"Some offsets are missing: {failures}.\n" if failures else "All active brokers answer.\n"
         if state != self._state:
             self._state = state

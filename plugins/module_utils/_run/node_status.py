@@ -20,12 +20,6 @@ UNIT = "kafka.service"
 PROPERTIES = "LoadState,ActiveState,SubState,MainPID,NRestarts"
 
 
-def find_running_version(pid: int) -> str:
-    """Return the version of a process from its open files or, if they are not readable, as recorded at its start."""
-    noted = process_state.read_loaded(process_state.FOLDER, reveal=False)["kafka"]
-    return process.kafka_version(pid) or (noted["version"] if noted else "")
-
-
 def _measure_disk(path: str) -> DiskUsage:
     size = process.measure_disk(path)
     return {"path": path, "total_bytes": size["total_bytes"], "free_bytes": size["free_bytes"]}
@@ -36,8 +30,8 @@ def read_status(directories: Iterable[str], log_dir: str) -> NodeStatus:
     unit = show_unit(UNIT, PROPERTIES)
     pid, held = int(unit.get("MainPID") or 0), read_hold()
     rare: NodeStatus = {"held": held} if held else {}
-    java = process_state.read_loaded(process_state.FOLDER, reveal=False)["java"] if pid else None
-    if update := find_java_update(java):
+    loaded = process_state.read_loaded(process_state.FOLDER, reveal=False)
+    if pid and (update := find_java_update(loaded["java"])):
         rare["java_update"] = update
     return {
         **rare,
@@ -45,7 +39,8 @@ def read_status(directories: Iterable[str], log_dir: str) -> NodeStatus:
         "masked": is_masked(UNIT, unit.get("LoadState", "")),
         "restarts": int(unit.get("NRestarts") or 0),
         "pid": pid,
-        "version": find_running_version(pid) if pid else "",
+        # If the open files of the process cannot be read, the record of its start has the version.
+        "version": (process.kafka_version(pid) or loaded["kafka"]["version"]) if pid else "",
         "uptime_seconds": process.uptime_seconds(pid) if pid else None,
         "disks": [_measure_disk(path) for path in directories],
         "log_bytes": process.folder_bytes(log_dir),
