@@ -13,7 +13,6 @@ import sys
 import tempfile
 
 from .._base.programs import run_program
-from .._files.atomic import flush_file
 from .catalogue import ArtifactError
 
 NO_PIP = f"the control node needs pip to download the admin library, but {sys.executable} has none"
@@ -65,7 +64,6 @@ def _download(package: str, path: str, digest: str) -> None:
             raise ArtifactError(
                 f"{package}: wrong digest of {os.path.basename(path)}: expected {digest}, found {found}."
             )
-        flush_file(got)
         os.replace(got, path)
     finally:
         shutil.rmtree(work, ignore_errors=True)
