@@ -13,12 +13,15 @@ from tools.install import interpreters
 
 TOOLS = Path(__file__).resolve().parents[1]
 DEBIAN, HARDENED = "kraftops-kafka/debian", "kraftops-kafka/hardened"
+MACHINE = "machine"  # a virtual machine inside the container
 OLDEST_PYTHON = "3.9"
 BOOT = ('--change=CMD ["/lib/systemd/systemd"]', "--change=ENV container=docker")
 
 
 def find_image(choice: str, hardened: bool = False) -> str:
-    """Return the image for 12, 13, firewalls, dnf or the name of any image; what is missing is made."""
+    """Return the image for 12, 13, firewalls, dnf, machine or the name of any image; what is missing is made."""
+    if choice == MACHINE:
+        return derive_image("kraftops-kafka/machine", find_image("13"), "hosts/machine.sh")
     if choice == "firewalls":
         return derive_image("kraftops-kafka/firewalls", find_image("12"), "hosts/firewalls.sh")
     if choice == "dnf":

@@ -34,6 +34,7 @@ BASH_SCRIPTS = (
     "tools/hosts/hardened_host.sh",
     "tools/hosts/dnf.sh",
     "tools/hosts/firewalls.sh",
+    "tools/hosts/machine.sh",
     "tools/hosts/plain.sh",
     "tools/image",
     "tools/molecule",
