@@ -9,6 +9,7 @@
 #   affected_by   patterns of files; if one of them or a file of the scenario has changed, CI runs the scenario before the others
 #   converge      true: the scenario adds hosts to the shared cluster, so it sets the cluster up again
 #   fresh         true: the scenario is about a first start or an irreversible step, so each repetition needs new containers
+#   only_long     true: only `make long` runs the scenario, whatever has changed
 #   core          oldest or newest: the end of the supported ansible-core that runs the scenario's playbooks
 #   shows         what a person may rely on
 
@@ -55,6 +56,7 @@ clusters:
   K39: {hosts: "`molecule/found_0_2/old`, Debian 13, secured without this collection"}
   K40: {hosts: "`inventories/one_host`, Debian 13, with TLS, logins and ACLs"}
   K41: {hosts: "`molecule/intermediate/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K50: {hosts: "`molecule/machine/inventory`: Debian 13 under qemu, with 2 GiB, chrony and XFS on a second disk, and a container that monitors it"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
 claims:
@@ -196,6 +198,16 @@ claims:
     shows: >-
       Kafka and the monitoring run on one host, whose log files are sized for a file system of 6.8 GiB; JSON logs are switched on and off
       without a restart; the advice of the alert about a scrape near its sample limit works; an uninstall keeps what the monitoring needs
+  machine:
+    cluster: K50
+    minutes: 45
+    only_long: true
+    affected_by: [tools/hosts/machine.sh, tests/lab/machine.py]
+    shows: >-
+      the first run sets up the default heap and our kernel settings without a false warning; a second run changes nothing; `reboot` keeps all
+      messages; without its data disk, Kafka does not start, `site` refuses, and nothing is written below the mount point; a wrong clock raises its
+      alert; after a power cut during writes, all services come back by themselves, with every flushed message; after a power cut during a run,
+      every file is whole, and the next run finishes
   upgrade:
     cluster: K6
     minutes: 9

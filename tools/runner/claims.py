@@ -44,6 +44,7 @@ class Claim:
     long_minutes: float = 0
     converge: bool = False
     fresh: bool = False
+    only_long: bool = False
     core: str = ""
 
     @property
@@ -125,7 +126,7 @@ def read_plan(path: Path = FILE) -> Plan:
 
 def rank_parts(plan: Plan, changed: Collection[str], turn: int) -> list[Part]:
     """Return the parts that run in rotation: first what the changed files affect. Each turn begins at another part."""
-    parts = plan.find_parts(REST, LONG)
+    parts = [part for part in plan.find_parts(REST, LONG) if not part.claim.only_long]
     first = turn % len(parts)
     return sorted([*parts[first:], *parts[:first]], key=lambda part: not part.claim.is_affected(changed))
 
@@ -165,6 +166,7 @@ def _describe_minutes(claim: Claim) -> str:
     label = "*others:* " if parts else ""
     parts += [f"{label}{claim.minutes:g}"] if claim.minutes else []
     parts += [f"*long:* {claim.long_minutes:g}"] if claim.long_minutes else []
+    parts += ["only in `make long`"] if claim.only_long else []
     return ", ".join(parts)
 
 

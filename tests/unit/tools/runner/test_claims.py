@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from tools.runner.__main__ import find_long_parts
 from tools.runner.claims import (
     KINDS,
     LONG,
@@ -77,7 +78,8 @@ def test_every_item_of_the_long_part_is_labelled():
 def test_a_run_fits_its_time():
     """CI kills a run at 90 minutes, and any part must fit after the tests that always run."""
     assert PLAN.shared.minutes + sum(part.minutes for part in PLAN.find_parts(MAIN) if part.claim.cluster.shared) <= 15
-    assert max(part.minutes for part in PLAN.find_parts(*KINDS)) + PLAN.shared.minutes < PLAN.budget - 40
+    parts = [*PLAN.find_parts(MAIN), *rank_parts(PLAN, (), 0)]
+    assert max(part.minutes for part in parts) + PLAN.shared.minutes < PLAN.budget - 40
     assert PLAN.budget + PLAN.grace < 90
 
 
@@ -115,8 +117,14 @@ def test_each_test_is_in_exactly_one_part(tmp_path):
     assert found == {MAIN: ["one"], REST: ["three"], LONG: ["two", "four"]}
 
 
+def test_only_the_long_run_has_the_virtual_machine():
+    others = [*PLAN.find_parts(MAIN), *rank_parts(PLAN, {"molecule/machine/converge.yml"}, 0)]
+    assert [part.name for part in others if part.claim.name == "machine"] == []
+    assert "machine" in names(find_long_parts(PLAN, []))
+
+
 def test_each_turn_begins_with_another_part():
-    parts = names(PLAN.find_parts(REST, LONG))
+    parts = names(part for part in PLAN.find_parts(REST, LONG) if not part.claim.only_long)
     assert [rank_parts(PLAN, (), turn)[0].name for turn in range(len(parts) + 1)] == [*parts, parts[0]]
 
 
