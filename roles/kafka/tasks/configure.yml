@@ -18,11 +18,14 @@
     stage: [files, secrets, commands]
   register: __kafka_configured
 
-# Its current attempt has read the old files, and would succeed with them as soon as there is a quorum.
-- name: Configure | Stop a node that keeps restarting, so that it starts with these files
+# Its current attempt has read the old files, and would succeed with them as soon as there is a quorum. The next one could
+# find a directory half formatted.
+- name: Configure | Stop a node that keeps restarting, until it is set up
   kraftops.kafka.kafka_stop:
     unless_running: true
-  when: __kafka_decision.started and __kafka_configured is changed and not __kafka_running and not __kafka_held | bool
+  when:
+    - __kafka_decision.started and not __kafka_running and not __kafka_held | bool
+    - __kafka_configured is changed or __kafka_decision.format != 'none'
 
 - name: Configure | Write the manifest
   kraftops.kafka.component:

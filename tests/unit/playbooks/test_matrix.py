@@ -300,6 +300,7 @@ def test_a_node_that_has_reached_its_start_limit_is_started_with_its_new_disk(re
     )
     tasks = [call.task for call in run.orders("command", "systemd_service")]
     assert tasks == ["Service | Let systemd forget failed starts", "Service | Start Kafka"], run.output
+    assert [call.arguments for call in run.orders("kafka_stop")] == [{"unless_running": True}]
 
 
 def test_a_broker_that_still_has_replicas_is_not_stopped(replay):
