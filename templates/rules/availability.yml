@@ -69,12 +69,16 @@ groups:
         severity: critical
         since: "3.9"
         dashboard: kafka-overview
-        expr: kafka:node:expected unless on (cluster, instance) (up{job="kafka"} == 1 or kafka:node:over_limit)
+        # systemd restarts Kafka without a limit, and the exporter answers during each attempt, which may last more than a minute.
+        expr: >-
+          kafka:node:expected unless on (cluster, instance) ((up{job="kafka"} == 1 or kafka:node:over_limit)
+          unless on (cluster, instance) (changes(process_start_time_seconds{job="kafka"}[10m]) > 3
+          and time() - process_start_time_seconds{job="kafka"} < [[ seconds 2m ]]))
         for: 2m
         summary: "{{ $labels.instance }} of {{ $labels.cluster }} is down"
         description: >-
-          The Kafka process on {{ $labels.instance }} ({{ $labels.role }}, id {{ $labels.node_id }}) has not answered for 2 minutes, or is not
-          scraped at all. Nodes of the cluster that still answer:
+          The Kafka process on {{ $labels.instance }} ({{ $labels.role }}, id {{ $labels.node_id }}) has not answered for 2 minutes, keeps
+          restarting, or is not scraped at all. Nodes of the cluster that still answer:
           {{ with printf `sum(up{job="kafka",cluster="%s"})` $labels.cluster | query }}{{ . | first | value }}{{ else }}0{{ end }}.
       - alert: KafkaNodeMetricsMissing
         profile: core

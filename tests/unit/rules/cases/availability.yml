@@ -10,7 +10,7 @@ KafkaNodeDown:
     up{job="kafka", cluster="a", instance="b2"}: 1
     up{job="kafka", cluster="a", instance="b3"}: 1
     up{job="kafka", cluster="b", instance="n1"}: 1
-  # Down, and not scraped at all.
+  # Down, and not scraped at all. test_restart_loops.py has the node that keeps restarting.
   fires: [{b1: 0}, {b1: null}]
   quiet: [{b1: 1}]
 # test_slow_scrapes.py has the scrapes that time out.
