@@ -4,6 +4,7 @@
   ansible.builtin.import_playbook: preflight.yml
   vars:
     __kafka_take_over: true
+    __kafka_starts_nodes: true
 
 - name: Request certificates
   ansible.builtin.import_playbook: request_certificates.yml

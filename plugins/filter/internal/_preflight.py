@@ -57,6 +57,7 @@ options:
     type: list
     elements: str
     default: []
+  starts: {description: Whether this run starts stopped nodes; they then need free space., type: bool, default: false}
   others:
     description: Deprecated; see O(hostvars). The results for nodes outside the run's limit, by name or before O(accept_new_disk).
     type: list
@@ -135,6 +136,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.security
     find_voter_endpoints,
     plan_course,
 )
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.space import check_space
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.takeover import check_quorum, check_takeover
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.users import check_tags
 from ansible_collections.kraftops.kafka.plugins.module_utils._results.preflight import (
@@ -206,6 +208,13 @@ class Verdict:
         hosts = [host for host in self.reports if self.take_over and host not in self.outside]
         for host in hosts:
             self.problems += check_tags(host, self.reports[host], run, skipped)
+
+    def check_starts(self, run: Collection[str], skipped: Collection[str]) -> None:
+        """Check that the nodes which the run would start have the space for it."""
+        if {"all", "kafka"} & {*run} and "kafka" not in skipped:
+            for host, report in self.reports.items():
+                if host not in self.outside and host not in self.leaving:
+                    self.problems += check_space(self.model.nodes[host], report)
 
     def check_certificates(self) -> dict[str, ClusterCertificates]:
         """Check the certificates of all hosts; return what is to say about those of each cluster."""
@@ -307,6 +316,7 @@ def preflight(
     skip_tags: Any = (),
     leaving: Any = (),
     confirm_data_loss: Any = (),
+    starts: Any = False,
 ) -> PreflightResult:
     """Check all hosts of the run and their clusters; see DOCUMENTATION."""
     typed = from_plain(model)
@@ -321,6 +331,8 @@ def preflight(
     verdict.check_hosts()
     verdict.problems += refuse_skipped(verdict.alone, split_items(untag_value(replace)), accepted)
     verdict.check_tags(untag_value(run_tags), untag_value(skip_tags))
+    if starts:
+        verdict.check_starts(untag_value(run_tags), untag_value(skip_tags))
     verdict.check_programs()
     certificates = verdict.check_certificates()
     for cluster in typed.clusters.values():

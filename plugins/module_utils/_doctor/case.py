@@ -13,6 +13,7 @@ from .._base.monitoring_tls import FOLDER as MONITORING_FOLDER
 from .._canary.result import Probe
 from .._config.voter_addresses import Move, find_moves
 from .._connect.layout import FOLDER as CONNECT_FOLDER
+from .._logs.recent import GAVE_UP
 from .._model.connect import ConnectGroup, Worker
 from .._model.model import Model, Node
 from .._model.results import HostResults, RunResults
@@ -125,6 +126,11 @@ class Host:
     def last_end(self) -> Optional[ProcessEnd]:
         """How Kafka last failed; None if it has not since a person started or stopped it."""
         return self.unit.get("end") if self.unit else None
+
+    @property
+    def gave_up(self) -> bool:
+        """Whether its broker last ended because it could not register with the quorum in time."""
+        return GAVE_UP in self.symptoms.get("last_words", "")
 
     @property
     def manifest(self) -> Optional[Manifest]:

@@ -31,8 +31,10 @@ class CopiesQuestion(TypedDict):
 
 
 def list_stopped(case: Case) -> list[int]:
-    """Return the brokers that are known not to run."""
-    return [node.node_id for host, node in case.nodes if node.is_broker and host.unit and (host.held or not host.runs)]
+    """Return the brokers that are known not to run, or only to try again and again."""
+    brokers = ((host, node) for host, node in case.nodes if node.is_broker and host.unit)
+    inactive = {name for name, host in case.hosts.items() if host.report and not host.report["kafka_active"]}
+    return [node.node_id for host, node in brokers if host.held or not host.runs or host.name in inactive]
 
 
 def ask_partitions(case: Case) -> dict[str, PartitionsQuestion]:

@@ -72,6 +72,7 @@ OUTAGES = (
 PARTS = {
     "units": "the processes",
     "disks": "the disks",
+    "topic_sizes": "the sizes of the topics",
     "kernel": "the kernel's messages",
     "connections": "the ports of other hosts",
     "certificates": "the certificates",

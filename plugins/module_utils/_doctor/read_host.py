@@ -38,6 +38,7 @@ from .._host.recovery import read_recovery
 from .._host.security_probe import read_other_expiry
 from .._host.served import read_loaded_expiry
 from .._host.storage import existing_parent, read_mounts
+from .._host.topic_sizes import read_short_disks
 from .._logging import temporary
 from .._logging.declared_file import read_declared_levels
 from .._logging.levels import VERBOSE, plan_changes
@@ -80,6 +81,7 @@ CONNECT_SECONDS, TRIES, TIMEOUT_MS = 2.0, 2, 1000 * SILENT_SECONDS
 Part = Literal[
     "units",
     "disks",
+    "topic_sizes",
     "kernel",
     "connections",
     "certificates",
@@ -119,6 +121,7 @@ def _choose_parts(
     if "worker" in options:
         parts["worker"], parts["worker_metrics"] = ask_worker, watch_worker
     if node := options["node"]:
+        parts["topic_sizes"] = lambda _options: read_short_disks(node.get("log_dirs", ()))
         parts["process"] = read_process
         parts["answer"] = ask_node
         parts["logs"] = read_logs

@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Rules about brokers that must not simply be started."""
+"""Rules about brokers that wait: for their quorum, or because they must not simply be started."""
 
 from __future__ import annotations
 
@@ -35,6 +35,22 @@ def choose_step(known: Known, planned: Round) -> NextStep:
             f"{step.text}. This command discards no data; at its end, it prints the command that does", "site"
         )
     return NextStep(step.text, "site") if step.playbook in (AGAIN, "") else step
+
+
+@make_rule(Stage.PROCESS, "KafkaNodeDown")
+def find_quorum_awaited(case: Case) -> Iterator[Finding]:
+    """Find brokers that have given up waiting for the quorum, and are not back."""
+    what = "the broker is waiting for the quorum"
+    advice = "Bring the controllers back, and the brokers follow by themselves. This command starts stopped nodes"
+    if case.quorums:
+        what = "the broker gave up waiting for the quorum, which has a leader now"
+        advice = "Wait a minute. If this persists, check that it can reach the controllers and log in, then start it"
+    for host, _node in case.nodes:
+        recovery = host.process.get("recovery")
+        is_admitted = host.answers or (recovery and recovery["recovering"])
+        if host.unit and host.gave_up and not host.held and not is_admitted:
+            evidence = [host.symptoms["last_words"], f"kafka.service is {host.unit['state']}"]
+            yield Finding([host.name], what, evidence, advice, f"{PLAYBOOK}site")
 
 
 @make_rule(Stage.PROCESS, "KafkaOfflinePartitions")

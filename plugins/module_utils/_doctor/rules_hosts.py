@@ -19,12 +19,13 @@ from .._logs.events import format_time
 from .._preflight.cluster_identity import check_disks, join_member
 from .._preflight.directories import Disk
 from .._preflight.nodes import MAX_CLOCK_DIFFERENCE, clock_bounds
+from .._preflight.space import ENLARGE, advise_retention, describe_topics
 from .._results.directories import DirectoryRecord
 from .._results.doctor import (
     DiskSpace,
 )
 from .case import Case, Host
-from .rule import PLAYBOOK, Finding, Stage, make_rule
+from .rule import PLAYBOOK, Finding, Stage, format_step, make_rule
 
 # A file system is full if its free space is below both the share and the bytes: the next segment does not fit.
 FULL_SHARE, FULL_BYTES, FULL_INODES = 0.01, 1 << 30, 10
@@ -118,24 +119,26 @@ def list_largest(disk: DiskSpace) -> str:
     return f"sudo du -xah --max-depth=2 {shlex.quote(disk['mountpoint'])} | sort -h | tail"
 
 
+def report_space(host: Host, disk: DiskSpace, state: str, advice: str) -> Finding:
+    """Return the finding about a disk that is short. `advice` applies unless a shorter retention of a topic helps."""
+    sizes = host.symptoms.get("topic_sizes", {}).get(disk["mountpoint"], {})
+    step = advise_retention(host.node.cluster, sizes, disk["size"] - disk["free"]) if host.node else None
+    advice, command = (step.text, format_step(step)) if step else (advice, list_largest(disk))
+    evidence = [describe_space(disk), *describe_topics(sizes)]
+    return Finding([host.name], f"the disk {disk['mountpoint']} is {state}", evidence, advice, command)
+
+
 @make_rule(Stage.HOST, "KafkaLogDirSpaceCritical")
 def find_disk_full(case: Case) -> Iterator[Finding]:
     """Find file systems without space or inodes, also where that keeps Ansible from running."""
-    advice = "Enlarge the disk, or delete files that are not Kafka's. Never delete segments by hand"
     for host in case.hosts.values():
         if found := NO_SPACE.search(host.errors):
             yield Finding(
-                [host.name], "a disk is full", [f"Ansible cannot run there: {found.group()}"], advice, "df -h; df -i"
+                [host.name], "a disk is full", [f"Ansible cannot run there: {found.group()}"], ENLARGE, "df -h; df -i"
             )
         for disk in list_disks(host):
             if is_full(disk):
-                yield Finding(
-                    [host.name],
-                    f"the disk {disk['mountpoint']} is full",
-                    [describe_space(disk)],
-                    advice,
-                    list_largest(disk),
-                )
+                yield report_space(host, disk, "full", ENLARGE)
 
 
 def name_fault(disk: Disk, record: DirectoryRecord) -> str:
@@ -288,13 +291,7 @@ def find_disk_filling(case: Case) -> Iterator[Finding]:
             is_low = disk["free"] < case.limits.log_dir_free * disk["size"]
             if not is_full(disk) and (is_low or disk["free_inodes"] < case.limits.log_dir_inodes * disk["inodes"]):
                 advice = "Enlarge the disk, reduce a topic's retention, or move partitions with kraftops.kafka.balance"
-                yield Finding(
-                    [host.name],
-                    f"the disk {disk['mountpoint']} is nearly full",
-                    [describe_space(disk)],
-                    advice,
-                    list_largest(disk),
-                )
+                yield report_space(host, disk, "nearly full", advice)
 
 
 @make_rule(Stage.RISK, "KafkaCertificateExpiresSoon")

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from typing import Optional
 
@@ -29,6 +30,8 @@ JOURNAL = "sudo journalctl -u kafka -n 50"
 START = f"{PLAYBOOK}site"
 # A node that does not answer for so long after its start is no longer just starting.
 START_SECONDS = 180
+# The JVM reports the second as an InternalError if the write that fails is to a mapped index file.
+DISK_FULL = re.compile(r"No space left on device|unsafe memory access")
 
 
 def find_memory_kill(host: Host, unit: Unit, end: ProcessEnd) -> str:
@@ -74,6 +77,11 @@ def explain_end(host: Host) -> Optional[Finding]:
         advice = "Find out who sent SIGKILL: a person, systemd after a slow stop, or the kernel for lack of memory"
         return Finding([host.name], "Kafka was killed", evidence, advice, JOURNAL)
     quotes = [host.symptoms["last_words"]] if host.symptoms.get("last_words") else end["printed"]
+    if any(DISK_FULL.search(quote) for quote in quotes):
+        advice = "Make room on the disk if it is still full, then start Kafka"
+        return Finding(
+            [host.name], "Kafka exited, probably because a disk was full", [*quotes, *evidence], advice, START
+        )
     return Finding(
         [host.name], "Kafka exited with an error", [*quotes, *evidence], "Fix the cause, then start Kafka", START
     )
@@ -101,7 +109,9 @@ def find_kafka_failed(case: Case) -> Iterator[Finding]:
     """Find nodes that have failed, and are not back yet."""
     for host, _node in case.nodes:
         finding, end = explain_end(host), host.last_end
-        if finding and end and not is_back(case, host) and (not host.runs or end["seconds"] < case.seconds):
+        if not finding or not end or host.gave_up:
+            continue
+        if not is_back(case, host) and (not host.runs or end["seconds"] < case.seconds):
             yield finding
 
 

@@ -19,6 +19,8 @@ DENIAL = re.compile(
     r"Principal = (.+?) is Denied operation = (\S+) from host = (\S+) on resource = (\w+):\w+:(.*?) for request"
 )
 DENIALS_OF_A_KIND = 50
+# BrokerLifecycleManager, after initial.broker.registration.timeout.ms.
+GAVE_UP = "unable to register with the controller quorum"
 UNCLEANABLE = re.compile(r"Marking its partition \((\S+)\) as uncleanable")
 FAILED_LOGIN = re.compile(r"Failed (?:re-)?authentication with \S*/(\S+?) (?:\(channelId=\S+\) )?\((.*)\) \(")
 
@@ -45,6 +47,8 @@ def find_last_words(events: Iterable[Event]) -> str:
     errors = sorted((event for event in events if event.level in ("ERROR", "FATAL")), key=lambda event: event.time)
     if not errors:
         return ""
+    # The fatal errors that follow it only say that the start was cancelled.
+    errors = [event for event in errors if GAVE_UP in event.text] or errors
     last = [event for event in errors if event.time > errors[-1].time - 5]
     chosen = next((event for event in last if event.fatal), last[-1])
     # "All log dirs have failed" has no stack trace, but the error before it has.

@@ -155,6 +155,7 @@ class Symptoms(TypedDict, total=False):
     unread: dict[str, str]
     units: dict[str, Unit]
     disks: dict[str, DiskSpace]
+    topic_sizes: dict[str, dict[str, int]]
     kernel: KernelTrouble
     connections: dict[str, str]
     certificates: list[CertificateExpiry]

@@ -232,6 +232,7 @@ class RareFacts(TypedDict, total=False):
     system: DeclaredSystem
     roles: list[str]
     kafka_held: str
+    topic_sizes: dict[str, dict[str, int]]
     max_map_count: int
     found: KeptFiles
     old_files: OldFiles

@@ -177,6 +177,10 @@ report:
     network: {description: The properties that name the node's listeners and controllers., type: dict}
     clients: {description: The number of connections to O(plaintext_port) by the address of the client., type: dict}
     trust: {description: The certificates that the node trusts; empty without TLS., type: str}
+    topic_sizes:
+      description: The bytes of each topic, by the mount point of each disk that is short of space.
+      returned: if there is such a disk, and Kafka does not run
+      type: dict
     kafka_held:
       description: C(stopped) or C(controller) if M(kraftops.kafka.kafka_hold) holds the broker back, which then is not active.
       returned: while the broker is held
@@ -234,6 +238,7 @@ from ...module_utils._host.old_files import describe_old_files
 from ...module_utils._host.operating_systems import System, choose_system
 from ...module_utils._host.packages import ask_manager, find_missing
 from ...module_utils._host.systemd import show_unit
+from ...module_utils._host.topic_sizes import read_short_disks
 from ...module_utils._results.host_report import (
     CertificateQuestion,
     CertificateTexts,
@@ -333,9 +338,12 @@ def report(module: AnsibleModule) -> ModuleReport:
     release, hardening = _node_report.operating_system(), read_hardening(table)
     system = choose_system(release, module.params["system"])
     java_home = module.params["java_home"] or (system.java_home(platform.machine()) if system else "")
+    rare = read_rare_facts(module, system, java_home, held, hardening)
+    if not running and (sizes := read_short_disks(module.params["directories"])):
+        rare["topic_sizes"] = sizes
     return {
         "os": release,
-        **read_rare_facts(module, system, java_home, held, hardening),
+        **rare,
         "machine": platform.machine(),
         "identity": _node_report.machine_identity(),
         "users": _node_report.find_users(module.params["users"]),

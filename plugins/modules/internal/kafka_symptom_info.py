@@ -38,6 +38,7 @@ RETURN = r"""
 symptoms:
   description: >-
     C(units), C(disks), C(kernel), C(connections) and C(certificates); of a node also C(process), C(answer), C(logs) and C(last_words).
+    C(topic_sizes) has the bytes of each topic on the node's disks that are short of space.
     While Kafka runs, C(metrics) has its quotas and its log cleaner, and C(pauses) its garbage collection of the last minute.
     With O(watch), C(usage) has the resources of its host, and C(paths) the packets to other nodes.
     A controller that knows no quorum adds C(metadata_log), with the voters in its copy.

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.lab.answers import Record
 from tests.lab.next_steps import read_commands
 
@@ -28,6 +30,47 @@ def test_a_short_broker_is_held_before_its_files_are_written_and_is_not_started(
     assert {call.arguments["state"] for call in run.orders("kafka_hold", "kafka_restart")} == {"stopped"}
     [command] = read_commands(run.output)
     assert "kafka_recover_without=broker-2" in command, run.output
+
+
+def test_a_broker_that_keeps_restarting_is_stopped_between_its_new_files_and_its_start(replay):
+    changes = [
+        Record("host_info", ["broker-1"], {"report": {"kafka_active": False}}),
+        Record("kafka_process_info", ["broker-1"], {"state": {"running": False, "pid": 0}}),
+        Record("config_files", ["broker-1"], {"changed": True}),
+        Record("systemd_service", ["broker-1"], {"changed": False}),
+    ]
+    run = replay("playbooks/kafka.yml", "--limit", "broker-1", changes=changes)
+    assert run.code == 0, run.output
+    [stop] = run.orders("kafka_stop")
+    tasks = [call.task for call in run.orders()]
+    assert stop.arguments == {"unless_running": True}
+    assert tasks.index(FILES) < tasks.index(stop.task) < tasks.index(START)
+
+
+@pytest.mark.parametrize(
+    ("arguments", "is_refused"),
+    [
+        (["playbooks/kafka.yml"], True),
+        (["playbooks/kafka.yml", "-e", "__kafka_frees_space=true"], False),
+        (["playbooks/plan.yml"], False),
+    ],
+)
+def test_no_start_is_tried_on_a_full_disk(replay, arguments, is_refused):
+    disk = {"mountpoint": "/data", "size_bytes": 900 << 20, "free_bytes": 0}
+    full = {"kafka_active": False, "directories": {"1": disk}, "topic_sizes": {"/data": {"clicks": 890 << 20}}}
+    record = {"manifest": {"directories": {DATA: {"mountpoint": "/data"}}}}
+    changes = [
+        Record("host_info", ["broker-1"], {"report": {**full, **record}}),
+        Record("kafka_process_info", ["broker-1"], {"state": {"running": False, "pid": 0}}),
+    ]
+    run = replay(*arguments, "--limit", "broker-1", changes=changes)
+    assert (run.code, "the disk /data is full" in " ".join(run.output.split())) == (2 * is_refused, is_refused), (
+        run.output
+    )
+    if is_refused:
+        [command] = read_commands(run.output)
+        assert "kafka_confirm_data_loss=orders:clicks" in command
+        assert run.hosts_told(START) == []
 
 
 def describe_order(call):

@@ -210,3 +210,13 @@ def test_questions_of_an_earlier_release_skip_the_parts_that_need_newer_keys(mon
     node = {key: questions["node"][key] for key in ("node_id", "role", "broker", "controller", "log_dir")}
     symptoms = read_host.read_host({**questions, "node": node, "targets": [], "timeout": HANG})
     assert (symptoms["answer"], symptoms["unread"]) == ({"quorum": None}, {})
+
+
+def test_the_last_words_of_a_broker_without_a_quorum_say_so():
+    lines = [
+        "[2026-01-01T10:00:00,000Z] ERROR [BrokerLifecycleManager id=11] Shutting down because we were unable to register "
+        "with the controller quorum. (kafka.server.BrokerLifecycleManager)",
+        "[2026-01-01T10:00:09,000Z] ERROR Exiting Kafka due to fatal exception during startup. (kafka.Kafka$)",
+        "java.util.concurrent.CancellationException",
+    ]
+    assert "unable to register with the controller quorum" in recent.find_last_words(group_events(lines, 0))

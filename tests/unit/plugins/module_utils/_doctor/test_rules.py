@@ -57,6 +57,20 @@ def scrape(gaps=(), polls=(), **values):
 BUILTIN, LATE = "kafka_exporter_implementation: builtin", "context deadline exceeded"
 MOVED = [call("fence", C1, C2), record("old-1", "old-2", "controller-3")]
 MISMATCH = certificate(flaw="Hostname mismatch, certificate is not valid for 'controller-1'.")
+GAVE_UP = "[BrokerLifecycleManager id=13] Shutting down because we were unable to register with the controller quorum."
+UNSAFE = "java.lang.InternalError: a fault occurred in an unsafe memory access operation"
+SHORTER = call("wait_for", B3, broker_1=100, broker_2=120, broker_3=90)
+FREE_SPACE = "kraftops.kafka.topics -e kafka_confirm_data_loss=orders:clicks"
+
+
+def fill(free, **sizes):
+    def fault(patient):
+        put(B2, "disks", METADATA, free=free * GIB)(patient)
+        patient.hosts[B2]["topic_sizes"] = {"/var/lib/kafka": {topic: size * GIB for topic, size in sizes.items()}}
+
+    return fault
+
+
 # The first rule, its hosts, words of the finding, and the faults.
 CASES = [
     *SLOW_CASES,
@@ -67,6 +81,27 @@ CASES = [
     ("disk_full", [B2], "0 bytes of 100 GiB", [call("stop", B2, end=END), put(B2, "disks", METADATA, free=0)]),
     ("disk_full", [B2], "3 of 1000 inodes", [put(B2, "disks", METADATA, free_inodes=3)]),
     ("disk_full", [B2], "Ansible cannot run", [call("stop", B2), call("lose", B2, "mkdir: No space left on device")]),
+    ("disk_full", [B2], FREE_SPACE, [call("stop", *BROKERS), fill(0, orders=9, clicks=90)]),
+    ("disk_full", [B2], "topics: c (80 GiB), d (9 GiB), b (2 GiB)'", [fill(0, a=1, b=2, c=80, d=9)]),
+    ("disk_full", [B2], "files that are not Kafka's", [fill(0, clicks=9)]),
+    ("disk_full", [B2], "files that are not Kafka's", [fill(0, __consumer_offsets=90, clicks=9)]),
+    ("disk_filling", [B2], FREE_SPACE, [fill(10, clicks=80)]),
+    ("kafka_failed", [B3], "a disk was full", [call("stop", B3, end=END), put(B3, last_words=UNSAFE)]),
+    ("kafka_failed", [B3], "a disk was full", [call("stop", B3, end={**END, "printed": ["No space left on device"]})]),
+    (
+        "quorum_awaited",
+        [B3],
+        "is waiting for the quorum",
+        [call("stop", B3, end=END, pid=7), call("stop", C1, C2), put(B3, last_words=GAVE_UP)],
+    ),
+    ("quorum_awaited", [B3], "has a leader now", [call("stop", B3, end=END), put(B3, last_words=GAVE_UP), SHORTER]),
+    (
+        "kafka_recovering",
+        [B3],
+        "2 of 9",
+        [call("stop", B3, end=END, pid=7), put(B3, last_words=GAVE_UP), put(B3, "process", recovery=RECOVERY)],
+    ),
+    ("kafka_restarted", [B3], "unable to register", [put(B3, "units", "kafka", end=END), put(B3, last_words=GAVE_UP)]),
     ("disk_filling", [B2], "nearly full", [put(B2, "disks", METADATA, free=2 * GIB)]),
     (
         "directory_unusable",
@@ -150,6 +185,7 @@ CASES = [
         "pinned-0 ends at offset 90 there, while broker-2 ends at offset 120",
         [call("stop", B3, end=KILLED), call("wait_for", B3, broker_1=100, broker_2=120, broker_3=90)],
     ),
+    ("copy_short", [B3], "pinned-0", [call("stop", B3, pid=7), put(B3, "report", kafka_active=False), SHORTER]),
     ("broker_held", [B3], "hold.conf", [call("stop", B3), call("hold", B3)]),
     ("kafka_restarted", [B3], "is running again", [put(B3, "units", "kafka", end=KILLED, restarts=1)]),
     ("kafka_stopped", [C1, C2], "the quorum is lost", [call("stop", C1, C2)]),
@@ -343,6 +379,11 @@ def test_no_finding(faults):
 
 def test_the_scrape_of_a_stopped_node_is_no_finding():
     assert examine([call("stop", B1), scrape(job="kafka", instance=B1, error=LATE)]) == examine([call("stop", B1)])
+
+
+def test_a_broker_that_waits_for_its_quorum_has_no_cause_to_fix():
+    report = examine([call("stop", B3, end=END), call("stop", C1, C2), put(B3, last_words=GAVE_UP)])
+    assert "Fix the cause" not in str(report)
 
 
 def test_two_causes_come_before_all_effects():
