@@ -20,7 +20,7 @@
     warning: kernel_settings_stay
     glob: "{{ __host_sysctl_file }}"
     pattern: ^([^#\s]+) =
-    declared: "{{ host_sysctl | list }}"
+    declared: "{{ __host_wanted | list }}"
     msg: >-
       host_sysctl no longer has <found>. The kernel keeps the old values until the host reboots.
       Run the playbook kraftops.kafka.reboot after site, or set the values with `sysctl --write`.

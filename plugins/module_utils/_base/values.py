@@ -328,7 +328,7 @@ def parse_heap(value: Any) -> str:
     if isinstance(value, bool) or not match:
         raise BadValueError("not a heap size", "Use a number followed by m or g, such as 512m or 4g")
     if heap_bytes(match.group(0)) < SMALLEST_HEAP:
-        raise BadValueError("too small for Kafka", "Use 128m or more")
+        raise BadValueError("too small for Kafka", "Use 256m or more")
     return match.group(0)
 
 

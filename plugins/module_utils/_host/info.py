@@ -12,6 +12,7 @@ import os
 import pwd
 import re
 import socket
+import struct
 import sys
 import time
 from collections.abc import Iterator, Sequence
@@ -30,8 +31,8 @@ if TYPE_CHECKING:
         ResolvedName,
     )
 
-# adjtimex(2) returns TIME_ERROR (5) while the kernel's clock is not synchronised.
-TIME_ERROR = 5
+# The kernel's estimate of its clock's error stops at 16 s, in microseconds. It grows to that unless a time service resets it.
+LARGEST_ERROR = 16_000_000
 ESTABLISHED, LISTEN = "01", "0A"
 RUNTIME_UNITS = "/run/systemd/system"
 
@@ -81,6 +82,18 @@ def memory_bytes() -> int:
     return min([total] + [int(limit) for limit in limits if limit.isdigit()])
 
 
+def read_crash_size() -> int:
+    """Return the memory that is set aside for kdump, which MemTotal omits."""
+    text = read_text("/sys/kernel/kexec_crash_size").strip()
+    return int(text) if text.isdecimal() else 0
+
+
+def is_virtual() -> bool:
+    """Return whether this is a virtual machine. Only x86 has a flag for it; elsewhere, the devices tell."""
+    has_devices = any(glob.glob(f"/sys/bus/{bus}/devices/*") for bus in ("virtio", "vmbus", "xen"))
+    return has_devices or "hypervisor" in read_text("/proc/cpuinfo").split()
+
+
 def find_container() -> str:
     """Return the type of this container, as its manager reported it to systemd; empty on a machine."""
     environment = read_text("/proc/1/environ").split("\0")
@@ -89,9 +102,15 @@ def find_container() -> str:
 
 
 def read_clock() -> HostClock:
-    """Return the time (seconds since 1970, UTC) and whether the kernel reports its clock as synchronised."""
-    state = ctypes.CDLL(None).adjtimex(ctypes.create_string_buffer(512))
-    return {"time": time.time(), "synchronized": state != TIME_ERROR}
+    """Return the time (seconds since 1970, UTC) and whether the clock is synchronised.
+
+    Like timedatectl, this ignores the kernel's flag STA_UNSYNC, which chrony clears only with rtcsync. See adjtimex(2).
+    """
+    timex = ctypes.create_string_buffer(512)
+    state = ctypes.CDLL(None).adjtimex(timex)
+    _modes, _offset, _frequency, error = struct.unpack_from("Illl", timex.raw)
+    # A sandbox may forbid the call, which says nothing about the clock.
+    return {"time": time.time(), "synchronized": state < 0 or error < LARGEST_ERROR}
 
 
 def java_version(home: str) -> Optional[int]:
@@ -119,6 +138,27 @@ def resolve_name(name: str) -> ResolvedName:
     except OSError as problem:
         return {"addresses": [], "error": str(problem)}
     return {"addresses": sorted({str(answer[4][0]) for answer in answers}), "error": ""}
+
+
+def find_cloud_init_names(names: Sequence[str]) -> list[str]:
+    """Return the names that cloud-init will erase from /etc/hosts at the next boot, because its templates lack them."""
+    hosts = read_text("/etc/hosts")
+    if "'manage_etc_hosts' as True" not in hosts or os.path.exists("/etc/cloud/cloud-init.disabled"):
+        return []
+    added = _list_host_names(hosts)
+    for template in glob.glob("/etc/cloud/templates/hosts*.tmpl"):
+        added -= _list_host_names(read_text(template))
+    return [name for name in names if name.lower() in added]
+
+
+def _list_host_names(text: str) -> set[str]:
+    """Return the names in hosts(5), without those of loopback addresses, where cloud-init puts the host's own."""
+    names = set()
+    for line in text.lower().splitlines():
+        fields = line.partition("#")[0].split()
+        if fields and not fields[0].startswith("127.") and fields[0] != "::1":
+            names.update(fields[1:])
+    return names
 
 
 def unprivileged_port() -> int:

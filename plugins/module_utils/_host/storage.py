@@ -21,7 +21,7 @@ from .._base.confirmations import split_items
 from .._files.directories import has_access_list
 from .._files.java_properties import parse_properties
 from .._results.directories import Directory, DirectoryRecord, Manifest, MetaProperties, OtherMetadataLog
-from .info import group_name, read_text, user_name
+from .info import group_name, is_virtual, read_text, user_name
 from .kafka_files import find_foreign, list_partitions
 from .metadata_log import FOLDER, is_static_quorum
 from .mounts import MOUNTS, MountTable, mountpoint_of, parse_mounts
@@ -68,13 +68,14 @@ def filesystem_uuid(device: str) -> str:
 
 
 def is_rotational(path: str) -> Optional[bool]:
-    """Return whether a path is on a spinning disk, or None if the kernel does not report it."""
+    """Return whether a path is on a spinning disk, or None if that is not known."""
     device = os.stat(existing_parent(path)).st_dev
     block = os.path.realpath(f"/sys/dev/block/{os.major(device)}:{os.minor(device)}")
     for folder in (block, os.path.dirname(block)):
         flag = read_text(os.path.join(folder, "queue", "rotational")).strip()
         if flag:
-            return flag == "1"
+            # Linux assumes that a virtual disk rotates, whatever stores it.
+            return None if flag == "1" and is_virtual() else flag == "1"
     return None
 
 

@@ -78,6 +78,7 @@ def inventory_check(
         return _refuse_size(len(hosts))
     hostvars, defaults = {str(host): hostvars[host] for host in hosts}, untag_value(defaults)
     model, topology, readers = _topology.build_model(groups, hostvars, defaults)
+    tolerance = max((reader.get("kafka_clock_tolerance") for reader in readers.values()), default=1)
     options = _variable_types.options_of(specs)
     known = {*defaults, *options, *UNSET, "kafka_model"}
     _unread_variables.refuse_play_variables(known.intersection(play_variables), run)
@@ -104,7 +105,7 @@ def inventory_check(
     properties = _check_properties(model)
     _loggers.warn_unknown(model, readers, log_levels["override"], run)
     quorum, placement = check_quorum(model)[1], _placement.check_placement(model, refused)
-    model = replace(model, acknowledged=_read_acknowledged([*readers.values(), *ignored]))
+    model = replace(model, acknowledged=_read_acknowledged([*readers.values(), *ignored]), clock_tolerance=tolerance)
     checks = topology, quorum, placement, properties, run, other
     problems = merge_findings(asdict(problem) for check in checks for problem in check.problems)
     warnings, acknowledged = model.sift_warnings(warning for check in checks for warning in check.warnings)
@@ -165,6 +166,7 @@ def _check_properties(model: Model) -> Findings:
         share_properties(model, cluster, findings)
         for node in model.nodes_of(cluster.name):
             _property_relations.check_relations(node.name, node.properties, cluster.version, findings, node.log_dirs)
+            _property_relations.check_heap(node, cluster.version, findings)
     return findings
 
 

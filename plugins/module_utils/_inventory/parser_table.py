@@ -42,6 +42,7 @@ MODEL_VARIABLES: Mapping[str, Parse] = {
     "kafka_app_log_dir": values.parse_directory,
     "kafka_broker_properties": values.parse_mapping,
     "kafka_canary_enabled": values.yes_or_no,
+    "kafka_clock_tolerance": _parsers.at_least(1),
     "kafka_cluster_name": values.cluster_name,
     "kafka_connect_connection": values.parse_mapping,
     "kafka_connect_heap": values.parse_heap,

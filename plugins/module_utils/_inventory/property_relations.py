@@ -12,9 +12,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Optional
 
 from .._base.problems import Findings
+from .._base.units import format_size
+from .._base.values import LARGEST_INT, SMALLEST_HEAP
 from .._config.property_types import find_definition, split_list, whole_number
 from .._config.synonyms import FAMILIES, find_default, head_of, stated_value
 from .._config.tiered_storage import ENABLED as TIERED
+from .._model.model import Node
 
 _KINDS = ("consumer", "share", "streams")
 
@@ -50,6 +53,7 @@ LESS = (
 )
 QUEUE, REQUEST = "queued.max.request.bytes", "socket.request.max.bytes"
 BUFFER, THREADS, LEAST_BUFFER = "log.cleaner.dedupe.buffer.size", "log.cleaner.threads", 1 << 20
+IO_BUFFER = "log.cleaner.io.buffer.size"
 PER_IP, OVERRIDES = "max.connections.per.ip", "max.connections.per.ip.overrides"
 CORDONED = "cordoned.log.dirs"
 NOT_STARTED = "Kafka would not start"
@@ -70,6 +74,22 @@ def check_relations(
         findings.problem((host, low), small, why, f"Lower it, or raise {high}")
     for name, value, why, fix in (*_sizes(properties, version), *_places(properties, log_dirs)):
         findings.problem((host, name), value, f"{why}: {NOT_STARTED}", fix)
+
+
+def check_heap(node: Node, version: str, findings: Findings) -> None:
+    """Report a broker's heap that the log cleaner's buffers fill. They are the only large ones that Kafka allocates when it starts."""
+    buffer, copying, threads = (_number(name, node.properties, version) for name in (BUFFER, IO_BUFFER, THREADS))
+    if not node.is_broker or node.properties.get("log.cleaner.enable") == "false" or not buffer or not threads:
+        return
+    # Each thread uses at most 2 GiB of its share.
+    taken = min(buffer, threads * LARGEST_INT) + (copying or 0)
+    why = f"a broker allocates {format_size(taken)} of it at its start, for {BUFFER} and {IO_BUFFER}"
+    fix = f"Use {(taken + SMALLEST_HEAP) >> 20}m or more, or lower those properties"
+    if node.heap_bytes <= taken:
+        findings.problem((node.name, "kafka_heap"), node.heap, f"{why}: {NOT_STARTED}", fix)
+    elif node.heap_bytes - taken < SMALLEST_HEAP // 2:
+        why += f", which leaves only {format_size(node.heap_bytes - taken)}"
+        findings.warning("small_heap", (node.name, "kafka_heap"), node.heap, why, fix)
 
 
 def _wrong(properties: Mapping[str, str], version: str) -> Iterator[tuple[str, str, str]]:

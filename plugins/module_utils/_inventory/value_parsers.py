@@ -67,8 +67,8 @@ def parse_scalars(value: Any) -> dict[str, str | float | bool]:
 
 
 def parse_sysctl(value: Any) -> dict[str, str | float | bool]:
-    """Return settings of the kernel by name, each a line of sysctl.d(5)."""
-    settings = parse_scalars(value)
+    """Return settings of the kernel by name, each a line of sysctl.d(5). An entry without a value only drops a default."""
+    settings = parse_scalars({name: item for name, item in values.parse_mapping(value).items() if item is not None})
     wrong = [name for name, item in settings.items() if not _SYSCTL.fullmatch(name) or "\n" in str(item).strip()]
     if wrong:
         raise values.BadValueError(f"not a kernel setting: {', '.join(wrong)}", "Write it as {vm.swappiness: 1}")

@@ -239,6 +239,8 @@ class Model:
     """By cluster; only for clusters that have workers."""
     acknowledged: dict[str, list[str]] = field(default_factory=dict)
     """By the name of a warning, the hosts that have it in kafka_acknowledged_warnings."""
+    clock_tolerance: int = 1
+    """The seconds by which clocks may differ."""
 
     @property
     def monitored_clusters(self) -> dict[str, Cluster | ExternalCluster]:
@@ -284,6 +286,7 @@ class Model:
 _OPENING = re.compile(r"\{(?=[{%#])")
 _ONLY_FOR_PYTHON = {
     "acknowledged",
+    "clock_tolerance",
     "services",
     "systems",
     "firewalls",

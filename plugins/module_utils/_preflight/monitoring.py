@@ -11,7 +11,7 @@ from .._results.directories import Directory
 from .._results.host_report import HostReport
 from .access import Cause
 from .host_names import check_names
-from .nodes import BESIDE_HEAP, GIB, NETWORK_FILESYSTEMS, check_clocks, check_unread, has_memory
+from .nodes import BESIDE_HEAP, GIB, NETWORK_FILESYSTEMS, check_clocks, check_unread, count_memory, has_memory
 from .services import check_ports, find_installed, moved_ports
 from .system import check_host
 from .users import check_other_users
@@ -32,7 +32,7 @@ def check_monitors(
     model: Model, reports: dict[str, HostReport], causes: dict[str, Cause]
 ) -> tuple[list[Problem], list[Advice]]:
     """Return problems and warnings of the monitoring hosts in this run."""
-    problems = check_names(model.monitoring_nodes.values(), reports) + check_clocks(reports)
+    problems = check_names(model.monitoring_nodes.values(), reports) + check_clocks(reports, model.clock_tolerance)
     warnings: list[Advice] = []
     for name in model.monitoring:
         if name in reports:
@@ -55,14 +55,14 @@ def check_monitor(model: Model, name: str, report: HostReport) -> tuple[list[Pro
     warnings += warned + moved_ports(name, services, report)
     memory, node = report["memory_bytes"], model.nodes.get(name)
     text = f"{format_size(memory)} of memory"
-    if not has_memory(report["memory_bytes"], LEAST_MEMORY):
+    if not has_memory(count_memory(report), LEAST_MEMORY):
         why = f"has {text}, but a monitoring host needs at least {format_size(LEAST_MEMORY)}"
         problems.append(Problem(name, "hardware", "", why, "Give the host more memory"))
-    elif node and not has_memory(report["memory_bytes"], together := node.heap_bytes + BESIDE_HEAP + LEAST_MEMORY):
+    elif node and not has_memory(count_memory(report), together := node.heap_bytes + BESIDE_HEAP + LEAST_MEMORY):
         why = f"this host has {text}, but Kafka and the monitoring together need {format_size(together)}"
         fix = "Lower kafka_heap, or give the host more memory"
         warnings.append(Advice(name, "kafka_heap", node.heap, why, fix, "monitoring_memory"))
-    elif not has_memory(report["memory_bytes"], GOOD_MEMORY):
+    elif not has_memory(count_memory(report), GOOD_MEMORY):
         why = f"has {text}; {format_size(GOOD_MEMORY)} or more is recommended"
         fix = "Give the host more memory for production load"
         warnings.append(Advice(name, "hardware", "", why, fix, "monitoring_memory"))

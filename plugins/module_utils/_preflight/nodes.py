@@ -4,9 +4,11 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator
 
 from .._base.problems import Advice, Problem
+from .._base.text import count_things
 from .._base.units import format_size
 from .._base.versions import LINES, minor_of
 from .._host.operating_systems import read_system
@@ -29,6 +31,7 @@ GIB = 1024**3
 BESIDE_HEAP = GIB
 KERNEL_RESERVE = GIB // 4
 MAX_CLOCK_DIFFERENCE = 1.0
+TOLERANCE = "kafka_clock_tolerance"
 LOCAL_FILESYSTEMS = ("xfs", "ext4")
 NETWORK_FILESYSTEMS = ("nfs", "nfs4", "cifs", "smb3", "fuse.sshfs", "9p")
 INSTALL_JAVA = "Install a supported Java version, and set kafka_java_home to it"
@@ -87,10 +90,15 @@ def has_memory(memory_bytes: int, needed: int) -> bool:
     return memory_bytes >= needed - min(needed // 4, KERNEL_RESERVE)
 
 
+def count_memory(report: HostReport) -> int:
+    """Return a host's memory with the share of kdump, which is a part of what the system needs. A container's limit has no such share."""
+    return report["memory_bytes"] + (0 if report["container"] else report.get("crash_kernel_bytes", 0))
+
+
 def check_memory(node: Node, report: HostReport) -> list[Problem]:
     """Reject a heap that does not fit into memory."""
     heap, total = node.heap_bytes, report["memory_bytes"]
-    if has_memory(report["memory_bytes"], heap + BESIDE_HEAP):
+    if has_memory(count_memory(report), heap + BESIDE_HEAP):
         return []
     why = f"this host has {format_size(total)} of memory, and the JVM and the system need {format_size(BESIDE_HEAP)} besides the heap"
     return [Problem(node.name, "kafka_heap", node.heap, why, "Lower kafka_heap, or give the host more memory")]
@@ -105,23 +113,22 @@ def clock_bounds(report: HostReport) -> tuple[float, float]:
     return clock["time"] - clock["answered"], clock["time"] - clock["asked"]
 
 
-def check_clocks(reports: dict[str, HostReport]) -> list[Problem]:
-    """Check that clocks are synchronised and not more than a second apart."""
-    problems = []
-    for name, report in reports.items():
-        if not report["clock"]["synchronized"] and not report["container"]:
-            why = "the kernel reports it as not synchronised; retention and quorum checks compare times"
-            problems.append(Problem(name, "clock", "", why, "Install and start chrony or systemd-timesyncd"))
+def check_clocks(reports: dict[str, HostReport], tolerance: float) -> list[Problem]:
+    """Refuse clocks that are certainly more than `tolerance` seconds apart. A slow answer only widens the bounds of its host."""
     bounds = {name: clock_bounds(report) for name, report in reports.items()}
     if not bounds:
-        return problems
+        return []
     slowest = min(bounds, key=lambda name: bounds[name][1])
     fastest = max(bounds, key=lambda name: bounds[name][0])
     apart = bounds[fastest][0] - bounds[slowest][1]
-    if apart > MAX_CLOCK_DIFFERENCE:
-        why = f"is at least {apart:.1f} s ahead of {slowest}"
-        problems.append(Problem(fastest, "clock", "", why, "Synchronise the clocks of both hosts"))
-    return problems
+    if apart <= tolerance:
+        return []
+    ahead, behind = (f"{name} at {bounds[name][0]:+.1f} to {bounds[name][1]:+.1f} s" for name in (fastest, slowest))
+    why = f"is at least {apart:.1f} s ahead of {slowest}, but {TOLERANCE} is {tolerance:g} (against the control node: {ahead}, {behind})"
+    # The next run may measure more exactly, and so find up to this difference.
+    most = math.ceil(max(high for _low, high in bounds.values()) - min(low for low, _high in bounds.values()))
+    fix = f"Correct the wrong clock, for example with `chronyc makestep`. If that must wait, run again with -e {TOLERANCE}={most}"
+    return [Problem(fastest, "clock", "", why, fix)]
 
 
 def storage_advice(node: Node, report: HostReport) -> list[Advice]:
@@ -143,8 +150,8 @@ def disk_advice(node: Node, disk: Directory, in_container: bool) -> Iterator[Adv
         yield Advice(*where, f"is on {kind}", "Prefer XFS, on which Kafka is tested most, or ext4", "file_system_type")
     if in_container:
         return
-    if "noatime" not in disk["options"]:
-        why = "is mounted without noatime, so every read causes a write"
+    if not {"noatime", "relatime", "lazytime"} & set(disk["options"]):
+        why = "is mounted with neither noatime nor relatime, so every read causes a write"
         yield Advice(*where, why, "Add noatime to its line in /etc/fstab", "access_times")
     if disk["mountpoint"] == "/":
         fix = "Use a dedicated disk, so that a full disk stops only Kafka"
@@ -161,9 +168,12 @@ def hardware_advice(node: Node, report: HostReport) -> list[Advice]:
     advice = []
     cores, memory = report["cpus"], report["memory_bytes"]
     if cores < (4 if "broker" in node.roles else 2):
-        why = f"has {cores} cores" + ("; compression and TLS need 4 or more" if "broker" in node.roles else "")
+        why = f"has {count_things(cores, 'core')}" + (
+            "; compression and TLS need 4 or more" if "broker" in node.roles else ""
+        )
         advice.append(Advice(node.name, "hardware", "", why, "Use a larger host for production load", "few_cores"))
-    if "broker" in node.roles and node.heap_bytes * 2 > memory:
+    # Exactly half is fine, and the kernel of a large machine keeps up to 6 % for itself.
+    if "broker" in node.roles and not has_memory(count_memory(report), int(node.heap_bytes * 2 * 0.94)):
         why = f"more than half of {format_size(memory)} of memory; Kafka reads and writes through the page cache"
         fix = "Leave at least half of the memory to the page cache"
         advice.append(Advice(node.name, "kafka_heap", node.heap, why, fix, "small_page_cache"))
@@ -211,7 +221,7 @@ def check_cluster(
     problems = (
         check_certificates(cluster, answered)
         + check_names(nodes, {**answered, **others})
-        + check_clocks({**answered, **others} if answered else {})
+        + check_clocks({**answered, **others} if answered else {}, model.clock_tolerance)
     )
     warnings: list[Advice] = []
     for node in nodes:

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from .._base.problems import Advice, Problem
+from .._base.problems import Advice, Problem, list_hosts
 from .._host.hardening import CACHE, OPT, TOOLS
 from .._host.operating_systems import ARCHITECTURES, DNF, find_system, read_system, supported_systems
 from .._model.service import Service
@@ -40,7 +40,12 @@ def check_host(name: str, report: HostReport, services: Iterable[Service]) -> tu
     services = list(services)
     refused, warnings = check_noexec(name, report, services)
     problems = [*check_components(name, report, services), *check_packages(name, report), *refused]
-    return problems, [*warn_untested(name, report), *warn_hardening(name, report), *warnings]
+    return problems, [
+        *warn_untested(name, report),
+        *warn_hardening(name, report),
+        *warn_services(name, report),
+        *warnings,
+    ]
 
 
 def check_system(name: str, report: HostReport) -> list[Problem]:
@@ -115,6 +120,19 @@ def warn_untested(name: str, report: HostReport) -> Iterator[Advice]:
         why = f"not checked, because {answer['unasked']}"
         fix = "Check for a stuck package manager process"
         yield Advice(name, "packages", ", ".join(answer["wanted"]), why, fix, "packages_not_checked")
+
+
+def warn_services(name: str, report: HostReport) -> Iterator[Advice]:
+    """Yield warnings about the time service and cloud-init."""
+    if not report["clock"]["synchronized"] and not report["container"]:
+        why = "is not synchronised, so it drifts: either no time service runs, or the service reaches no time server"
+        fix = "Start chrony or systemd-timesyncd, or check its servers with `chronyc sources` or `timedatectl timesync-status`"
+        yield Advice(name, "clock", "", why, fix, "clock_not_synchronised")
+    if names := report.get("cloud_init_names"):
+        system = read_system(report)
+        template = f"/etc/cloud/templates/hosts.{'redhat' if system and system.manager == DNF else 'debian'}.tmpl"
+        why = f"cloud-init rewrites this file at every boot, which erases {list_hosts(names)}"
+        yield Advice(name, "/etc/hosts", "", why, f"Add those lines to {template} too, or use DNS", "cloud_init_hosts")
 
 
 def warn_hardening(name: str, report: HostReport) -> Iterator[Advice]:

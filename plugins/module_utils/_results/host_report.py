@@ -234,6 +234,8 @@ class RareFacts(TypedDict, total=False):
     kafka_held: str
     topic_sizes: dict[str, dict[str, int]]
     max_map_count: int
+    crash_kernel_bytes: int
+    cloud_init_names: list[str]
     found: KeptFiles
     old_files: OldFiles
     metadata_logs: list[OtherMetadataLog]

@@ -148,6 +148,8 @@ report:
     cpus: {description: Available processors., type: int}
     max_map_count: {description: The live value of C(vm.max_map_count)., type: int, returned: if it can be read}
     memory_bytes: {description: Available memory in bytes., type: int}
+    crash_kernel_bytes: {description: Memory that is set aside for kdump., returned: if there is any, type: int}
+    cloud_init_names: {description: The O(names) that cloud-init will erase from F(/etc/hosts)., returned: if there are any, type: list}
     container: {description: "Kind of container, empty on a machine.", type: str}
     clock: {description: C(time) in seconds since 1970 and C(synchronized)., type: dict}
     java_home: {description: The value of O(java_home)., type: str}
@@ -303,8 +305,7 @@ def read_rare_facts(
         facts["roles"] = params["roles"]
     if held:
         facts["kafka_held"] = held
-    if map_count := _node_report.read_map_count():
-        facts["max_map_count"] = map_count
+    facts.update(read_settings(params["names"]))
     facts.update(read_leftovers(params["directories"]))
     if system and (packages := read_packages(system, params["packages"])):
         facts["packages"] = packages
@@ -314,6 +315,18 @@ def read_rare_facts(
         facts["java_refuses"] = refused
     if any(hardening.values()):
         facts["hardening"] = hardening
+    return facts
+
+
+def read_settings(names: list[str]) -> RareFacts:
+    """Read the settings of the kernel and of cloud-init."""
+    facts: RareFacts = {}
+    if map_count := _node_report.read_map_count():
+        facts["max_map_count"] = map_count
+    if crash_size := _node_report.read_crash_size():
+        facts["crash_kernel_bytes"] = crash_size
+    if erased := _node_report.find_cloud_init_names(names):
+        facts["cloud_init_names"] = erased
     return facts
 
 

@@ -22,7 +22,8 @@ alertmanager_receivers: []
 alertmanager_watchdog: {}
 # SMTP settings for mail: {smarthost: "mail:587", from: kafka@example.com, auth_username: …, auth_password: …}.
 alertmanager_smtp: {}
-# How long alerts are grouped before they are sent, and when they are sent again, by severity.
+# How long alerts are grouped before they are sent, and when they are sent again, by severity. Your entries are added to these;
+# {} for a severity, or for the whole variable, selects Alertmanager's own defaults.
 alertmanager_timings:
   critical: {group_wait: 10s, group_interval: 1m, repeat_interval: 1h}
   warning: {group_wait: 1m, group_interval: 5m, repeat_interval: 12h}

@@ -61,7 +61,8 @@ argument_specs:
         default: {}
       alertmanager_timings:
         type: dict
-        description: How long alerts are grouped before they are sent, and when they are sent again, by severity.
+        description: How long alerts are grouped before they are sent, and when they are sent again, by severity. Your entries are added to the
+          defaults; C({}) for a severity, or for the whole variable, selects Alertmanager's own defaults.
         default:
           critical: {group_wait: 10s, group_interval: 1m, repeat_interval: 1h}
           warning: {group_wait: 1m, group_interval: 5m, repeat_interval: 12h}

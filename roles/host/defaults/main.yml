@@ -9,6 +9,7 @@ host_install_java: true
 # vm.max_map_count: two maps per log segment (Kafka, operations/hardware-and-os). Dirty ratios: Kafka leaves flushing to the
 # kernel, which should start early and rarely block writers.
 # The value 1048576 is a minimum: a host that allows more maps keeps its value. Any other value is set as it is.
+# Your entries are added to these four. A name with the value null drops that default, and {} sets nothing at all.
 host_sysctl:
   vm.swappiness: 1
   vm.max_map_count: 1048576

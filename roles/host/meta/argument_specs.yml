@@ -19,7 +19,8 @@ argument_specs:
         default: true
       host_sysctl:
         description: >-
-          Kernel settings by name. In containers they are only written and reported, not loaded. The default value of
+          Kernel settings by name, which are added to the defaults. A name with the value C(null) drops that default, and C({}) sets
+          nothing at all. In containers they are only written and reported, not loaded. The default value of
           C(vm.max_map_count) is a minimum, so a host with a higher value keeps it.
         type: dict
         default:

@@ -10,6 +10,10 @@ argument_specs:
         description: Directories to confirm as new or replaced, each as host:/directory. For use on the command line (-e).
         type: raw
         default: []
+      kafka_clock_tolerance:
+        description: Seconds by which the clocks of a cluster's hosts may differ before a run stops. The largest value of any host applies to all.
+        type: int
+        default: 1
       kafka_acknowledged_warnings:
         description: Names of the warnings that runs only count, as each warning prints it in brackets (docs/warnings.md). Set it for all hosts,
           a group or a host. It has no effect on a problem that stops a run.
@@ -22,9 +26,11 @@ argument_specs:
           - alerts_replaced
           - authority_folder
           - certificate_missing
+          - clock_not_synchronised
           - cloned_machine
           - closed_ports
           - closed_public_ports
+          - cloud_init_hosts
           - combined_nodes
           - comment_in_secret
           - confirmation_in_inventory
@@ -87,6 +93,7 @@ argument_specs:
           - service_user_shell
           - services_left_running
           - shared_program_dir
+          - small_heap
           - small_page_cache
           - smaller_log_files
           - spinning_disk

@@ -41,7 +41,8 @@ def test_only_a_declared_value_lowers_the_map_count(validate, tmp_path):
         "controller-1": (65530, {}, "1048576"),
         "controller-2": (2147483642, {}, "2147483642"),
         "broker-1": (1048576, {"host_sysctl": {"vm.max_map_count": 262144}}, "262144"),
-        "broker-2": (1048576, {"host_sysctl": {"vm.swappiness": 1}}, ""),
+        "broker-2": (1048576, {"host_sysctl": {"vm.max_map_count": None}}, ""),
+        "broker-3": (2147483642, {"host_sysctl": {"vm.swappiness": 1}}, "2147483642"),
     }
     hosts = {
         host: {"__kafka_report": {"report": {"container": "", "max_map_count": live}}, **declared}
@@ -59,3 +60,29 @@ def test_only_a_declared_value_lowers_the_map_count(validate, tmp_path):
         [file] = [file for file in files if file["path"] == loaded["file"]]
         written = dict(line.split(" = ") for line in file["content"].splitlines() if " = " in line)
         assert written.get("vm.max_map_count", "") == str(loaded["settings"].get("vm.max_map_count", "")) == expected
+
+
+def test_kernel_settings_are_added_to_the_defaults(validate, tmp_path):
+    rest = {"vm.max_map_count": "1048576", "vm.dirty_background_ratio": "5"}
+    defaults = {"vm.swappiness": "1", "vm.dirty_ratio": "60", **rest}
+    cases = {
+        "controller-1": ({"net.core.somaxconn": 8192}, {**defaults, "net.core.somaxconn": "8192"}),
+        "controller-2": ({}, {}),
+        "broker-1": ({"vm.swappiness": 0, "vm.dirty_ratio": None}, {"vm.swappiness": "0", **rest}),
+        "broker-2": (
+            {"vm/swappiness": 9, "vm.dirty_bytes": 8192},
+            {"vm/swappiness": "9", "vm.dirty_bytes": "8192", **rest},
+        ),
+    }
+    report = {"report": {"container": ""}}
+    hosts = {host: {"__kafka_report": report, "host_sysctl": given} for host, (given, _expected) in cases.items()}
+    (tmp_path / "more.json").write_text(json.dumps({"all": {"hosts": hosts}}))
+    (tmp_path / "show.yml").write_text(SHOW)
+    options = (f"--inventory={tmp_path}/more.json", f"--limit={','.join(cases)}")
+    done = validate(ROOT / "inventories/example", *options, playbook=str(tmp_path / "show.yml"))
+    assert done.code == 0, done.output
+    for host, (_given, expected) in cases.items():
+        steps = json.loads((tmp_path / f"{host}.json").read_text())["host"]["steps"]
+        [loaded] = [step["sysctl"]["settings"] for step in steps if "sysctl" in step]
+        [declared] = [step["leftovers"]["declared"] for step in steps if "leftovers" in step]
+        assert ({name: str(value) for name, value in loaded.items()}, sorted(declared)) == (expected, sorted(expected))

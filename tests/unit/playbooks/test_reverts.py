@@ -125,7 +125,9 @@ def test_lag_exporters_leave_a_host_that_is_no_longer_the_first(host, render, tm
     host.apply(first)
     for name in ("orders", "orders-trust", "gone"):
         host.write(f"/etc/kafka_exporter/{name}.pem", "")
-    assert [text.rpartition("Delete ")[2] for text in host.compare(first)] == ["/etc/kafka_exporter/gone.pem."]
+    assert [text.rpartition("Delete ")[2] for text in host.compare(first)] == [
+        "/etc/kafka_exporter/gone.pem. [left_behind]"
+    ]
     host.write("/etc/systemd/system/kafka_exporter-theirs.service", "Description=Kafka exporter\n")
     (tmp_path / "more.yml").write_text("monitoring: {hosts: {monitor-0: {}}}")
     second = render(["kafka_exporter"], "--inventory=more.yml", "--limit=!monitor-0")
@@ -230,3 +232,25 @@ def test_a_monitoring_host_that_leaves_the_inventory_is_named_with_its_logins(ho
     assert "delete /etc/kafka_exporter, /etc/kafka_canary and, unless Kafka runs there, /etc/monitoring_tls" in warning
     host.apply(one)
     assert host.compare(one) == []
+
+
+def test_timings_that_the_inventory_omits_keep_their_defaults(render):
+    def read_timings(given):
+        team = {
+            "name": "team",
+            "severities": ["critical", "warning", "info"],
+            "webhook_configs": [{"url": "http://chat.example.com"}],
+        }
+        files = [
+            file
+            for step in render(["alertmanager"], alertmanager_timings=given, alertmanager_receivers=[team])
+            for file in step.get("config_files", {}).get("files", [])
+        ]
+        [text] = [file["content"] for file in files if file["path"].endswith("/alertmanager.yml")]
+        return sorted(re.findall(r"(?:group_wait|repeat_interval)\W+(\w+)", text))
+
+    # The watchdog, critical with one timing changed, and warning.
+    assert read_timings({"critical": {"repeat_interval": "7m"}, "info": {}}) == sorted(
+        ["0s", "5m", "10s", "7m", "1m", "12h"]
+    )
+    assert read_timings({}) == []

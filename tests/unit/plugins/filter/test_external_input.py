@@ -103,7 +103,9 @@ def judge(listeners=(), running=True, **differing):
         "directories": {"/tmp/kafka-logs": {"node_id": 1}},
         "jvm_options": [],
     }
-    report = yaml.safe_load("{os: {id: debian, version: '13', name: Debian}, machine: x86_64, users: {}}")
+    report = yaml.safe_load(
+        "{os: {id: debian, version: '13', name: Debian}, machine: x86_64, users: {}, clock: {synchronized: true}}"
+    )
     results = {
         "__kafka_components_report": {"report": {**report, "unprivileged_port": 1024, "listeners": list(listeners)}},
         "__kafka_installations": {"processes": [{**process, **differing}] if running else []},

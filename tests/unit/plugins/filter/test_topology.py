@@ -40,6 +40,7 @@ def test_empty_inventory(defaults: Any) -> None:
     found = topology({"all": []}, {}, defaults)
     assert read_plain(found["model"]) == {
         "acknowledged": {},
+        "clock_tolerance": 1,
         "declared_partitions": 0,
         "connect": {},
         "workers": {},

@@ -146,7 +146,7 @@ REFUSED: list[tuple[str, dict[str, Any], list[str]]] = [
     ("broker-1", {"kafka_heap": "1"}, [f"kafka_heap = 1: {HEAP}"]),
     ("broker-1", {"kafka_heap": 1}, [f"kafka_heap = 1: {HEAP}"]),
     ("broker-1", {"kafka_heap": "1gb"}, [f"kafka_heap = 1gb: {HEAP}"]),
-    ("broker-1", {"kafka_heap": "64m"}, ["kafka_heap = 64m: too small for Kafka. Use 128m or more."]),
+    ("broker-1", {"kafka_heap": "64m"}, ["kafka_heap = 64m: too small for Kafka. Use 256m or more."]),
     ("broker-1", {"kafka_port": 70000}, [f"kafka_port = 70000: out of range. {PORT}"]),
     ("broker-1", {"kafka_port": "abc"}, [f"kafka_port = abc: not a whole number. {PORT}"]),
     (

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ctypes
+import fnmatch
 import glob
 import os
 import pwd
@@ -76,9 +77,16 @@ def test_container(
     assert _node_report.find_container() == expected
 
 
-@pytest.mark.parametrize(("state", "synchronized"), [(0, True), (5, False), (-1, True)])
-def test_clock(monkeypatch: pytest.MonkeyPatch, state: int, synchronized: bool) -> None:
-    library = type("Library", (), {"adjtimex": staticmethod(lambda _buffer: state)})
+# 5 is TIME_ERROR, which chrony without rtcsync leaves set.
+@pytest.mark.parametrize(
+    ("state", "error", "synchronized"), [(0, 500, True), (5, 500, True), (5, 16_000_000, False), (-1, 0, True)]
+)
+def test_clock(monkeypatch: pytest.MonkeyPatch, state: int, error: int, synchronized: bool) -> None:
+    def adjtimex(buffer: Any) -> int:
+        ctypes.c_long.from_buffer(buffer, 3 * ctypes.sizeof(ctypes.c_long)).value = error
+        return state
+
+    library = type("Library", (), {"adjtimex": staticmethod(adjtimex)})
     monkeypatch.setattr(ctypes, "CDLL", lambda _name: library)
     before = time.time()
     clock = _node_report.read_clock()
@@ -219,3 +227,50 @@ UNITS = [
 def test_unit_of(files: dict[str, str], text: str, expected: str) -> None:
     files["/proc/7/cgroup"] = text
     assert _node_report.unit_of(7) == expected
+
+
+def answer_files(monkeypatch: pytest.MonkeyPatch, texts: dict[str, str]) -> None:
+    """Let these be the only files of the host."""
+    monkeypatch.setattr(_node_report, "read_text", lambda path: texts.get(path, ""))
+    monkeypatch.setattr(glob, "glob", lambda pattern: fnmatch.filter(texts, pattern))
+
+
+MANAGED = "# Your system has configured 'manage_etc_hosts' as True.\n"
+HOSTS = "127.0.1.1 node-1\n10.0.0.2 Node-2 other # node-4\n10.0.0.3 node-3\n"
+
+
+@pytest.mark.parametrize(
+    ("hosts", "template", "erased"),
+    [
+        (HOSTS, "", []),
+        (MANAGED + "127.0.1.1 node-1\n", "", []),
+        (MANAGED + HOSTS, "127.0.1.1 {{fqdn}} {{hostname}}\n", ["node-2", "node-3"]),
+        (MANAGED + HOSTS, "10.0.0.2 node-2\n# 10.0.0.3 node-3\n", ["node-3"]),
+        (MANAGED + HOSTS, HOSTS, []),
+    ],
+)
+def test_names_that_cloud_init_erases(
+    monkeypatch: pytest.MonkeyPatch, hosts: str, template: str, erased: list[str]
+) -> None:
+    answer_files(monkeypatch, {"/etc/hosts": hosts, "/etc/cloud/templates/hosts.debian.tmpl": template})
+    assert _node_report.find_cloud_init_names([f"node-{number}" for number in range(1, 5)]) == erased
+
+
+@pytest.mark.parametrize(
+    ("texts", "virtual"),
+    [
+        ({"/proc/cpuinfo": "flags : fpu aes\n"}, False),
+        ({"/proc/cpuinfo": "flags : fpu hypervisor aes\n"}, True),
+        ({"/sys/bus/virtio/devices/virtio0": ""}, True),
+        ({"/sys/bus/xen/devices/vbd-768": ""}, True),
+    ],
+)
+def test_virtual_machines(monkeypatch: pytest.MonkeyPatch, texts: dict[str, str], virtual: bool) -> None:
+    answer_files(monkeypatch, texts)
+    assert _node_report.is_virtual() is virtual
+
+
+@pytest.mark.parametrize(("text", "size"), [("201326592\n", 192 << 20), ("", 0)])
+def test_the_memory_of_kdump(monkeypatch: pytest.MonkeyPatch, text: str, size: int) -> None:
+    answer_files(monkeypatch, {"/sys/kernel/kexec_crash_size": text})
+    assert _node_report.read_crash_size() == size

@@ -60,7 +60,10 @@ def test_rotational(
     monkeypatch.setattr(os.path, "realpath", lambda path: "/block/sda/sda1" if "/dev/block" in path else real(path))
     texts = {"/block/sda/sda1/queue/rotational": partition, "/block/sda/queue/rotational": disk}
     monkeypatch.setattr(_storage, "read_text", lambda path: texts.get(path, ""))
+    monkeypatch.setattr(_storage, "is_virtual", lambda: False)
     assert _storage.is_rotational(str(tmp_path / "x")) is expected
+    monkeypatch.setattr(_storage, "is_virtual", lambda: True)
+    assert not _storage.is_rotational(str(tmp_path / "x"))
 
 
 META: list[tuple[Optional[str], Optional[dict[str, Any]]]] = [

@@ -82,7 +82,7 @@ def test_system_and_memory(running: Any) -> None:
 def test_clocks(running: Any) -> None:
     report = running.add_monitor()
     report["clock"].update(synchronized=False)
-    assert running.problems()[0].startswith(f"{NAME}: clock: the kernel reports it as not synchronised")
+    assert running.preflight()["lines"]["warnings"][0].startswith(f"{NAME}: clock: is not synchronised")
     report["clock"].update(synchronized=True, time=5000.0)
     assert running.problems()[0].startswith(f"{NAME}: clock: is at least 39")
 

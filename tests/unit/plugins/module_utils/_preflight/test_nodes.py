@@ -211,21 +211,28 @@ CLOCKS = [
     (1002.6, 1000.0, 1001.0, "is at least 1.1 s ahead of controller-1"),
     (2000.5, 2000.0, 2001.0, ""),
     (1012.5, 1000.0, 1011.0, ""),
+    # a right clock behind a slow connection, read at the start or at the end of the call
+    (1000.0, 1000.0, 1060.0, ""),
+    (1060.0, 1000.0, 1060.0, ""),
 ]
 
 
 @pytest.mark.parametrize(("time", "asked", "answered", "why"), CLOCKS)
 def test_clocks(fleet: Any, time: float, asked: float, answered: float, why: str) -> None:
     fleet.reports[NAME]["clock"].update(time=time, asked=asked, answered=answered)
-    line = f"{NAME}: clock: {why}. Synchronise the clocks of both hosts."
-    assert findings(fleet) == ([line] if why else [])
+    assert [line.partition(",")[0] for line in findings(fleet)] == ([f"{NAME}: clock: {why}"] if why else [])
 
 
-def test_a_slow_clock_names_both_hosts(fleet: Any) -> None:
+def test_a_slow_clock_is_refused_with_what_was_measured_and_a_way_out(fleet: Any) -> None:
     fleet.reports[NAME]["clock"]["time"] = 990.0
     assert findings(fleet) == [
-        "controller-1: clock: is at least 9.5 s ahead of broker-1. Synchronise the clocks of both hosts."
+        "controller-1: clock: is at least 9.5 s ahead of broker-1, but kafka_clock_tolerance is 1 "
+        "(against the control node: controller-1 at -0.5 to +0.5 s, broker-1 at -11.0 to -10.0 s). "
+        "Correct the wrong clock, for example with `chronyc makestep`. If that must wait, run again with -e kafka_clock_tolerance=12."
     ]
+    fleet.model["clock_tolerance"] = 12
+    fleet.reports[NAME]["clock"].update(time=989.0, answered=1000.0)
+    assert findings(fleet) == []
 
 
 def test_clocks_of_different_clusters_are_not_compared(fleet: Any) -> None:
@@ -239,10 +246,11 @@ def test_an_unsynchronised_clock(fleet: Any, container: str) -> None:
     fleet.reports[NAME]["clock"]["synchronized"] = False
     fleet.reports[NAME]["container"] = container
     line = (
-        f"{NAME}: clock: the kernel reports it as not synchronised; retention and quorum checks compare times. "
-        "Install and start chrony or systemd-timesyncd."
+        f"{NAME}: clock: is not synchronised, so it drifts: either no time service runs, or the service reaches no time server. "
+        "Start chrony or systemd-timesyncd, or check its servers with `chronyc sources` or `timedatectl timesync-status`. "
+        "[clock_not_synchronised]"
     )
-    assert findings(fleet) == ([] if container else [line])
+    assert (findings(fleet), findings(fleet, "warnings")) == ([], [] if container else [line])
 
 
 DISKS: list[tuple[str, str, dict[str, Any], str]] = [
@@ -262,8 +270,8 @@ DISKS: list[tuple[str, str, dict[str, Any], str]] = [
     (
         NAME,
         DATA,
-        {"options": ["rw", "relatime"]},
-        "is mounted without noatime, so every read causes a write. Add noatime to its line in /etc/fstab. [access_times]",
+        {"options": ["rw"]},
+        "is mounted with neither noatime nor relatime, so every read causes a write. Add noatime to its line in /etc/fstab. [access_times]",
     ),
     (
         NAME,
@@ -299,7 +307,7 @@ HARDWARE: list[tuple[str, dict[str, Any], str]] = [
         "hardware: has 3 cores; compression and TLS need 4 or more. Use a larger host for production load",
     ),
     ("controller-1", {"cpus": 2}, ""),
-    ("controller-1", {"cpus": 1}, "hardware: has 1 cores. Use a larger host for production load"),
+    ("controller-1", {"cpus": 1}, "hardware: has 1 core. Use a larger host for production load"),
     (NAME, {"memory_bytes": 2 * GIB}, ""),
 ]
 
@@ -339,3 +347,28 @@ def test_log_shipping_needs_a_recent_rsyslog(fleet: Any, version: str, count: in
     assert [line.startswith(f"{NAME}: log_shipper_enabled = true: the rsyslog of") for line in findings(fleet)] == [
         True
     ] * count
+
+
+# The heap, and what machines with twice that memory report, in MiB.
+@pytest.mark.parametrize(("heap", "memory", "kdump"), [(1, 1900, 0), (1, 1700, 192), (4, 7700, 0), (8, 15400, 256)])
+def test_a_stock_cloud_machine_gets_only_the_true_warning(fleet: Any, heap: int, memory: int, kdump: int) -> None:
+    for name, node in fleet.model["nodes"].items():
+        node.update(heap=f"{heap}g", heap_bytes=heap * GIB)
+        fleet.reports[name].update(memory_bytes=memory << 20, crash_kernel_bytes=kdump << 20)
+        for disk in fleet.reports[name]["directories"]:
+            disk.update(fstype="ext4", options=["rw", "relatime", "discard"], mountpoint="/", rotational=None)
+    assert (findings(fleet), {item["name"] for item in fleet.preflight()["warnings"]}) == ([], {"root_file_system"})
+
+
+def test_the_kdump_of_a_containers_host_does_not_count(fleet: Any) -> None:
+    fleet.reports[NAME].update(container="docker", memory_bytes=1700 << 20, crash_kernel_bytes=192 << 20)
+    assert [problem["variable"] for problem in fleet.preflight()["problems"]] == ["kafka_heap"]
+
+
+@pytest.mark.parametrize(("system", "version", "family"), [("ubuntu", "24.04", "debian"), ("rocky", "9.4", "redhat")])
+def test_names_that_cloud_init_erases(fleet: Any, system: str, version: str, family: str) -> None:
+    fleet.reports[NAME].update(cloud_init_names=["broker-2"], os={"id": system, "version": version, "name": ""})
+    assert findings(fleet, "warnings")[-1] == (
+        f"{NAME}: /etc/hosts: cloud-init rewrites this file at every boot, which erases broker-2. "
+        f"Add those lines to /etc/cloud/templates/hosts.{family}.tmpl too, or use DNS. [cloud_init_hosts]"
+    )
