@@ -37,6 +37,7 @@ plugin_routing:
     component_info: {redirect: kraftops.kafka.internal.component_info}
     config_files: {redirect: kraftops.kafka.internal.config_files}
     confirmation_check: {redirect: kraftops.kafka.internal.confirmation_check}
+    disk_reserve: {redirect: kraftops.kafka.internal.disk_reserve}
     doctor_bundle: {redirect: kraftops.kafka.internal.doctor_bundle}
     doctor_report: {redirect: kraftops.kafka.internal.doctor_report}
     file_contexts: {redirect: kraftops.kafka.internal.file_contexts}
@@ -75,6 +76,7 @@ plugin_routing:
     kafka_features: {redirect: kraftops.kafka.internal.kafka_features}
     kafka_fencing: {redirect: kraftops.kafka.internal.kafka_fencing}
     kafka_found_secrets: {redirect: kraftops.kafka.internal.kafka_found_secrets}
+    kafka_free_space: {redirect: kraftops.kafka.internal.kafka_free_space}
     kafka_hold: {redirect: kraftops.kafka.internal.kafka_hold}
     kafka_installation_info: {redirect: kraftops.kafka.internal.kafka_installation_info}
     kafka_link_info: {redirect: kraftops.kafka.internal.kafka_link_info}
@@ -99,6 +101,7 @@ plugin_routing:
     kafka_restart_request: {redirect: kraftops.kafka.internal.kafka_restart_request}
     kafka_retention_info: {redirect: kraftops.kafka.internal.kafka_retention_info}
     kafka_rights_info: {redirect: kraftops.kafka.internal.kafka_rights_info}
+    kafka_space_info: {redirect: kraftops.kafka.internal.kafka_space_info}
     kafka_start_info: {redirect: kraftops.kafka.internal.kafka_start_info}
     kafka_state_info: {redirect: kraftops.kafka.internal.kafka_state_info}
     kafka_stop: {redirect: kraftops.kafka.internal.kafka_stop}
@@ -264,6 +267,7 @@ plugin_routing:
     secured_brokers: {redirect: kraftops.kafka.internal._secured_brokers}
     server_properties: {redirect: kraftops.kafka.internal._server_properties}
     skipped_nodes: {redirect: kraftops.kafka.internal._skipped_nodes}
+    space_plan: {redirect: kraftops.kafka.internal._space_plan}
     stale_logins: {redirect: kraftops.kafka.internal._stale_logins}
     start_plan: {redirect: kraftops.kafka.internal._start_plan}
     status_hosts: {redirect: kraftops.kafka.internal._status_hosts}

@@ -52,6 +52,7 @@ internal:
     - kafka_external
     - kafka_features
     - kafka_firewall
+    - kafka_free_space
     - kafka_load_test
     - kafka_lock
     - kafka_log_levels
@@ -76,6 +77,7 @@ internal:
     - component_info
     - config_files
     - confirmation_check
+    - disk_reserve
     - doctor_bundle
     - doctor_report
     - file_contexts
@@ -114,6 +116,7 @@ internal:
     - kafka_features
     - kafka_fencing
     - kafka_found_secrets
+    - kafka_free_space
     - kafka_hold
     - kafka_installation_info
     - kafka_link_info
@@ -138,6 +141,7 @@ internal:
     - kafka_restart_request
     - kafka_retention_info
     - kafka_rights_info
+    - kafka_space_info
     - kafka_start_info
     - kafka_state_info
     - kafka_stop
@@ -225,6 +229,7 @@ internal:
     - secured_brokers
     - server_properties
     - skipped_nodes
+    - space_plan
     - stale_logins
     - start_plan
     - status_hosts

@@ -56,6 +56,7 @@ clusters:
   K39: {hosts: "`molecule/found_0_2/old`, Debian 13, secured without this collection"}
   K40: {hosts: "`inventories/one_host`, Debian 13, with TLS, logins and ACLs"}
   K41: {hosts: "`molecule/intermediate/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K42: {hosts: "`molecule/full_disks/inventory`, Debian 13, with TLS, logins and ACLs, on disks of 500 MiB"}
   K50: {hosts: "`molecule/machine/inventory`: Debian 13 under qemu, with 2 GiB, chrony and XFS on a second disk, and a container that monitors it"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
@@ -341,6 +342,17 @@ claims:
       after a power failure with a dead disk, the empty broker is refused and the best copy is elected; the first broker is drained before it
       stops; a requested restart continues; comments restart nothing; random operations and accidents; an uninstall keeps the data; no
       acknowledged message is lost
+  full_disks:
+    cluster: K42
+    minutes: 30
+    fresh: true
+    affected_by:
+      [playbooks/free_space.yml, roles/kafka_free_space/*, plugins/module_utils/_space/*, plugins/module_utils/_topics/free_space.py,
+       plugins/module_utils/_steps/disk_reserve.py, plugins/module_utils/_preflight/space.py, tests/lab/flood.py]
+    shows: >-
+      when a producer has filled all disks and goes on, the doctor and `site` name the topic, and `free_space` leads back to a healthy cluster with
+      its reserve, also after it was killed, and without a reserve; one full disk of two restarts only its node; the brake stops the producer while
+      reading and committing go on, and restores the quotas; a brake that leaves the inventory is lifted; no other topic loses a message
   disks:
     cluster: K24
     minutes: 22

@@ -31,6 +31,7 @@ summary:
   description:
     - The state of C(quorum), C(brokers) and C(partitions); empty if no broker answered.
     - C(tiered) has the C(topics) with tiered storage, and the C(metadata_partitions) of the topic C(__remote_log_metadata).
+    - C(brake) has the holders of the brake on writes, if it is on. These are ids of brokers, or V(free_space).
     - From metadata.version 33 (Kafka 4.4) on, C(controllers) has the ids of the registered controllers, if one of them answered.
   returned: always
   type: dict
@@ -50,6 +51,7 @@ from ..module_utils._results.health import ClusterInfoResult, ClusterSummary
 from ..module_utils._rolling.collect import NoViewError, Peers, Probe
 from ..module_utils._rolling.gates import Question
 from ..module_utils._rolling.summary import summarize_snapshot
+from ..module_utils._space.braking import read_holders
 
 
 def read_cluster(module: KafkaModule) -> ClusterInfoResult:
@@ -63,6 +65,8 @@ def read_cluster(module: KafkaModule) -> ClusterInfoResult:
     except (AdminError, NoViewError) as problem:
         return {"changed": False, "summary": {}, "features": {}, "reason": str(problem)}
     summary: ClusterSummary = {**summarize_snapshot(snapshot), "tiered": tiered}
+    if holders := read_holders(module.read_listeners("broker")[probe.asked]):
+        summary["brake"] = holders
     if features.get(METADATA, 0) >= UNREGISTERS_CONTROLLERS:  # before that, nothing can be done about a registration
         controllers = module.read_listeners("controller")
         with suppress(AdminError):

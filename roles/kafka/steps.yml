@@ -118,6 +118,14 @@
     class_path: "{{ __kafka_class_path }}"
     config: /etc/kafka/server.properties
 
+- name: Reserve space for a start on a full disk
+  stage: format
+  when: __kafka_with_storage | default(true)
+  disk_reserve:
+    directories: "{{ __kafka_reserve_directories }}"
+    size: "{{ kafka_disk_reserve | string }}"
+    acknowledged: "{{ kafka_acknowledged_warnings | default([]) }}"
+
 - name: Record the first start
   stage: start
   when: __kafka_with_storage | default(true)

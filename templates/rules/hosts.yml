@@ -127,6 +127,17 @@ groups:
         summary: "{{ $labels.mountpoint }} on {{ $labels.instance }} is nearly full"
         description: >-
           {{ $labels.mountpoint }} on {{ $labels.instance }} has {{ $value | humanizePercentage }} free. When it is full, the broker stops.
+      # From the probe (docs/metrics.md), whose last value bridges the gap while another broker takes it over.
+      - alert: KafkaDiskBrakeOn
+        profile: core
+        severity: critical
+        since: "3.9"
+        dashboard: kafka-hosts
+        expr: max by (cluster) (last_over_time(kafka_disk_brake_holders[2m])) > 0
+        summary: "Applications can hardly write to {{ $labels.cluster }}"
+        description: >-
+          The brake limits each producer of {{ $labels.cluster }} to 16 KiB per second and broker, because disks are nearly full. It has
+          {{ $value }} holders.
       - alert: KafkaLogDirFillsIn24h
         profile: core
         severity: warning

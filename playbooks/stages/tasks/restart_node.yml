@@ -36,6 +36,12 @@
     tasks_from: forget.yml
   when: __kafka_decision.has_former is defined and not ansible_check_mode
 
+- name: Restart | Reserve space in the node's new directories
+  kraftops.kafka.disk_reserve:
+    directories: "{{ __kafka_reserve_directories }}"
+    size: "{{ kafka_disk_reserve | string }}"
+  when: __kafka_disks | length > 0
+
 - name: Return its leaders
   ansible.builtin.import_role:
     name: kraftops.kafka.kafka_roll

@@ -22,6 +22,7 @@ from .._config.found import JAAS_FILE, SECRETS_FILE
 from .._files.java_properties import parse_properties
 from .._host.info import read_text
 from .._model.settings import LocalLogin
+from .._space.brake import remove_brake
 from .declared import PRESENT, Access, Acl, User
 from .plan import AccessPlan, Seen
 
@@ -77,7 +78,7 @@ def read_access(node: AccessNode, declared: Access, ports: Sequence[LoginPort]) 
         frozenset(users),
         logins,
         frozenset(map(_read_acl, node.acls())),
-        node.quotas(),
+        remove_brake(node.quotas()),
         bool(ports),
         {mechanism: frozenset(name for name in users if mechanism in users[name]) for mechanism in sorted(mechanisms)},
         why_untried,

@@ -167,9 +167,7 @@ class AccessNode(AdminNode):
         self._check(answer.error_code, answer.error_message)
         found = {}
         for entry in answer.entries or []:
-            names = {item.entity_type.replace("-", "_"): item.entity_name for item in entry.entity}
-            if not {"", DEFAULT} & {*names.values()}:
-                entity = QuotaEntity(**{kind: name or DEFAULT for kind, name in names.items()})
+            if entity := parse_entity({item.entity_type.replace("-", "_"): item.entity_name for item in entry.entity}):
                 found[entity] = {item.key: item.value for item in entry.values}
         return found
 
@@ -184,6 +182,13 @@ class AccessNode(AdminNode):
         if entries:
             for result in self._ask(AlterClientQuotasRequest(entries=entries, validate_only=False)).entries:
                 self._check(result.error_code, result.error_message)
+
+
+def parse_entity(names: Mapping[str, Optional[str]]) -> Optional[QuotaEntity]:
+    """Return the entity with these names by kind; None if a name is empty or literally `*`."""
+    if {"", DEFAULT} & {*names.values()}:
+        return None
+    return QuotaEntity(**{kind: name or DEFAULT for kind, name in names.items()})
 
 
 def _name_entity(entity: QuotaEntity) -> list[tuple[str, Optional[str]]]:

@@ -23,6 +23,7 @@ from .._monitoring.consumer_policies import USUAL_PAUSE
 from .._rolling.collect import NoViewError, Peers, Probe
 from .._rolling.gates import Question
 from .._rolling.summary import summarize_quorum
+from .._space.braking import read_holders
 from . import read_groups
 from .broker import Broker
 from .positions import Marks, Pace
@@ -88,6 +89,7 @@ def read_cluster(brokers: Mapping[int, Endpoint], pace: Optional[Pace], longest:
         frozenset(throttled),
         throttled,
         compacted=frozenset(topic for topic, configs in topics.items() if "compact" in (configs[POLICY].value or "")),
+        brake=read_holders(brokers[asked]),
     )
     active = {node_id: Broker(snapshot.brokers[node_id].endpoint, longest) for node_id in serving}
     return _ask_brokers(state, active, {topic: _find_retention(topics[topic]) for topic in topics}, pace)

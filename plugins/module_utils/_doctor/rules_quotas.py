@@ -11,8 +11,9 @@ from .._base.units import format_duration
 from .._results.doctor import (
     DelayedClient,
 )
+from .._space.brake import describe_holders
 from .case import Case, Host
-from .rule import Finding, Stage, Subject, make_rule
+from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
 
 # By Kafka's name of a quota: its setting, and whether it can slow down a consumer.
 QUOTAS = {
@@ -97,7 +98,7 @@ def describe_held(case: Case, host: Host) -> Iterator[Finding]:
     """Yield a finding for connections that have waited for so long that Kafka no longer knows whose they are."""
     named = {delayed["quota"] for delayed in host.metrics.get("delayed") or []}
     for quota, count in (host.metrics.get("held") or {}).items():
-        if count > 0 and quota in QUOTAS and quota not in named:
+        if count > 0 and quota in list_own_quotas(case) and quota not in named:
             held = count_things(count, "connection")
             yield Finding(
                 [host.name],
@@ -110,11 +111,29 @@ def describe_held(case: Case, host: Host) -> Iterator[Finding]:
             )
 
 
+def list_own_quotas(case: Case) -> list[str]:
+    """Return the quotas that the user has set. While the brake is on, it is what delays producers."""
+    return [quota for quota in QUOTAS if quota != "Produce" or not (case.state and case.state.brake)]
+
+
+@make_rule(Stage.CLIENT, "KafkaDiskBrakeOn")
+def find_brake_on(case: Case) -> Iterator[Finding]:
+    """Find the brake that keeps producers from filling the disks."""
+    if case.state and case.state.brake:
+        yield Finding(
+            case.name_nodes(int(name) for name in case.state.brake if name.isdecimal()),
+            "the brake is on, so applications can hardly write",
+            [describe_holders(case.state.brake, {node.node_id: host.name for host, node in case.nodes})],
+            "Enlarge the disks, or shorten a topic's retention in kafka_topics. This run names the largest topics",
+            f"{PLAYBOOK}free_space",
+        )
+
+
 @make_rule(Stage.CLIENT, "KafkaClientsThrottled")
 def find_quota_reached(case: Case) -> Iterator[Finding]:
     """Find clients that a quota delays, the longest delay first."""
     delays = [(host, item) for host, _node in case.nodes for item in host.metrics.get("delayed") or []]
     for host, delayed in sorted(delays, key=lambda pair: -pair[1]["ms"]):
-        yield from describe_delay(case, host, delayed) if delayed["quota"] in QUOTAS else ()
+        yield from describe_delay(case, host, delayed) if delayed["quota"] in list_own_quotas(case) else ()
     for host, _node in case.nodes:
         yield from describe_held(case, host)

@@ -113,6 +113,8 @@ class State(Replication):
     silent: Mapping[int, str] = field(default_factory=dict)
     """The brokers that did not report their disks and groups, and why."""
     compacted: frozenset[str] = frozenset()
+    brake: list[str] = field(default_factory=list)
+    """Who holds the brake on writes."""
 
 
 def write_state(state: State) -> str:

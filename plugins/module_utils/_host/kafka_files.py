@@ -14,8 +14,10 @@ META = "meta.properties"
 # If every directory of a broker has it, the controller believes that the broker has kept all its data (KIP-966).
 CLEAN_SHUTDOWN = ".kafka_cleanshutdown"
 CHECKPOINTS = ("cleaner-offset", "log-start-offset", "recovery-point-offset", "replication-offset")
+# The collection's own file, which Kafka ignores. It is inside a directory, because nothing else on that disk need be ours.
+RESERVE = "kraftops-reserve"
 OWN_FILES = frozenset(
-    (META, CLEAN_SHUTDOWN, ".lock", "bootstrap.checkpoint", *(f"{name}-checkpoint" for name in CHECKPOINTS))
+    (META, RESERVE, CLEAN_SHUTDOWN, ".lock", "bootstrap.checkpoint", *(f"{name}-checkpoint" for name in CHECKPOINTS))
 )
 # Segments, their indexes and snapshots are named after an offset; the cache of tiered storage adds the id of a segment.
 OF_PARTITION = re.compile(

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from itertools import chain
 
 from .._base import program_dirs, values
+from .._space.reserve import parse_reserve
 from . import consumer_variables as _consumers
 from . import external_variables as _external
 from . import firewall_variables as _firewall
@@ -53,6 +54,7 @@ MODEL_VARIABLES: Mapping[str, Parse] = {
     "kafka_connectors": values.parse_mapping,
     "kafka_consumer_policies": _consumers.parse_policies,
     "kafka_controller_properties": values.parse_mapping,
+    "kafka_disk_brake": _parsers.parse_brake,
     "kafka_external_ca_file": _external.parse_file,
     "kafka_external_certificate_file": _external.parse_file,
     "kafka_external_data_dirs": _external.parse_paths,
@@ -157,6 +159,7 @@ PARSERS: Mapping[str, Parse] = {
     "kafka_confirm_source_lost": _parsers.parse_names,
     "kafka_connect_java_options": _java.parse_worker_options,
     "kafka_connect_password": _external.parse_line,
+    "kafka_disk_reserve": parse_reserve,
     "kafka_doctor_bundle_max_bytes": _parsers.at_least(1),
     "kafka_doctor_minutes": _parsers.at_least(1),
     "kafka_doctor_timeout": _parsers.at_least(1),
@@ -171,6 +174,8 @@ PARSERS: Mapping[str, Parse] = {
     "kafka_exporter_topic_exclude": _monitoring.parse_pattern,
     "kafka_exporter_topic_filter": _monitoring.parse_pattern,
     "kafka_external_password": _external.parse_line,
+    "kafka_free_space_share": _parsers.number_between(0, 0.9),
+    "kafka_free_space_stall_timeout": _parsers.at_least(1),
     "kafka_gc_options": _java.parse_gc_options,
     "kafka_java_home": _java.parse_home,
     "kafka_java_options": _java.parse_options_without_collector,

@@ -66,6 +66,7 @@ CLUSTER_WIDE = (
     "kafka_sasl_mechanisms",
     "kafka_oauth",
     "kafka_roll_batch_size",
+    "kafka_disk_brake",
 )
 _COMPONENT_GROUPS = [component.groups for component in COMPONENTS]
 GROUPS = tuple(dict.fromkeys(chain((KAFKA, CONTROLLERS, BROKERS), *_COMPONENT_GROUPS)))
@@ -460,6 +461,7 @@ def _cluster(nodes: list[Node], readers: Readers, exporter_port: int, findings: 
         mechanisms=common["kafka_sasl_mechanisms"],
         oauth=common["kafka_oauth"],
         batch_size=common["kafka_roll_batch_size"],
+        disk_brake=common["kafka_disk_brake"],
     )
     return found_clusters.complete_cluster(cluster, nodes, readers)
 

@@ -103,6 +103,15 @@ def parse_batch_size(value: Any) -> int | str:
         raise values.BadValueError("not a batch size", fix) from bad
 
 
+def parse_brake(value: Any) -> float:
+    """Return the share of a disk from which on the brake applies, or 0."""
+    try:
+        return parse_number(value) and number_between(0.5, 0.99)(value)
+    except values.BadValueError as bad:
+        fix = "Use the share that may be used, from 0.5 to 0.99, such as 0.95, or 0 for no brake"
+        raise values.BadValueError("not a share of a disk", fix) from bad
+
+
 def parse_test_bytes(value: Any) -> int:
     """Return the bytes that a load test may store on a broker."""
     size = values.size_in_bytes(value, "16GiB")

@@ -159,6 +159,8 @@ class Cluster:
     """What applies to a resource without ACLs: deny or allow. It is empty if a found cluster has no authorizer."""
     batch_size: int | str = 1
     """How many brokers may restart together, or WHOLE_RACK."""
+    disk_brake: float = 0
+    """The share of a data disk from which on its broker holds the brake; 0 if brokers never do."""
 
     @property
     def is_found(self) -> bool:

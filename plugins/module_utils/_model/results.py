@@ -34,6 +34,7 @@ from .._results.node_status import MetadataInfoResult, NodeInfoResult, NodeReady
 from .._results.plan import ConfigsResult, RunPlan
 from .._results.preflight import PreflightResult
 from .._results.process_info import ProcessInfoResult
+from .._results.space import SpaceInfoResult
 from .._results.starts import GuardResult, HoldResult, OfflineInfoLoop, OfflineInfoResult, ReplicaInfoLoop, StartVerdict
 from .._results.stored_logs import ReplicaInfoResult
 from .._results.task import TaskResult
@@ -100,6 +101,7 @@ class HostResults:
     copies = Registered[ReplicaInfoLoop]()
     starts = Registered[StartVerdict]()
     hold = Registered[HoldResult]()
+    space = Registered[SpaceInfoResult]()
     features = Registered[FeatureInfoResult]()
     clients = Registered[ClientInfoLoop]()
     replication = Registered[ReplicationInfoResult]()

@@ -82,6 +82,7 @@ class ClusterSummary(TypedDict, total=False):
     partitions: PartitionSummary
     tiered: Optional[TieredUse]
     controllers: list[int]
+    brake: list[str]
 
 
 class ClusterInfoResult(TaskResult, total=False):

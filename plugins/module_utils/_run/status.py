@@ -13,6 +13,7 @@ from .._host.java_update import format_java_updates
 from .._model.model import Cluster, Node
 from .._results.health import BrokerSummary, ClusterInfoResult, ClusterSummary, QuorumSummary
 from .._results.node_status import NodeStatus
+from .._space.brake import describe_holders
 from . import lock as _cluster_lock
 
 DISK_BOUND = 0.85
@@ -75,6 +76,7 @@ def render_status(seen: Seen) -> list[str]:
         render_headline(seen),
         *render_table([list(COLUMNS), *(render_row(seen, node) for node in seen.nodes)]),
         *held_lines(seen),
+        *brake_lines(seen),
         *lock_lines(seen),
         *pending_lines(seen),
         *format_java_updates({name: status.get("java_update") for name, status in seen.statuses.items()}),
@@ -180,6 +182,12 @@ def held_lines(seen: Seen) -> list[str]:
         if held
         else []
     )
+
+
+def brake_lines(seen: Seen) -> list[str]:
+    """Return why applications can hardly write, if the brake is on."""
+    reason = describe_holders(seen.summary.get("brake", []), seen.names())
+    return [f"BRAKE: applications can hardly write, because {reason}; run kraftops.kafka.free_space"] if reason else []
 
 
 def lock_lines(seen: Seen) -> list[str]:

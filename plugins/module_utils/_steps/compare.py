@@ -21,6 +21,7 @@ from . import (
     artifact_install,
     certificates,
     config_files,
+    disk_reserve,
     file_contexts,
     firewall_rules,
     grafana_data_source,
@@ -137,6 +138,9 @@ KINDS: dict[str, Kind[Any, Any]] = {
         config_files.ARGUMENTS,
         lambda step: {**config_files.write_files(step, step.params), "contents": step._diff},
         describe_files,
+    ),
+    "disk_reserve": Kind[object, ActionsResult](
+        disk_reserve.ARGUMENTS, disk_reserve.keep_reserves, lambda _arguments, result: result["actions"]
     ),
     "fail": Kind[object, TaskResult](
         {"msg": {"type": "str", "required": True}}, refuse_step, lambda _arguments, _result: []

@@ -19,6 +19,7 @@ from .._host.kafka_files import (
     CLEAN_SHUTDOWN,
     META,
     OF_PARTITION,
+    RESERVE,
     find_own,
     is_own_file,
     list_names,
@@ -107,7 +108,7 @@ def move_metadata(module: AnsibleModule, source: str, target: str) -> None:
     if not meta_properties(target) or _read_end(target) < _read_end(source):
         _erase_own(target)
         make_directories(module, [target, os.path.join(target, FOLDER)], USER)
-        own = [name for name in list_names(source) if is_own_file(name) and name != META]
+        own = [name for name in list_names(source) if is_own_file(name) and name not in (META, RESERVE)]
         for name in [*own, *(os.path.join(FOLDER, name) for name in list_names(os.path.join(source, FOLDER))), META]:
             with (
                 open(os.path.join(source, name), "rb") as old,

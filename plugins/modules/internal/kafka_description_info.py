@@ -47,6 +47,7 @@ from ...module_utils._admin.voters import VoterNode, format_directory
 from ...module_utils._base.endpoint import Endpoint
 from ...module_utils._config.synonyms import FROM_CLUSTER, FROM_NODE
 from ...module_utils._recovery.description import Access, format_inventory, list_assignments
+from ...module_utils._space.brake import remove_brake
 
 # SECURITY_DISABLED: a cluster without an authorizer has no ACLs.
 NO_AUTHORIZER = "(error 54)"
@@ -61,7 +62,7 @@ def read_access(endpoint: Endpoint) -> Access:
             if NO_AUTHORIZER not in str(problem):
                 raise
             acls = set()
-        return Access(node.scram_users(), acls, node.quotas())
+        return Access(node.scram_users(), acls, remove_brake(node.quotas()))
 
 
 def read_voters(endpoint: Endpoint) -> list[dict[str, Any]]:

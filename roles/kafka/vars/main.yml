@@ -42,12 +42,14 @@ __kafka_format: >-
 # --- Commands of the collection on the host (docs/host_commands.md). One name per line, sorted. ---
 __kafka_command_home: /opt/kraftops_kafka
 __kafka_commands:
+  - kafka-brake
   - kafka-log-check
   - kafka-log-levels
   - kafka-probe
 # Periodic probes: `command` with its arguments runs as the user kafka, every `seconds`;
 # `writes` is a writable directory in addition to that of the metrics.
-__kafka_probes:
+__kafka_probes: "{{ __kafka_usual_probes + ([__kafka_brake] if __kafka_cluster.disk_brake and __kafka_broker_address else []) }}"
+__kafka_usual_probes:
   - name: kafka-log-check
     description: Check of log levels and of the size of the logs
     command: "kafka-log-check {{ __kafka_textfile_dir }}/kafka_logs.prom"
@@ -62,13 +64,20 @@ __kafka_probes:
     # Its work grows with the cluster. It ends itself when it makes no progress, so this time limit is only a last resort.
     timeout: 900
     memory: 1G
+# Each run watches the disks for a minute.
+__kafka_brake:
+  name: kafka-brake
+  description: Brake on writes before a data disk is full
+  command: "kafka-brake {{ __kafka_cluster.disk_brake }}"
+  seconds: 1
+  timeout: 300
 __kafka_textfile_dir: "{{ node_exporter_textfile_dir | default(__kafka_defaults.node_exporter_textfile_dir) }}"
 __kafka_host_node: >-
   {{ {'name': inventory_hostname, 'node_id': __kafka_node.node_id, 'cluster': __kafka_node.cluster,
       'broker': __kafka_broker_address, 'controller': __kafka_controller_address} }}
 # The broker with the lowest id that accepts connections reports the cluster-wide metrics.
 __kafka_probe_facts: >-
-  {{ {'role': __kafka_node.role, 'broker': __kafka_broker_address, 'filters': __kafka_lag_filters,
+  {{ {'role': __kafka_node.role, 'broker': __kafka_broker_address, 'filters': __kafka_lag_filters, 'brake': __kafka_cluster.disk_brake > 0,
       'lower': __kafka_cluster.bootstrap[:__kafka_cluster.brokers.index(inventory_hostname)] if __kafka_broker_address else []} }}
 
 # --- A node's turn in a rolling restart. ---

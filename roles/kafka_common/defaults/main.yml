@@ -10,6 +10,12 @@ kafka_reboot_upgrade: false
 # Properties and topics that may be changed although that destroys data (-e kafka_confirm_data_loss=log.retention.ms).
 kafka_confirm_data_loss: []
 
+# Space that each of Kafka's file systems keeps for kraftops.kafka.free_space: a size, 0, or auto, which is 1 %, from 128 MiB to 4 GiB.
+kafka_disk_reserve: auto
+
+# The share of a data disk, such as 0.95, from which on applications can hardly write; 0 for no brake. Must be the same on all nodes.
+kafka_disk_brake: 0
+
 # Declared topics: {name, partitions, replication_factor, config, state}. Must be the same on all brokers of a cluster.
 kafka_topics: []
 

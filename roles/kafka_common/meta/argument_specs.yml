@@ -29,6 +29,16 @@ argument_specs:
           For use on the command line (-e kafka_confirm_data_loss=log.retention.ms).
         type: raw
         default: []
+      kafka_disk_reserve:
+        description: Space that each of Kafka's file systems keeps for kraftops.kafka.free_space. A size, V(0) for none, or V(auto), which is
+          1 % of the file system, at least 128 MiB and at most 4 GiB.
+        type: raw
+        default: auto
+      kafka_disk_brake:
+        description: The share of a data disk, such as V(0.95), from which on applications can hardly write; V(0) for no brake. Must be the
+          same on all nodes of a cluster.
+        type: float
+        default: 0
       kafka_topics:
         description: Declared topics. Must be the same on all brokers of a cluster.
         type: list

@@ -4,6 +4,8 @@ __kafka_node: "{{ __kafka_model.nodes[inventory_hostname] }}"
 __kafka_cluster: "{{ __kafka_model.clusters[__kafka_node.cluster] }}"
 # The metadata directory comes first; it may also be a data directory.
 __kafka_data_directories: "{{ ([__kafka_node.metadata_log_dir] + __kafka_node.log_dirs) | unique }}"
+# The first of these on each file system gets its reserve.
+__kafka_reserve_directories: "{{ __kafka_node.log_dirs + [__kafka_node.metadata_log_dir] }}"
 __kafka_decision: "{{ __kafka_preflight.nodes[inventory_hostname] }}"
 __kafka_running: "{{ __kafka_report.report.kafka_active }}"
 # The process of another installation that runs this node until its turn; empty if there is none.

@@ -69,6 +69,7 @@ argument_specs:
           - no_firewall
           - no_lag_exporter
           - no_racks
+          - no_reserve
           - node_skipped
           - noexec
           - numeric_rack

@@ -8,7 +8,7 @@
            secure=__kafka_secure | default(false), confirm_security=lookup('kraftops.kafka.confirmed', 'kafka_confirm_security'),
            replace=lookup('kraftops.kafka.confirmed', 'kafka_replace'), take_over=__kafka_take_over | default(false),
            leaving=__kafka_leaving | default([]), confirm_data_loss=lookup('kraftops.kafka.confirmed', 'kafka_confirm_data_loss'),
-           starts=__kafka_starts_nodes | default(false) and not __kafka_frees_space | default(false),
+           starts=__kafka_starts_nodes | default(false),
            run_tags=ansible_run_tags, skip_tags=ansible_skip_tags) }}
   run_once: true
 

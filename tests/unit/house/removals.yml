@@ -108,6 +108,10 @@ cases:
   - variables: kafka_min_insync_replicas
     tests:
       - tests/unit/plugins/module_utils/_planning/test_data_loss_confirmation.py::test_ways_to_destroy_data
+  - variables: kafka_disk_reserve kafka_disk_brake
+    tests:
+      - tests/unit/plugins/modules/test_disk_reserve.py::test_the_reserve_is_allocated_resized_and_removed
+      - molecule/full_disks/tests/test_brake.py::test_a_brake_that_leaves_the_inventory_is_lifted
   - variables: kafka_metadata_log_dir
     tests:
       - tests/unit/plugins/module_utils/_preflight/test_moved_directories.py::test_the_metadata_log_moves_and_is_not_formatted
@@ -148,7 +152,7 @@ only_the_run: >-
   kafka_balance_batch kafka_balance_network kafka_start_timeout kafka_start_stall_timeout kafka_reboot_timeout kafka_reboot_upgrade
   kafka_confirm_data_loss kafka_report_file kafka_doctor_minutes kafka_doctor_timeout kafka_doctor_file kafka_doctor_bundle
   kafka_switch_over_mirror kafka_switch_over_cancel kafka_confirm_mirror kafka_confirm_repeats kafka_confirm_source_lost
-  kafka_doctor_watch_seconds kafka_acknowledged_warnings kafka_clock_tolerance
+  kafka_doctor_watch_seconds kafka_acknowledged_warnings kafka_clock_tolerance kafka_free_space_share kafka_free_space_stall_timeout
   kafka_doctor_bundle_max_bytes kafka_finalize kafka_break_lock kafka_log_level_override kafka_log_level_ttl kafka_log_levels_max_ttl
   kafka_log_levels_apply kafka_log_levels_serial kafka_log_report_file kafka_logs_minutes kafka_logs_since kafka_logs_until kafka_logs_max_bytes
   kafka_logs_file kafka_foreign_overrides kafka_confirm_old_clients kafka_change_roles kafka_restart_all kafka_roll_max_nodes kafka_plan_file

@@ -16,7 +16,7 @@ FLOORS = (
     ("_canary", "_guard"),
     ("_artifact", "_balance", "_config", "_log_shipping", "_logs", "_monitoring", "_rolling"),
     ("_host", "_lag"),
-    ("_connect", "_firewall", "_usage"),
+    ("_connect", "_firewall", "_space", "_usage"),
     ("_logging", "_preflight", "_recovery", "_run"),
     ("_doctor", "_load_test", "_steps", "_switch_over"),
     ("_planning",),

@@ -51,7 +51,6 @@ def test_a_broker_that_keeps_restarting_is_stopped_between_its_new_files_and_its
     ("arguments", "is_refused"),
     [
         (["playbooks/kafka.yml"], True),
-        (["playbooks/kafka.yml", "-e", "__kafka_frees_space=true"], False),
         (["playbooks/plan.yml"], False),
     ],
 )

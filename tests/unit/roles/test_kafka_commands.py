@@ -23,6 +23,7 @@ ROLE = ROLES / "kafka"
 UTILS = "ansible_collections/kraftops/kafka/plugins/module_utils"
 VARIABLES: dict[str, Any] = yaml.safe_load((ROLE / "vars/main.yml").read_text(encoding="utf-8"))
 COMMANDS: list[str] = VARIABLES["__kafka_commands"]
+PROBES = [*VARIABLES["__kafka_usual_probes"], VARIABLES["__kafka_brake"]]
 PROGRAMS = [*(ROLE / "files" / name for name in COMMANDS), ROLES / "log_shipper/files/log-shipper"]
 # Found by its own path on the host.
 KAFKA_PYTHON = "kafka"
@@ -80,7 +81,7 @@ def render(template: str, **variables: Any) -> str:
     return engine.get_template(template).render({**constants, **variables})
 
 
-@pytest.mark.parametrize("probe", VARIABLES["__kafka_probes"], ids=lambda probe: str(probe["name"]))
+@pytest.mark.parametrize("probe", PROBES, ids=lambda probe: str(probe["name"]))
 def test_a_probe_runs_a_command_that_is_there(probe: dict[str, Any]) -> None:
     assert probe["command"].split()[0] in COMMANDS
     service, timer = (render(f"probe.{kind}.j2", __kafka_probe=probe) for kind in ("service", "timer"))

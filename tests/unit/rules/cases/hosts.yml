@@ -51,6 +51,12 @@ KafkaLogDirSpaceLow:
     node_filesystem_avail_bytes{cluster="a", instance="b1", mountpoint="/", device="/dev/sda", fstype="xfs"}: 1
   fires: [{free: 195}]
   quiet: [{free: 205}]
+KafkaDiskBrakeOn:
+  labels: {cluster: a}
+  series:
+    kafka_disk_brake_holders{job="node", cluster="a", instance="b1"}: $holders
+  fires: [{holders: 1}]
+  quiet: [{holders: 0}]
 KafkaLogDirSpaceCritical:
   labels: {cluster: a, instance: b1, mountpoint: /data}
   series:

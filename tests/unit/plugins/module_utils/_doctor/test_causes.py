@@ -76,6 +76,7 @@ DENIALS = {
 QUOTAS = {
     "a short delay": ([delay("Produce", 40, user="shop"), put(B1, "metrics", "held", Produce=1)], [], []),
     "a client at its quota": ([delay("Produce", 400, user="shop")], [], ["quota_reached"]),
+    "the brake": ([delay("Produce", 4000, user="shop"), call("change", brake=["11"])], ["brake_on"], []),
     "far above it on one broker": (
         [delay("Produce", 400, user="shop"), delay("Produce", 4000, B2, user="shop")],
         ["quota_reached"],

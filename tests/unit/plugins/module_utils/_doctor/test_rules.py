@@ -259,6 +259,8 @@ CASES = [
         "orders-1",
         [call("change", adding={"orders-1": [12]}, throttled_brokers=frozenset([11]))],
     ),
+    ("brake_on", [B1], "disk space is short on broker-1", [call("change", brake=["11"])]),
+    ("brake_on", [], "free_space has not finished", [call("change", brake=["free_space"])]),
     ("throttle_left", [B1], "balance", [call("change", throttled_brokers=frozenset([11]))]),
     ("no_spare_replica", [B1, B2], "pair: 2 replicas", [call("add_topic", "pair", (11, 12))]),
     ("no_spare_replica", [B1, B2], "kafka.balance", [call("add_topic", "__transaction_state", (11, 12))]),
