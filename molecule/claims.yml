@@ -57,6 +57,7 @@ clusters:
   K40: {hosts: "`inventories/one_host`, Debian 13, with TLS, logins and ACLs"}
   K41: {hosts: "`molecule/intermediate/inventory`, Debian 13, with TLS, logins and ACLs"}
   K42: {hosts: "`molecule/full_disks/inventory`, Debian 13, with TLS, logins and ACLs, on disks of 500 MiB"}
+  K43: {hosts: "`molecule/release_0_3/inventory`, Debian 13, with TLS, logins and ACLs"}
   K50: {hosts: "`molecule/machine/inventory`: Debian 13 under qemu, with 2 GiB, chrony and XFS on a second disk, and a container that monitors it"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
@@ -404,6 +405,13 @@ claims:
     affected_by: *stored
     shows: >-
       the same upgrade from version 0.2.0, whose plug-in and OAuth keys still work after a restart; Prometheus keeps its history
+  release_0_3:
+    cluster: K43
+    minutes: 7
+    fresh: true
+    affected_by: *stored
+    shows: >-
+      the same upgrade from version 0.3.0 restarts no node; the nodes get their reserve, and systemd no longer limits their starts
   found_0_2:
     cluster: K39
     minutes: 10
