@@ -368,6 +368,7 @@ claims:
       by the commands that the runs print, while messages flow and none is lost: disks are swapped on one broker and on two, a dead one is
       dropped, a healthy one is emptied, and data and metadata move to other paths; two of three combined hosts are lost; *long:* combined
       nodes hand their votes to dedicated controllers; deleted and truncated copies do not lead; deleted segments are fetched again;
+      `site` alone starts brokers that lack their last writes, also if they wait for each other;
       a higher `min.insync.replicas` is refused until the topics have enough replicas; when all controllers have new addresses, the doctor and
       the recovery say so
   release:

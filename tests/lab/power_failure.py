@@ -6,7 +6,7 @@ from pathlib import Path
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import MovesNode
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError, first_current
-from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode, Partition
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.known import read_known
 from tests.lab import unflushed
 from tests.lab.change import docker, name_container
@@ -31,6 +31,12 @@ def begin_move(asked, topic, target):
     with MovesNode(asked.endpoint, library()) as node:
         assert node.reassign({(topic, 0): target}) == {}
         assert node.moving()[topic, 0].after == target
+
+
+def elect_unclean(asked, topic):
+    """Let the first running replica lead the first partition of a topic, as kafka-leader-election would."""
+    with BrokerNode(asked.endpoint, library()) as node:
+        assert node.elect_unclean([Partition(topic, 0, -1, (), ())]) == {}
 
 
 def read_cluster(brokers):

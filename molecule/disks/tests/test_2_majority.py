@@ -47,5 +47,5 @@ def test_the_longest_copies_lead_if_only_the_metadata_is_lost(live, ledger):
         way = follow_advice("recover_quorum")
         wait_until_whole(live, BROKERS)
     assert way.playbooks == ["recover_quorum", "recover_quorum"]
-    assert "The best is on node-" in way.said
+    assert "The best is on node-" in way.said or "because it has the longest copy" in way.said
     assert (way.confirms_loss, ledger.find_lost()) == (False, {})

@@ -9,13 +9,14 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.recorded_partitions import read_recorded
 from tests.lab.accidents import refuse, wait_until_whole
 from tests.lab.advice import follow_advice
-from tests.lab.change import docker, name_container
+from tests.lab.change import docker, name_container, words
 from tests.lab.disks import BROKERS, CONTROLLERS, DAMAGES, METADATA, damage_copy
 from tests.lab.doctor import ask_doctor
-from tests.lab.live import figure, wait_for
-from tests.lab.power_failure import POWER_OFF, POWER_ON, read_cluster, read_partition
+from tests.lab.live import figure, playbook, wait_for
+from tests.lab.power_failure import POWER_OFF, POWER_ON, elect_unclean, read_cluster, read_partition
 
 pytestmark = pytest.mark.long
+LONGEST = "because it has the longest copy"
 
 
 def fill(live, ledger, topic):
@@ -80,6 +81,52 @@ def test_deleted_and_truncated_copies_do_not_lead(live, ledger):
     assert way.playbooks == ["replace", "recover_partitions", "site"]
     assert (way.confirms_loss, ledger.find_lost()) == (False, {})
     figure(f"three short copies on the last leader: {ledger.count} messages acknowledged so far, 0 lost")
+
+
+@pytest.mark.usefixtures("dedicated")
+def test_site_alone_leads_out_if_the_last_leader_only_lacks_its_last_writes(live, ledger):
+    fill(live, ledger, "torn")
+    with ledger.traffic("ledger"):
+        switch_off(live, "torn")
+        damage_copy(live, "node-3", "torn-0", "tail")
+        assert ask_doctor().report["problems"][0]["what"].endswith("only lacks the last writes")
+        way = follow_advice("site")
+        wait_until_whole(live, BROKERS)
+    assert (way.playbooks, ledger.find_lost()) == (["site"], {})
+    assert LONGEST in way.said
+
+
+def make_circle(live, ledger, first, second):
+    """Let one topic wait for node-2 and another for node-3. Each of them lacks the end of that topic, which the other one has."""
+    asked = live.brokers[:1]
+    for topic in (first, second):
+        ledger.create(topic, "--replica-assignment=12:13 --config=min.insync.replicas=1")
+        ledger.write(topic, 20_000)
+    live.run("node-3", POWER_OFF)
+    wait_for("a smaller ISR", 60, lambda: read_partition(asked, second).isr == (12,))
+    live.run("node-2", POWER_OFF)
+    wait_for("no leader", 60, lambda: read_partition(asked, second).leader < 0)
+    live.run("node-3", POWER_ON)
+    wait_for("node-3 to serve", 120, lambda: 13 in read_cluster(asked).unfenced)
+    elect_unclean(asked[0], second)
+    live.run("node-3", POWER_OFF)
+    wait_for("node-3 to be fenced", 60, lambda: 13 not in read_cluster(asked).unfenced)
+    damage_copy(live, "node-2", f"{first}-0", "tail")
+    damage_copy(live, "node-3", f"{second}-0", "tail")
+
+
+@pytest.mark.usefixtures("dedicated")
+@pytest.mark.parametrize("third", ["serves", "stopped"])
+def test_site_starts_brokers_that_wait_for_each_other(live, ledger, third):
+    """If no broker serves, the election goes to the active controller."""
+    make_circle(live, ledger, f"{third}-a", f"{third}-b")
+    if third == "stopped":
+        live.run("node-1", POWER_OFF)
+    said = words(playbook("kraftops.kafka.site", "--limit=node-2,node-3").output)
+    assert (LONGEST in said, "were not elected" in said, "must not start" in said) == (True, False, False), said
+    assert follow_advice("site").playbooks == ["site"]
+    wait_until_whole(live, BROKERS)
+    assert ledger.find_lost() == {}
 
 
 @pytest.mark.usefixtures("dedicated")

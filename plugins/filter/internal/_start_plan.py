@@ -47,6 +47,8 @@ _value:
     - For V(verdict), the hosts that are C(starting) now, those that are C(held) back first, and those that must start C(unclean).
       If the run cannot go on, also C(refusals), their C(lines) and their C(next_steps).
       C(fencing) has the options of M(kraftops.kafka.kafka_fencing), if brokers wait for each other only because none is fenced.
+    - If copies differ only in their last writes, C(notes) announces an election. C(leaders) and C(without) are the options of
+      M(kraftops.kafka.kafka_unclean_election). A stopped broker is elected through C(fencing), and is then listed in C(tried).
   type: dict
 """
 

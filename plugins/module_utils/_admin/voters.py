@@ -103,10 +103,10 @@ class VoterNode(AdminNode):
         self._check(answer.error_code, answer.error_message)
         return True
 
-    def send_heartbeat(self, broker: int, epoch: int) -> None:
-        """Renew the session of a broker at the active controller. It claims no metadata, so a fenced broker stays fenced."""
+    def send_heartbeat(self, broker: int, epoch: int, offset: int = -1) -> None:
+        """Renew the session of a broker at the active controller. Unless it claims a metadata `offset`, a fenced broker stays fenced."""
         request = message_classes("BrokerHeartbeat")[0](
-            broker_id=broker, broker_epoch=epoch, current_metadata_offset=-1, want_fence=False, want_shut_down=False
+            broker_id=broker, broker_epoch=epoch, current_metadata_offset=offset, want_fence=False, want_shut_down=False
         )
         self._check(self._ask(request).error_code, None)
 

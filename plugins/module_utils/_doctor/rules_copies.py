@@ -12,6 +12,7 @@ from .._guard.known import parse_known
 from .._guard.start_refusals import CONFIRM
 from .._guard.starts import Kind, find_losses
 from .._host.hold import CONTROLLER, HOLD_FILE
+from .._recovery.last_writes import are_whole
 from .._recovery.start_order import Candidate, Round, plan_round
 from .case import Case
 from .copies import find_disks, find_view, list_stopped
@@ -21,6 +22,11 @@ from .rule import PLAYBOOK, Finding, Stage, format_step, make_rule
 PASSING = (Kind.COUNTED, Kind.WAITS)
 START_OTHERS = NextStep(
     "This command starts only the nodes that can start without data loss, and then says what to do", "site"
+)
+ELECT_LONGEST = NextStep(
+    "This is usual after a power failure or on a full disk, and other brokers have those writes. "
+    "This command lets the longest copies lead, and starts all brokers",
+    "site",
 )
 
 
@@ -66,10 +72,12 @@ def find_copy_short(case: Case) -> Iterator[Finding]:
     ]
     if short:
         planned = plan_round(known, disks, dict.fromkeys(stopped, Candidate()), frozenset())
-        step = choose_step(known, planned)
+        is_whole = are_whole(known, disks)
+        step = ELECT_LONGEST if is_whole else choose_step(known, planned)
+        state = "only lacks the last writes" if is_whole else "is missing or incomplete"
         yield Finding(
             case.name_nodes(short),
-            "partitions are waiting for a broker whose copy is missing or incomplete",
+            f"partitions are waiting for a broker whose copy {state}",
             [refusal.reason for refusal in planned.refusals],
             f"Do not start Kafka there with systemctl, and do not reboot. {step.text}",
             format_step(step),

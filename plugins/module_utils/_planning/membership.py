@@ -50,7 +50,10 @@ def find_verdict(model: Model, name: str, results: RunResults) -> StartVerdict:
 def describe_held(model: Model, name: str, results: RunResults) -> list[str]:
     """Return a line for each broker that has to wait for others."""
     held = find_verdict(model, name, results).get("held", ())
-    return [f"{host}: is held back until it can start without any partition losing messages" for host in held]
+    until = "until it can start without any partition losing messages"
+    return [
+        f"{host}: is held back {until}; if it only lacks the last writes, the longest copy is elected" for host in held
+    ]
 
 
 def find_unsafe_starts(model: Model, name: str, results: RunResults) -> Iterator[Difference]:

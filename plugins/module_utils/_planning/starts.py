@@ -9,8 +9,10 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import TypedDict
 
+from .._base.endpoint import Endpoint
 from .._base.next_step import AGAIN, NO_LIMIT, NextStep, Refusal, join_variables, list_steps
-from .._guard.actions import Known
+from .._base.text import shorten_names
+from .._guard.actions import Disks, Known
 from .._guard.known import parse_known
 from .._guard.start_refusals import START, advise_replacement, lead_to_replace
 from .._host.installation import find_predecessor
@@ -18,6 +20,7 @@ from .._host.replicas import parse_disks
 from .._model.model import Model, Node
 from .._model.results import HostResults, RunResults
 from .._preflight.answers import find_reports, gather_answers
+from .._recovery.last_writes import choose_leaders
 from .._recovery.start_order import Candidate, Round, plan_round
 from .._results.host_report import HostReport
 from .._results.starts import BrokerDirectories, FencingQuestion, LogLocation, OfflineInfoResult, StartVerdict
@@ -60,6 +63,23 @@ def _is_blank(report: HostReport) -> bool:
     return recorded is None or any(item["path"] in recorded and not item["meta"] for item in report["directories"])
 
 
+def _has_opened(node: Node, report: HostReport) -> bool:
+    """Return whether a broker has opened its ports, which it does only after it has registered."""
+    ports = set(node.ports.values()) - {Endpoint.parse(node.controller).port if node.controller else 0}
+    return any(listener["port"] in ports for listener in report["listeners"])
+
+
+def _describe_leaders(known: Known, leaders: dict[str, int]) -> list[str]:
+    lines = []
+    for node in sorted(set(leaders.values())):
+        names = shorten_names((name for name, leader in leaders.items() if leader == node), 3)
+        lines.append(
+            f"Electing {known.name(node)} as the leader of {names}, because it has the longest copy. "
+            "Every disk is whole, but the broker that Kafka would elect lacks the last writes."
+        )
+    return lines
+
+
 @dataclass(frozen=True)
 class Starts:
     """The starts of one cluster. `hosts` are those of the play; `host` is the one whose tasks read the others."""
@@ -98,7 +118,21 @@ class Starts:
         if self.own.read_part("preflight", "nodes", self.host, "first_start"):
             return {}
         runs = {node.name: bool(self.reports[node.name]["kafka_active"]) for node in brokers}
-        return {node.name: runs[node.name] for node in brokers if not runs[node.name] or self._changes_copies(node)}
+        waiting = {node.name: False for node in brokers if self._waits_for_quorum(node)}
+        others = {node.name: runs[node.name] for node in brokers if not runs[node.name] or self._changes_copies(node)}
+        return {**waiting, **others}
+
+    @cached_property
+    def has_majority(self) -> bool:
+        """Whether most controllers ran when the run began."""
+        controllers = [node.name for node in self.nodes if node.is_controller]
+        running = [host for host in controllers if host in self.reports and self.reports[host]["kafka_active"]]
+        return 2 * len(running) > len(controllers)
+
+    def _waits_for_quorum(self, node: Node) -> bool:
+        """Return whether a broker really starts only when this run starts the controllers, even if it has a process."""
+        report = self.reports[node.name]
+        return not (self.has_majority or node.found_properties or find_predecessor(report) or _has_opened(node, report))
 
     def _changes_copies(self, node: Node) -> bool:
         return find_disk_change(node, self.results[node.name]).changes_copies
@@ -121,10 +155,8 @@ class Starts:
         own = [node for node in active if not find_predecessor(self.reports[node.name])]
         askers = [node.name for node in own if node.reaches_brokers]
         sources = active if self.moment == PLAN else answered
-        running_controllers = sum(node.is_controller for node in active)
-        all_controllers = sum(node.is_controller for node in self.nodes)
         # For the plan, the controllers may not run yet, and then no wait would end.
-        is_live = self.moment != PLAN or 2 * running_controllers > all_controllers
+        is_live = self.moment != PLAN or self.has_majority
         return {
             "hosts": list(self.candidates),
             "starting": starting,
@@ -173,12 +205,15 @@ class Starts:
         starting = [known.name(node) for node in planned.starting]
         unclean = [known.name(node) for node in planned.unclean]
         stopped = [host for host, runs in self.candidates.items() if not runs]
-        refusals = self._find_unnamed(known) or ([] if self._can_go_on(known, planned) else planned.refusals)
+        is_stuck = not planned.starting and not planned.unfenced
+        elections = self._plan_elections(known, disks, candidates) if is_stuck else {}
+        can_go_on = bool(elections) or self._can_go_on(known, planned)
+        refusals = self._find_unnamed(known) or ([] if can_go_on else planned.refusals)
         refusals = [Refusal(reason, self._fit_step(step)) for reason, step in refusals]
-        return {
+        verdict: StartVerdict = {
             "starting": self._limit_voters(starting) if self.moment == RELEASE else starting,
             "unclean": unclean,
-            "fencing": self._ask_fencing(planned),
+            "fencing": self._ask_fencing(known, planned.unfenced, []),
             "held": [
                 host
                 for host in stopped
@@ -188,15 +223,41 @@ class Starts:
             "lines": [f"{self.nodes[0].cluster}: {refusal.reason}." for refusal in refusals],
             "next_steps": list_steps(refusal.step for refusal in refusals),
         }
+        verdict.update(elections if self.moment == RELEASE else {})
+        return verdict
 
-    def _ask_fencing(self, planned: Round) -> FencingQuestion:
-        """Return the host with the best metadata log, and the options of kafka_fencing; nothing if no broker needs it."""
-        if not planned.unfenced:
+    def _plan_elections(self, known: Known, disks: dict[int, Disks], candidates: dict[int, Candidate]) -> StartVerdict:
+        """Return the elections that let held brokers start: of those that serve, or else of one that is held itself."""
+        is_lost = any(self.model.nodes[host].node_id in self.view.get("holders", ()) for host in self.blank)
+        if is_lost or any(item.runs or not item.is_ready for item in candidates.values()):
             return {}
+        leaders, tried = choose_leaders(known, disks, sorted(candidates)), self.own.starts.get("tried", [])
+        if serving := {name: node for name, node in leaders.items() if node not in candidates}:
+            return {
+                "leaders": serving,
+                "without": sorted(disks),
+                "notes": _describe_leaders(known, serving),
+                "tried": tried,
+            }
+        # Kafka may decline, so each broker gets one attempt.
+        brokers = [node for node in leaders.values() if node not in tried][:1]
+        own = {name: node for name, node in leaders.items() if node in brokers}
+        fencing = self._ask_fencing(known, brokers, list(own))
+        return {"fencing": fencing, "notes": _describe_leaders(known, own), "tried": tried + brokers} if fencing else {}
+
+    def _ask_fencing(self, known: Known, brokers: list[int], partitions: list[str]) -> FencingQuestion:
+        """Return a host with a current metadata log, and the options of kafka_fencing; nothing if no broker needs it."""
+        answered = (node for node in self.nodes if node.name in self.reports and node.name not in self.candidates)
+        serving = [node for node in answered if node.node_id in known.unfenced]
+        if not brokers or not (serving or known.is_recorded):
+            return {}
+        log = self.view.get("item") or {"host": serving[0].name, "directory": serving[0].metadata_log_dir}
         return {
-            **self.view["item"],
+            **log,
             "controllers": [node.controller for node in self.nodes if node.is_controller and node.name in self.reports],
-            "brokers": planned.unfenced,
+            "brokers": brokers,
+            "partitions": partitions,
+            "bootstrap": [node.broker for node in serving],
         }
 
     @cached_property

@@ -9,14 +9,15 @@ reassignment with the same replicas in another order leaves unchanged which of t
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
 from .._admin.moves import MovesNode, Name
 from .._admin.node import AdminError
-from .._admin.topics import Partition
+from .._admin.topics import BrokerNode, Partition
 from .._base.text import shorten_changes
 from .._base.waiting import Wait
 from .._guard.actions import Copies, ElectUnclean, Known
+from .._guard.known import read_known
 from .._guard.verdict import require_safe
 
 LEADER_SECONDS = 30.0
@@ -29,7 +30,9 @@ def find_offline(action: ElectUnclean, known: Known) -> list[Copies]:
     return [item for item in known.partitions or () if item.name in action.leaders and item.leader < 0]
 
 
-def elect_replicas(node: MovesNode, action: ElectUnclean, known: Known) -> None:
+def elect_replicas(
+    node: MovesNode, action: ElectUnclean, known: Known, renew: Callable[[], None] = lambda: None
+) -> None:
     """Hold the elections if the guard permits them; raise AdminError if a partition does not get its chosen leader."""
     require_safe(action, known)
     offline = find_offline(action, known)
@@ -40,9 +43,28 @@ def elect_replicas(node: MovesNode, action: ElectUnclean, known: Known) -> None:
         orders = {item[:2]: moves[item[:2]].after if item[:2] in moves else item.replicas for item in batch}
         first = {item[:2]: sorted(item.replicas, key=action.leaders[item.name].__ne__) for item in batch}
         _reorder(node, first)
+        renew()
         _require_none("Kafka refused the election", node.elect_unclean(Partition(*item[:5]) for item in batch))
         _reorder(node, orders)
     _wait_for_leaders(node, {item.name: action.leaders[item.name] for item in offline})
+
+
+def elect_stopped(node: MovesNode, broker: int, names: list[str], renew: Callable[[], None]) -> None:
+    """Elect a stopped broker while others serve. It is unfenced, and `renew` extends its session."""
+    known = read_known(node, {})
+    # Kafka passes over a broker that was killed during its controlled shutdown, and would elect a shorter copy instead.
+    if not any(item.leader == broker for item in known.partitions or ()):
+        raise AdminError(f"Kafka does not accept broker {broker} as a leader")
+    replicas = frozenset(replica for item in known.partitions or () for replica in item.replicas)
+    elect_replicas(node, ElectUnclean(dict.fromkeys(names, broker), replicas), known, renew)
+
+
+def elect_alone(controller: BrokerNode, names: list[str], renew: Callable[[], None]) -> None:
+    """Elect the broker whose session `renew` extends. No other replica serves, so their order does not matter."""
+    partitions = [Partition(name.rpartition("-")[0], int(name.rpartition("-")[2]), -1, (), ()) for name in names]
+    for start in range(0, len(partitions), BATCH):
+        renew()
+        _require_none("Kafka refused the election", controller.elect_unclean(partitions[start : start + BATCH]))
 
 
 def _reorder(node: MovesNode, orders: Mapping[Name, list[int] | tuple[int, ...]]) -> None:

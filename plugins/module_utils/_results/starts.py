@@ -74,12 +74,14 @@ class ReplicaInfoLoop(TaskResult, total=False):
 
 
 class FencingQuestion(TypedDict, total=False):
-    """The host with the best metadata log, and the options of kafka_fencing; empty if no broker needs it."""
+    """A host with a current metadata log, and the options of kafka_fencing; empty if no broker needs it."""
 
     host: str
     directory: str
     controllers: list[str]
     brokers: list[int]
+    partitions: list[str]
+    bootstrap: list[str]
 
 
 class StartRefusal(TypedDict):
@@ -95,6 +97,10 @@ class StartVerdict(TypedDict, total=False):
     starting: list[str]
     unclean: list[str]
     fencing: FencingQuestion
+    leaders: dict[str, int]
+    without: list[int]
+    notes: list[str]
+    tried: list[int]
     held: list[str]
     refusals: list[StartRefusal]
     lines: list[str]

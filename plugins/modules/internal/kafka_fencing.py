@@ -14,12 +14,20 @@ description:
     in sync, and the first one to start would lead every partition.
   - Sends one heartbeat for the first of O(brokers), and waits until the metadata log shows that they are fenced. The controller fences
     only brokers whose session has expired, so a running broker is not affected.
-  - Only warns if they are not fenced in time, because the guard then still refuses their start.
+  - With O(partitions), the heartbeat unfences that broker for one session, in which it is elected as their leader. It serves nothing
+    meanwhile. Once it is fenced again, those partitions wait for it.
+  - Only warns if that fails or they are not fenced in time, because the guard then still refuses their start.
 extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafka.attributes]
 options:
   controllers: {description: Addresses of the controllers., type: list, elements: str, required: true}
   metadata_log_dir: {description: The metadata directory of the controller on this host., type: path, required: true}
   brokers: {description: Ids of the stopped brokers., type: list, elements: int, required: true}
+  partitions: {description: Partitions without a leader that are to wait for the first broker., type: list, elements: str, default: []}
+  bootstrap:
+    description: The brokers that serve. It must not be empty if one of them has a replica of O(partitions).
+    type: list
+    elements: str
+    default: []
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -35,23 +43,30 @@ RETURN = r"""
 fenced: {description: Whether none of the brokers is in sync with a leader any more., returned: success, type: bool}
 """
 
+from functools import partial
 from typing import Any, TypedDict
 
 from ...module_utils._admin.module import KafkaModule
-from ...module_utils._admin.node import AdminError
+from ...module_utils._admin.moves import MovesNode
+from ...module_utils._admin.node import AdminError, first_current
 from ...module_utils._admin.voters import find_active
 from ...module_utils._base.waiting import Wait
 from ...module_utils._guard.actions import Known
 from ...module_utils._guard.starts import is_noticed
 from ...module_utils._host.recorded_partitions import read_broker_epochs, read_recorded
+from ...module_utils._recovery.elect import elect_alone, elect_stopped
 
 OPTIONS: dict[str, dict[str, Any]] = {
     "controllers": {"type": "list", "elements": "str", "required": True},
     "metadata_log_dir": {"type": "path", "required": True},
     "brokers": {"type": "list", "elements": "int", "required": True},
+    "partitions": {"type": "list", "elements": "str", "default": []},
+    "bootstrap": {"type": "list", "elements": "str", "default": []},
 }
 # Far above broker.session.timeout.ms, which is 9 s by default.
 WAIT_SECONDS = 120
+# The controller unfences a broker that has read the metadata log at least up to its own registration.
+CAUGHT_UP = 2**62
 
 
 class FencingResult(TypedDict):
@@ -73,12 +88,21 @@ def send_heartbeat(module: KafkaModule) -> None:
     if broker not in epochs:
         raise AdminError(f"broker {broker} is not registered")
     with find_active(module.parse_endpoint("controllers", text) for text in module.params["controllers"]) as node:
-        node.send_heartbeat(broker, epochs[broker])
+        names, renew = module.params["partitions"], partial(node.send_heartbeat, broker, epochs[broker], CAUGHT_UP)
+        if not names:
+            node.send_heartbeat(broker, epochs[broker])
+        elif module.params["bootstrap"]:
+            renew()
+            with first_current(MovesNode, module.read_bootstrap()) as serving:
+                elect_stopped(serving, broker, names, renew)
+        else:
+            with MovesNode(node.endpoint) as controller:
+                elect_alone(controller, names, renew)
 
 
 def await_fencing(module: KafkaModule) -> FencingResult:
     """Send the heartbeat, and wait."""
-    if are_fenced(module):
+    if not module.params["partitions"] and are_fenced(module):
         return {"changed": False, "fenced": True}
     if module.check_mode:
         return {"changed": True, "fenced": False}
@@ -88,7 +112,8 @@ def await_fencing(module: KafkaModule) -> FencingResult:
         if not wait.poll(lambda: are_fenced(module)):
             raise AdminError(f"they are still in sync after {WAIT_SECONDS} s")
     except AdminError as problem:
-        module.warn(f"The brokers {', '.join(map(str, module.params['brokers']))} were not fenced: {problem}.")
+        goal = "elected" if module.params["partitions"] else "fenced"
+        module.warn(f"The brokers {', '.join(map(str, module.params['brokers']))} were not {goal}: {problem}.")
         return {"changed": False, "fenced": False}
     return {"changed": True, "fenced": True}
 

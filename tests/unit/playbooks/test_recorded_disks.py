@@ -72,6 +72,64 @@ def test_no_start_is_tried_on_a_full_disk(replay, arguments, is_refused):
         assert run.hosts_told(START) == []
 
 
+ELECT, FENCE = "Start | Let the longest copies lead", "Start | Let the active controller fence the stopped brokers"
+
+
+def cut_power(hosts, awaited, ends, last_task):
+    """Return that brokers are stopped, and that each topic waits for one of them until a task has run. `ends` are by host and topic."""
+    rows = [
+        {"topic": topic, "number": 0, "leader": -1, "replicas": [11, 12], "isr": [node]}
+        for topic, node in awaited.items()
+    ]
+    serving = [11, 13] if hosts == "broker-2" else [13]
+    changes = [
+        Record("host_info", [hosts], {"report": {"kafka_active": False}}),
+        Record("kafka_process_info", [hosts], {"state": {"running": False, "pid": 0}}),
+        Record(
+            "kafka_offline_info",
+            ["*"],
+            {"partitions": rows, "names": [f"{topic}-0" for topic in awaited], "unfenced": serving},
+        ),
+        Record("kafka_offline_info", ["*"], {"partitions": [], "names": []}, after=last_task),
+    ]
+    for host, offsets in ends.items():
+        copies = {f"{topic}-0": {"epoch": 1, "offset": offset} for topic, offset in offsets.items()}
+        changes.append(Record("kafka_replica_info", [host], {"ends": copies}))
+    return changes
+
+
+SHORT_TAIL = ("broker-2", {"a": 12}, {"broker-1": {"a": 9}, "broker-2": {"a": 5}}, ELECT)
+CIRCLE = ("broker-[12]", {"a": 12, "b": 11}, {"broker-1": {"a": 9, "b": 5}, "broker-2": {"a": 5, "b": 9}})
+
+
+def test_the_longest_copy_is_elected_and_then_the_short_broker_starts(replay):
+    run = replay("playbooks/kafka.yml", "--limit", "broker-2", changes=cut_power(*SHORT_TAIL))
+    assert run.code == 0, run.output
+    election, start = run.orders("kafka_unclean_election", "kafka_restart")
+    assert (election.arguments["leaders"], start.host) == ({"a-0": 11}, "broker-2")
+    assert "Electing broker-1 as the leader of a-0, because it has the longest copy." in run.said
+
+
+def test_a_check_announces_the_election_and_holds_none(replay):
+    run = replay("playbooks/kafka.yml", "--limit", "broker-2", "--check", changes=cut_power(*SHORT_TAIL))
+    assert (run.code, run.orders()) == (0, []), run.output
+    assert "if it only lacks the last writes, the longest copy is elected" in run.said
+
+
+def test_a_circle_is_opened_by_electing_a_stopped_broker(replay):
+    run = replay("playbooks/kafka.yml", "--limit", "broker-1,broker-2", changes=cut_power(*CIRCLE, FENCE))
+    assert run.code == 0, run.output
+    fencing, *starts = run.orders("kafka_fencing", "kafka_restart")
+    assert (fencing.host, fencing.arguments["brokers"], fencing.arguments["partitions"]) == ("broker-3", [11], ["a-0"])
+    assert sorted(call.host for call in starts) == ["broker-1", "broker-2"]
+
+
+def test_the_rounds_end_if_kafka_elects_neither(replay):
+    run = replay("playbooks/kafka.yml", "--limit", "broker-1,broker-2", changes=cut_power(*CIRCLE, "never"))
+    assert [call.arguments.get("brokers") for call in run.orders("kafka_fencing", "kafka_restart")] == [[11], [12]]
+    assert (run.code, "Copy these folders" in run.said) == (2, True), run.output
+
+
 def describe_order(call):
     """Return what a task of a turn does to the directories."""
     if call.module == "config_files":

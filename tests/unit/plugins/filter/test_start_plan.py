@@ -102,7 +102,7 @@ def test_a_broker_in_maintenance_is_not_released(running):
     assert ask(running, "partitions", "release", hold={"held": False})["hosts"] == ["broker-3"]
 
 
-@pytest.mark.parametrize(("end", "refused"), [(100, False), (50, True), (None, True)])
+@pytest.mark.parametrize(("end", "refused"), [(100, False), (None, True)])
 def test_the_last_leader_starts_only_with_its_whole_copy(running, end, refused):
     running.stop("broker-3")
     verdict = ask(
@@ -110,6 +110,31 @@ def test_the_last_leader_starts_only_with_its_whole_copy(running, end, refused):
     )
     assert (verdict["starting"], verdict["held"]) == (([], ["broker-3"]) if refused else (["broker-3"], []))
     assert steps(verdict) == [("recover_partitions", {"kafka_recover_without": "broker-3"})] * refused
+
+
+def test_the_longest_copy_is_elected_if_the_last_leader_only_lacks_the_last_writes(running):
+    hold(running, "broker-3")
+    answers = {"exposed": view(WAITING), "copies": copies({"broker-1": 99, "broker-2": 100, "broker-3": 95})}
+    planned, verdict = (ask(running, "verdict", moment, **answers) for moment in ("plan", "release"))
+    assert (planned["held"], planned["refusals"], "leaders" in planned) == (["broker-3"], [], False)
+    assert (verdict["leaders"], verdict["refusals"]) == ({"t-0": 12}, [])
+    assert verdict["notes"][0].startswith("Electing broker-2 as the leader of t-0, because it has the longest copy.")
+
+
+@pytest.mark.parametrize("first", [{}, {"broker-1": None}], ids=["unread", "missing"])
+def test_nothing_is_elected_without_the_third_copy(running, first):
+    hold(running, "broker-3")
+    ends = copies({**first, "broker-2": 100, "broker-3": 95})
+    verdict = ask(running, "verdict", "release", exposed=view(WAITING), copies=ends)
+    assert steps(verdict) == [("recover_partitions", {"kafka_recover_without": "broker-3"})]
+
+
+def test_only_a_broker_with_closed_ports_waits_for_the_quorum(running):
+    """One that has registered goes on serving without a quorum, and must not be stopped."""
+    running.reports["broker-1"]["listeners"] = [{"port": 9092, "user": "kafka", "pid": 7, "unit": "kafka.service"}]
+    assert ask(running, "partitions")["hosts"] == []
+    running.stop(*CONTROLLERS[:2])
+    assert ask(running, "partitions")["starting"] == [12, 13]
 
 
 def test_a_confirmation_counts_only_for_its_cluster(running):
@@ -202,6 +227,8 @@ def test_brokers_that_could_all_lead_with_a_short_copy_are_fenced_first(running)
         "directory": METADATA,
         "controllers": [f"{host}:9093" for host in CONTROLLERS],
         "brokers": [11, 12, 13],
+        "partitions": [],
+        "bootstrap": [],
     }
     fenced = ask_unfenced(running, "release", short, leader=-1, isr=(11,))
     assert (fenced["starting"], fenced["fencing"]) == (BROKERS[1:], {})

@@ -36,6 +36,13 @@ def test_a_missing_copy_leads_to_the_step_of_the_guard(stopped, others, words, c
     assert (words in str(first), first["command"].partition("kraftops.kafka.")[2]) == (True, command)
 
 
+@pytest.mark.parametrize("stopped", [[B3], [B1, B2, B3]])
+def test_missing_last_writes_are_no_loss_and_lead_to_site(stopped):
+    first = examine(stopped, broker_1=120, broker_2=120, broker_3=115)["problems"][0]
+    assert first["what"] == "partitions are waiting for a broker whose copy only lacks the last writes"
+    assert first["command"].endswith(" kraftops.kafka.site")
+
+
 def test_a_whole_copy_only_needs_its_broker():
     report = examine([B3], broker_1=100, broker_2=120, broker_3=120)
     assert (report["problems"][0]["rule"], report["unchecked"]) == ("kafka_stopped", [])

@@ -54,6 +54,7 @@ def report_host(world, host):
         "kafka_version": "" if host.configured is None else "4",
         "kafka_held": host.hold,
         "others": [],
+        "listeners": [{"port": 9092}] * (host.is_broker and host.serves("")),
     }
 
 

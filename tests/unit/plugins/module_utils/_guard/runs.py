@@ -33,7 +33,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._rolling.gates_afte
 from tests.unit.plugins.module_utils._guard import readers
 from tests.unit.plugins.module_utils._guard.world import CONTROLLER, META, NODE, STOPPED, Directory
 
-ROUNDS = 20
+ROUNDS = 30
 
 
 @dataclass(frozen=True)
@@ -223,13 +223,19 @@ class Run:
             for item in question["brokers"]
         ]
         self.register(reader, copies={"results": copies})
-        return ask().judge_round(self.given("kafka_confirm_data_loss"))
+        verdict = ask().judge_round(self.given("kafka_confirm_data_loss"))
+        self.register(reader, starts=verdict)
+        return verdict
 
     def release(self):
         for _round in range(ROUNDS):
             verdict = self.judge(self.reader, RELEASE)
-            if not verdict["starting"]:
+            if not verdict["starting"] and not verdict.get("notes"):
                 return verdict
+            if verdict.get("leaders"):
+                self.elect_leaders(verdict["leaders"], verdict["without"])
+            if verdict["fencing"].get("partitions"):
+                self.elect_stopped(verdict["fencing"])
             for host in map(self.named.get, self.shuffle(verdict["starting"])):
                 self.world.stop(host.id)
                 self.prepare(host, host.name in verdict["unclean"])
@@ -237,6 +243,33 @@ class Run:
                 self.start(host)
                 self.forget(host)
         raise AssertionError("the rounds do not end")
+
+    def elect_leaders(self, leaders, without):
+        """As kafka_unclean_election. A run that is killed before the election leaves the replicas in another order."""
+        assert not judge_action(ElectUnclean(leaders, frozenset(without)), readers.read_known(self.world))
+        for name, leader in leaders.items():
+            topic = name.removesuffix("-0")
+            if self.lasts == 1 and self.chance.random() < 0.5:
+                self.world.partitions[topic].replicas.sort(key=leader.__ne__)
+                break
+            self.world.elect(topic, leader)
+        self.changed()
+
+    def elect_stopped(self, question):
+        """As kafka_fencing with partitions."""
+        (node,), topics = question["brokers"], [name.removesuffix("-0") for name in question["partitions"]]
+        assert self.world.hosts[node].hold
+        online = self.world.send_heartbeat(node)
+        self.changed()
+        leads = any(item.leader == node for item in self.world.partitions.values())
+        if not question["bootstrap"]:
+            for topic in topics:
+                self.world.partitions[topic].elect(unclean=True)
+        elif leads and set(topics) <= set(online):
+            for topic in topics:
+                self.world.elect(topic, node)
+        self.changed()
+        self.world.notice([node])
 
     def start_held(self):
         verdict = self.release()
@@ -281,8 +314,12 @@ class Run:
     def set_up(self, held):
         stopped = [host for host in self.hosts if host.process != NODE]
         for host in self.hosts:
+            host.is_unseen &= host.is_registered or self.world.has_quorum
             if host in held:
                 self.hold(host, host.hold or STOPPED)
+                if host.process == NODE:
+                    self.world.stop(host.id)
+                    stopped.append(host)
             records = self.decisions[host.name]["manifest"]["directories"]
             host.manifest = {path: record["directory_id"] for path, record in records.items()}
             host.configured = list(host.listed) if host in stopped else host.configured
@@ -410,11 +447,7 @@ class Run:
         if election["problems"]:
             refuse([*election["lines"], *election["problems"]], election["next_steps"])
         if election["leaders"]:
-            action = ElectUnclean(election["leaders"], frozenset(election["without"]))
-            assert not judge_action(action, readers.read_known(self.world))
-            for name, leader in election["leaders"].items():
-                self.world.elect(name.removesuffix("-0"), leader)
-            self.changed()
+            self.elect_leaders(election["leaders"], election["without"])
         return election
 
     def judge_quorum(self):

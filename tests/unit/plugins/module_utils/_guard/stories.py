@@ -17,11 +17,11 @@ PATHS = ("/d1", "/d2", "/d3")
 class Story:
     """The same seed tells the same story."""
 
-    def __init__(self, layout, has_elr, seed, run=Run):
+    def __init__(self, layout, has_elr, seed, run=Run, topics=None):
         """Begin with a healthy cluster."""
-        self.world, self.chance = World(layout, has_elr), random.Random(seed)  # noqa: S311 - must be repeatable
+        self.world, self.chance = World(layout, has_elr, topics), random.Random(seed)  # noqa: S311 - must be repeatable
         self.operator = Operator(self.world, self.chance, self.chance.random() < 0.5, run)
-        self.title = f"Story({layout!r}, {has_elr}, {seed}), {'with' if self.operator.has_spares else 'no'} spare disks"
+        self.title = f"{type(self).__name__}({layout!r}, {has_elr}, {seed}), {'with' if self.operator.has_spares else 'no'} spare disks"
 
     def tell(self, events=6):
         """Let up to that many events happen. Return how many runs the way out took after the first refusal."""

@@ -140,7 +140,8 @@ def test_the_last_leader_has_lost_files(has_elr, part):
     story, world = begin(has_elr=has_elr)
     switch_off(world, 12, 13, 14)
     world.delete(14, "default", part)
-    assert follow(story) == ["site", "recover_partitions"]
+    # Nothing tells a deleted newest segment from writes that never reached the disk.
+    assert follow(story) == (["site"] if part == "newest" else ["site", "recover_partitions"])
     assert world.owed["default"] == world.acknowledged["default"]
 
 

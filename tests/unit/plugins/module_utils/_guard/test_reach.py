@@ -21,6 +21,7 @@ DESTRUCTIVE = {
 GUARD = {"require_safe", "ask_guard"}
 HARMLESS = {
     "execute.py:cancel_moves": "a cancelled move keeps the replicas that it began with",
+    "elect.py:elect_alone": "no replica runs, so no log is cut; the guard judges every start that follows",
     "installed_files.py:remove_installed": "programs and certificates; it enters no data directory",
     "kafka_backup.py:save_node": "old backups",
     "config_files.py:keep_all": "copies of configuration files",

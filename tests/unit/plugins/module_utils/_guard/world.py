@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import copy
+import itertools
 from dataclasses import dataclass, field
 
 from tests.lab.elections import Elections
@@ -101,7 +102,9 @@ class Host:
     is_hurt: bool = False
     """Whether an accident has changed its disks since a run last judged them."""
     is_unseen: bool = False
-    """Whether it has booted with such disks while there was no quorum. No run judges a process that waits for one."""
+    """Whether it has booted with such disks while there was no quorum. Only site.yml judges a process that waits for one."""
+    has_signed_off: bool = False
+    """Whether its registration is marked for a controlled shutdown. Kafka elects it only after the next one."""
 
     @property
     def name(self):
@@ -124,9 +127,10 @@ class Host:
 class World:
     """`owed` has the acknowledged messages that no accident has taken from the intact disks."""
 
-    def __init__(self, layout, has_elr):
+    def __init__(self, layout, has_elr, topics=None):
         """Begin healthy, with two messages in each topic."""
-        controllers, brokers, topics = LAYOUTS[layout]
+        controllers, brokers, usual = LAYOUTS[layout]
+        topics = topics or usual
         self.layout, self.count, self.has_quorum, self.hosts = layout, 0, True, {}
         for node in sorted({*controllers, *brokers}):
             data = DATA if node in brokers else ()
@@ -188,7 +192,7 @@ class World:
             if host.process == NODE and not host.is_registered:
                 is_clean = not host.failed and all(host.look(path).is_clean for path in host.configured)
                 host.offline = {topic for topic in self.partitions if host.failed and not host.find_log(topic)}
-                host.is_registered = True
+                host.is_registered, host.has_signed_off = True, False
                 self.state.unfenced.add(host.id)
                 for topic, item in self.partitions.items():
                     item.register(host.id, is_clean, topic not in host.offline)
@@ -272,6 +276,7 @@ class World:
             if self.has_quorum:
                 self.state.offset += 1
                 self._fence(node)
+                host.has_signed_off = host.is_registered
         log = host.look(META).metadata
         host.process, host.failed, host.look(META).metadata = "", set(), log and log.copy()
         self._find_quorum()
@@ -283,6 +288,16 @@ class World:
         item.replicas = sorted(order, key=leader.__ne__)
         item.elect(unclean=True)
         item.replicas = order
+
+    def send_heartbeat(self, node):
+        """The controller unfences a stopped broker, and elects it where it waits for it. Return where it can be elected."""
+        host = self.hosts[node]
+        topics = [topic for topic in self.partitions if not host.has_signed_off and topic not in host.offline]
+        self.state.offset += 1
+        self.state.unfenced.add(node)
+        for topic in topics:
+            self.partitions[topic].register(node, is_clean=True)
+        return topics
 
     def move(self, topic, target):
         item = self.partitions[topic]
@@ -341,15 +356,21 @@ class World:
                 if part == "folder" or not log.messages:
                     del directory.logs[topic]
 
-    def cut_power(self, node, count):
-        """The last messages of each log had not reached the disk."""
+    def cut_power(self, node, *counts):
+        """The last messages of each log had not reached the disk. Its logs take turns with the counts."""
         host = self.hosts[node]
         for path in host.usable if host.process == NODE else ():
-            for log in host.look(path).logs.values():
+            for log, count in zip(host.look(path).logs.values(), itertools.cycle(counts)):
                 kept = max(log.flushed, len(log.entries) - count, log.start + 1)
                 host.is_hurt |= kept < len(log.entries)
                 log.entries, log.flushed = log.entries[:kept], min(kept, len(log.entries))
         self.stop(node, is_clean=False)
+
+    def empty_checkpoints(self, node):
+        """A full disk had no room for the high watermarks."""
+        for directory in self.hosts[node].directories.values():
+            for log in directory.logs.values():
+                log.committed = 0
 
     # --- What is true. ---
     def find_stored(self, topic):
