@@ -32,7 +32,7 @@ def advise_retention(cluster: str, sizes: Mapping[str, int], used: int) -> Optio
     if not topic or topic.startswith("__") or sum(sizes.values()) < used / 2:
         return None
     text = f"Only if the disk cannot grow and {topic} may lose old messages, shorten its retention in kafka_topics"
-    return NextStep(text, "topics", {"kafka_confirm_data_loss": f"{cluster}:{topic}"})
+    return NextStep(text, "free_space", {"kafka_confirm_data_loss": f"{cluster}:{topic}"})
 
 
 def check_space(node: Node, report: HostReport) -> Iterator[Obstacle]:

@@ -60,7 +60,7 @@ MISMATCH = certificate(flaw="Hostname mismatch, certificate is not valid for 'co
 GAVE_UP = "[BrokerLifecycleManager id=13] Shutting down because we were unable to register with the controller quorum."
 UNSAFE = "java.lang.InternalError: a fault occurred in an unsafe memory access operation"
 SHORTER = call("wait_for", B3, broker_1=100, broker_2=120, broker_3=90)
-FREE_SPACE = "kraftops.kafka.topics -e kafka_confirm_data_loss=orders:clicks"
+FREE_SPACE = "kraftops.kafka.free_space -e kafka_confirm_data_loss=orders:clicks"
 
 
 def fill(free, **sizes):

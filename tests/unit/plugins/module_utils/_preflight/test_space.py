@@ -27,7 +27,7 @@ def test_the_disk_and_its_topics_are_named_once(running):
     [problem] = running.problems()
     for words in ("broker-2", DATA, "is full (0 bytes of 900 MiB free)", "clicks (880 MiB), orders (5 MiB)", "Enlarge"):
         assert words in problem
-    assert read_steps(running) == [("topics", {"kafka_confirm_data_loss": "orders:clicks"})]
+    assert read_steps(running) == [("free_space", {"kafka_confirm_data_loss": "orders:clicks"})]
 
 
 def test_each_topic_gets_its_own_confirmation(running):
