@@ -44,7 +44,7 @@ def settle(quotas, holders):
 
 
 def make_quotas(seed):
-    chance, quotas = random.Random(seed), {}
+    chance, quotas = random.Random(seed), {}  # noqa: S311 - seeded test data
     for names in product(("shop", "hr", "*", ""), ("a", "b", "*", "")):
         if any(names) and chance.random() < 0.3:
             keys = chance.sample([RATE, "consumer_byte_rate"], chance.randint(1, 2))
