@@ -333,19 +333,20 @@ claims:
       `monitoring_tls` is switched off and on
   accidents:
     cluster: K15
-    minutes: 19
+    minutes: 25
     fresh: true
     affected_by:
       [playbooks/remove.yml, playbooks/replace.yml, playbooks/uninstall.yml, playbooks/recover_partitions.yml, roles/kafka_removal/*,
        roles/kafka_uninstall/*, roles/kafka_recovery/*, plugins/module_utils/_guard/*, plugins/module_utils/_recovery/*,
        plugins/module_utils/_steps/kafka_storage.py]
     shows: >-
+      brokers come back by themselves however late their quorum is, and `site` starts that quorum;
       after a power failure with a dead disk, the empty broker is refused and the best copy is elected; the first broker is drained before it
       stops; a requested restart continues; comments restart nothing; random operations and accidents; an uninstall keeps the data; no
       acknowledged message is lost
   full_disks:
     cluster: K42
-    minutes: 30
+    minutes: 24
     fresh: true
     affected_by:
       [playbooks/free_space.yml, roles/kafka_free_space/*, plugins/module_utils/_space/*, plugins/module_utils/_topics/free_space.py,

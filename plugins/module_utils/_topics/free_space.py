@@ -23,6 +23,7 @@ from .plan import DANGEROUS, INTERNAL
 # The configs that decide what Kafka deletes, and how soon a segment can go.
 LIMITS = ("retention.ms", "retention.bytes", "local.retention.ms", "local.retention.bytes", POLICY)
 ROLL = "segment.ms"
+REPLACES = "this replaces the cluster's default, and the messages that it does not keep would be deleted"
 TAKEN = (*LIMITS, ROLL, "segment.bytes")
 
 
@@ -61,9 +62,7 @@ def find_losses(topic: Declared, own: Mapping[str, str]) -> list[str]:
     for key in LIMITS:
         value = topic.configs.get(key)
         if value not in (None, "-1", own.get(key)):
-            loss = (
-                describe_danger(DANGEROUS[key], old, new, None) if key in own else "it replaces the cluster's default"
-            )
+            loss = describe_danger(DANGEROUS[key], old, new, None) if key in own else REPLACES
             losses += [f"{key}={value}: {loss}"] if loss else []
     return losses
 

@@ -82,12 +82,13 @@ def find_lists(value):
 def is_destructive(task):
     """Whether a task stops a node for good, or deletes or runs anything on a Kafka host without one of our modules."""
     service, storage = task.get("ansible.builtin.systemd_service", {}), task.get("kraftops.kafka.kafka_storage", {})
-    deletes = task.get("ansible.builtin.file", {}).get("state") == "absent" and task.get("delegate_to") != "localhost"
+    deletes = task.get("ansible.builtin.file", {}).get("state") == "absent"
     commands = [
         task[key] for key in ("ansible.builtin.command", "ansible.builtin.shell", "ansible.builtin.raw") if key in task
     ]
     runs = commands not in ([], ["systemctl reset-failed kafka.service"])
-    return service.get("enabled") is False or storage.get("stage") == "removed" or deletes or runs
+    is_on_host = task.get("delegate_to") != "localhost"
+    return service.get("enabled") is False or storage.get("stage") == "removed" or (is_on_host and (deletes or runs))
 
 
 def test_tasks_ask_before_they_destroy():
