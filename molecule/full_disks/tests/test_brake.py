@@ -16,7 +16,7 @@ DISK = "/srv/first"
 ALERT = 'ALERTS{alertname="KafkaDiskBrakeOn", alertstate="firing"}'
 # The pair is one that the brake has to replace. Kafka has counted its bytes before, which could delay it for hours.
 QUOTAS = [
-    {"user": "shop", "quota": {"producer_byte_rate": 50_000_000, "consumer_byte_rate": 60_000_000}},
+    {"user": "*", "quota": {"producer_byte_rate": 50_000_000, "consumer_byte_rate": 60_000_000}},
     {"user": "shop", "client_id": "flood", "quota": {"producer_byte_rate": 40_000_000}},
 ]
 
@@ -65,7 +65,7 @@ def test_the_brake_holds_a_flood_and_lets_go_when_there_is_room(live, ledger, de
     wait_for("empty disks", 120, lambda: min(read_free(live, DISK).values()) > 1850)
     live.everywhere(f"mount -o remount,size=500m {DISK}", live.nodes)
     declare(
-        kafka_quotas=[{"user": "shop", "state": "absent"}, {"user": "shop", "client_id": "flood", "state": "absent"}]
+        kafka_quotas=[{"user": "*", "state": "absent"}, {"user": "shop", "client_id": "flood", "state": "absent"}]
     )
     run("site")
     figure(

@@ -32,7 +32,7 @@ RETURN = r"""
 _value:
   description:
     - The C(lines) of the plan, and C(next_steps) if it is refused.
-    - The hosts that are C(stopping) to start again, and the directories whose reserve is C(released) for that.
+    - The hosts that are C(stopping) to start again, and the directories whose reserve is C(released) for that. The C(share) to wait for.
     - For M(kraftops.kafka.kafka_free_space), the C(controller) to run on, whether the run C(brakes), the C(configs), and those to
       C(restore) in the end.
   type: dict
@@ -45,16 +45,15 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 from ansible_collections.kraftops.kafka.plugins.module_utils._results.space import SpacePlan
 from ansible_collections.kraftops.kafka.plugins.module_utils._topics.declared import parse_topics
-from ansible_collections.kraftops.kafka.plugins.module_utils._topics.free_space import Host, plan_space
+from ansible_collections.kraftops.kafka.plugins.module_utils._topics.free_space import Host, choose_share, plan_space
 
 
 def space_plan(model: Any, hostvars: Any, hosts: Any, topics: Any, share: Any, confirmed: Any = ()) -> SpacePlan:
     """Return the plan; see DOCUMENTATION."""
     parsed, results = from_plain(model), read_results(hostvars, hosts)
     cluster = parsed.nodes[next(iter(results))].cluster
-    found = [
-        Host(parsed.nodes[name], own.space, float(share)) for name, own in results.items() if "topics" in own.space
-    ]
+    share = choose_share(float(share), parsed.clusters[cluster].disk_brake)
+    found = [Host(parsed.nodes[name], own.space, share) for name, own in results.items() if "topics" in own.space]
     return plan_space(cluster, found, parse_topics(untag_value(topics)), untag_value(confirmed))
 
 

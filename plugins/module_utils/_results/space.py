@@ -41,6 +41,7 @@ class SpacePlan(TypedDict):
     released: dict[str, list[str]]
     """The directories whose reserve is deleted, by host."""
     brakes: bool
+    share: float
     configs: dict[str, dict[str, str]]
     restore: dict[str, dict[str, None]]
     """The configs that topics have only until the end of the run."""

@@ -22,7 +22,7 @@ from .reserve import read_filesystems
 MARGIN = 0.05
 # Long enough for a busy producer to send a request at each step of the brake.
 STEP_SECONDS = 1
-WATCH_SECONDS, LOOK_SECONDS = 60, 1
+WATCH_SECONDS, LOOK_SECONDS, RETRY_SECONDS = 60, 1, 5
 
 
 def read_holders(broker: Endpoint) -> list[str]:
@@ -47,22 +47,30 @@ def judge_space(filesystems: Sequence[DataSpace], threshold: float) -> Optional[
     return True if used >= threshold else False if used < threshold - MARGIN else None
 
 
+def follow_verdict(broker: HostNode, holds: Optional[bool]) -> None:
+    """Take hold of the brake, or let go of it. In any case, complete what another broker has left unfinished."""
+    with first_current(AccessNode, [broker.endpoint]) as node:
+        stored, own = node.quotas(), {str(broker.node_id)}
+        holders = {*list_holders(stored)}
+        if holds is not None:
+            holders = holders | own if holds else holders - own
+        if set_holders(node, stored, holders):
+            print(f"The brake is on, held by {', '.join(sorted(holders))}." if holders else "The brake is off.")
+
+
 def watch_disks(broker: HostNode, directories: Sequence[str], threshold: float) -> None:
     """Watch for a minute. Kafka is asked at the start and when the verdict changes, so that looking often costs nothing."""
-    name = str(broker.node_id)
-    verdicts: list[Optional[bool]] = []
+    followed: list[Optional[bool]] = []
     for _attempt in Wait(WATCH_SECONDS, pause=LOOK_SECONDS):
         holds = judge_space(read_filesystems(directories), threshold)
-        if [holds] == verdicts[-1:]:
-            continue
-        verdicts.append(holds)
-        with first_current(AccessNode, [broker.endpoint]) as node:
-            stored = node.quotas()
-            holders = {*list_holders(stored)}
-            if holds is not None:
-                holders = holders | {name} if holds else holders - {name}
-            if set_holders(node, stored, holders):
-                print(f"The brake is on, held by {', '.join(sorted(holders))}." if holders else "The brake is off.")
+        try:
+            if followed != [holds]:
+                follow_verdict(broker, holds)
+                followed = [holds]
+        except AdminError as problem:
+            if holds:
+                print(f"A disk is too full, but the brake was not applied: {problem}")
+            time.sleep(RETRY_SECONDS)
 
 
 def drop_stale_holders(broker: Endpoint, watching: Collection[int]) -> list[str]:

@@ -16,6 +16,7 @@ from .._planning.data_loss import CONFIRM, describe_danger
 from .._preflight.space import LEAST_BYTES, describe_topics
 from .._results.installations import RecordedTopic
 from .._results.space import DataSpace, SpaceInfoResult, SpacePlan
+from .._space.braking import MARGIN
 from .._space.reserve import count_missing
 from .declared import ABSENT, POLICY, Declared
 from .plan import DANGEROUS, INTERNAL
@@ -52,6 +53,11 @@ class Host:
 
 def _is_full(space: DataSpace) -> bool:
     return space["free_bytes"] < LEAST_BYTES
+
+
+def choose_share(share: float, brake: float) -> float:
+    """Return the share that must be free: enough for brokers to let go of their own brake, unless the operator asks for none."""
+    return max(share, 1 - brake + MARGIN) if share and brake else share
 
 
 def find_losses(topic: Declared, own: Mapping[str, str]) -> list[str]:
@@ -160,6 +166,7 @@ def plan_space(
         "stopping": [host.node.name for host in stuck],
         "released": {host.node.name: _list_directories(host.short) for host in stuck},
         "brakes": bool(crowded),
+        "share": max((host.share for host in hosts), default=0),
         "configs": configs,
         "restore": {name: {ROLL: None} for name in rolled},
     }

@@ -51,7 +51,7 @@
   kraftops.kafka.kafka_space_info:
     address: "{{ __kafka_broker_address }}"
     directories: "{{ __kafka_node.log_dirs }}"
-    share: "{{ kafka_free_space_share }}"
+    share: "{{ __kafka_space_plan.share }}"
     reserve: "{{ kafka_disk_reserve | string }}"
     stall_timeout: "{{ kafka_free_space_stall_timeout }}"
   register: __kafka_space_freed

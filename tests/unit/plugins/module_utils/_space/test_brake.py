@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import random
-from itertools import product
+from itertools import chain, product, repeat
 
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.access import QuotaEntity
+from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
+from ansible_collections.kraftops.kafka.plugins.module_utils._space import braking
 from ansible_collections.kraftops.kafka.plugins.module_utils._space.brake import (
     RATE,
     STEPS,
@@ -17,6 +19,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._space.brake import
     remove_brake,
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._space.braking import judge_space
+from tests.unit.plugins.clock import Clock
 
 CLIENTS = list(product(("shop", "hr", "other"), ("a", "b", "other")))
 PAIR = QuotaEntity("shop", "a")
@@ -103,3 +106,19 @@ def test_holders_are_named():
     assert describe_holders(["11", "12", "free_space"], {11: "broker-1"}) == (
         "disk space is short on broker-1, broker 12 and kraftops.kafka.free_space has not finished"
     )
+
+
+def test_a_watch_asks_kafka_when_the_verdict_changes_and_again_after_a_failure(monkeypatch, capsys):
+    free, asked = chain([900, 900, 40, 40, 40, 70, 70], repeat(200)), []
+
+    def follow(_broker, holds):
+        asked.append(holds)
+        if len(asked) == 2:
+            raise AdminError("no broker answered")
+
+    Clock(monkeypatch, braking)
+    monkeypatch.setattr(braking, "read_filesystems", lambda _paths: [{"free_bytes": next(free), "total_bytes": 1000}])
+    monkeypatch.setattr(braking, "follow_verdict", follow)
+    braking.watch_disks(None, [], 0.95)
+    assert asked == [False, True, True, None, False]
+    assert "the brake was not applied: no broker answered" in capsys.readouterr().out

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._topics.declared import Declared
-from ansible_collections.kraftops.kafka.plugins.module_utils._topics.free_space import Host, plan_space
+from ansible_collections.kraftops.kafka.plugins.module_utils._topics.free_space import Host, choose_share, plan_space
 
 GIB = 1 << 30
 HOUR = {"retention.ms": "3600000"}
@@ -113,3 +113,8 @@ def test_all_obstacles_are_named_at_once():
     assert "no controller's metadata log" in said
     assert "a: the disk of /d0 is full, and has no reserve" in said
     assert "b: /new is not set up" in said
+
+
+@pytest.mark.parametrize(("share", "brake", "chosen"), [(0.1, 0, 0.1), (0.1, 0.99, 0.1), (0.1, 0.8, 0.25), (0, 0.8, 0)])
+def test_the_run_frees_enough_for_the_brokers_own_brake(share, brake, chosen):
+    assert choose_share(share, brake) == pytest.approx(chosen)
