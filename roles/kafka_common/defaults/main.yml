@@ -14,7 +14,7 @@ kafka_confirm_data_loss: []
 kafka_disk_reserve: auto
 
 # The share of a data disk, such as 0.95, from which on applications can hardly write; 0 for no brake. Must be the same on all nodes.
-kafka_disk_brake: 0
+kafka_disk_brake: 0.0
 
 # Declared topics: {name, partitions, replication_factor, config, state}. Must be the same on all brokers of a cluster.
 kafka_topics: []

@@ -38,7 +38,7 @@ argument_specs:
         description: The share of a data disk, such as V(0.95), from which on applications can hardly write; V(0) for no brake. Must be the
           same on all nodes of a cluster.
         type: float
-        default: 0
+        default: 0.0
       kafka_topics:
         description: Declared topics. Must be the same on all brokers of a cluster.
         type: list

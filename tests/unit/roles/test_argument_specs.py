@@ -79,7 +79,8 @@ def test_types(role: str) -> None:
         kind = option["type"]
         if "default" in option:
             assert is_a(option["default"], kind), f"{name}: {option['default']!r} is no {kind}"
-            assert option["default"] in option.get("choices", [option["default"]]), name
+            chosen = option["default"] if kind == "list" else [option["default"]]
+            assert [item for item in chosen if item not in option.get("choices", chosen)] == [], name
         if kind == "list":
             assert all(is_a(item, option["elements"]) for item in option.get("default", [])), name
         assert not (option.get("required") and "default" in option), name
