@@ -151,6 +151,7 @@ CLUSTERS = {
         "has_users": False,
         "acl_default": "deny",
         "batch_size": 1,
+        "disk_brake": 0,
         "client_protocol": "SASL_SSL",
         "login_servers": [],
     }

@@ -31,6 +31,8 @@ class Cluster:
         self.errors: list[Exception] = []
         self.broker = self
         self.tiered = "false"
+        self.asked = 12
+        self.holders: dict[Endpoint, list[str]] = {}
 
     def __call__(self, peers: Peers, question: Question) -> Cluster:
         self.peers, self.question = peers, question
@@ -58,6 +60,7 @@ class Cluster:
 def cluster(monkeypatch: pytest.MonkeyPatch) -> Cluster:
     stub = Cluster()
     monkeypatch.setattr(kafka_cluster_info, "Probe", stub)
+    monkeypatch.setattr(kafka_cluster_info, "read_holders", stub.holders.get)
     return stub
 
 
@@ -89,3 +92,9 @@ def test_tiered_topics_are_listed(cluster, run_module, value, topics):
     cluster.tiered = value
     summary = run_module(kafka_cluster_info.main, {"nodes": NODES})["summary"]
     assert summary["tiered"] == {"topics": topics, "metadata_partitions": 0}
+
+
+def test_the_brake_is_listed_only_while_it_is_on(cluster, run_module):
+    assert "brake" not in run_module(kafka_cluster_info.main, {"nodes": NODES})["summary"]
+    cluster.holders[Endpoint("fd00::12", 9092)] = ["11"]
+    assert run_module(kafka_cluster_info.main, {"nodes": NODES})["summary"]["brake"] == ["11"]
