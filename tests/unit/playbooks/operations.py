@@ -27,6 +27,7 @@ ANSWERS = {
     "kafka_configs": {"changed": True, "changes": [], "silent": {}, "notes": [], "waited_seconds": 0},
     "kafka_data_guard": {"refusals": []},
     "kafka_description_info": {"texts": {}, "reason": ""},
+    "disk_reserve": {"changed": False, "actions": [], "acknowledged": 0},
     "kafka_directories": {"changed": True, "moved_from": "", "forgotten": []},
     "kafka_directory_drain": {"moved": 0, "bytes": 0, "emptied": [], "sizes": {}, "left": {}, "healthy": []},
     "kafka_feature_info": {
@@ -39,6 +40,7 @@ ANSWERS = {
     "kafka_cut_copies": {"set_aside": []},
     "kafka_features": {"changed": True, "raised": {}},
     "kafka_fencing": {"changed": True, "fenced": True},
+    "kafka_free_space": {"changed": True, "holders": []},
     "kafka_hold": {"changed": True, "held": True},
     "kafka_leader_election": {"partitions": 1, "failed_partitions": {}},
     "kafka_metadata_info": {"log": {"epoch": 1, "offset": 9, "state_epoch": 1, "voters": VOTERS}, "leader_id": -1},
@@ -60,6 +62,7 @@ ANSWERS = {
     "kafka_restart_gate": GATE,
     "kafka_restart_request": {"changed": True},
     "kafka_retention_info": {"replicas": {}, "beyond": {}, "reason": ""},
+    "kafka_space_info": {"filesystems": [], "topics": {}, "answers": True, "recorded": {}},
     "kafka_start_info": {"problems": []},
     "kafka_stop": {"changed": True},
     "kafka_unclean_election": {"changed": True, "elected": []},

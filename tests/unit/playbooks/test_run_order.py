@@ -53,7 +53,17 @@ CHANGING = {
     "switch_over",
     "load_test",
     "certificates",
-    *("site", "kafka", "security", "replace_authority", "upgrade", "finalize", "rolling_restart", "monitoring"),
+    *(
+        "site",
+        "kafka",
+        "security",
+        "replace_authority",
+        "upgrade",
+        "finalize",
+        "free_space",
+        "rolling_restart",
+        "monitoring",
+    ),
     *("log_levels", "topics", "users", "balance", "replace", "remove", "reboot", "uninstall", "recover_quorum"),
     "recover_partitions",
 }
