@@ -46,7 +46,7 @@ def test_the_brake_holds_a_flood_and_lets_go_when_there_is_room(live, ledger, de
         assert ask_doctor().find("brake_on")
         wait_for("the alert", 120, lambda: prometheus.query(ALERT))
         braked, free = measure_rate(live, 60), min(read_free(live, DISK).values())
-        assert braked < 200_000
+        assert braked < 500_000  # each new connection may send one batch of 1 MB
         assert free > 20
         read = f"timeout 120 {live.kcat} -G shop -X auto.offset.reset=earliest -q -c 1000 ledger | wc -l"
         assert live.run(CLIENT, read).strip() == "1000"
@@ -64,9 +64,7 @@ def test_the_brake_holds_a_flood_and_lets_go_when_there_is_room(live, ledger, de
     live.run("node-1", f"kafka-topics --delete --topic={TOPIC}")
     wait_for("empty disks", 120, lambda: min(read_free(live, DISK).values()) > 1850)
     live.everywhere(f"mount -o remount,size=500m {DISK}", live.nodes)
-    declare(
-        kafka_quotas=[{"user": "*", "state": "absent"}, {"user": "shop", "client_id": "flood", "state": "absent"}]
-    )
+    declare(kafka_quotas=[{"user": "*", "state": "absent"}, {"user": "shop", "client_id": "flood", "state": "absent"}])
     run("site")
     figure(
         f"the brake: {braked / 1000:.0f} kB/s are written with {free} MiB left; {seconds:.0f} s after there is room, 20 MB more have "

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from typing import TypedDict
+from typing import Optional, TypedDict
 
 from .installations import RecordedResources
 from .next_steps import PlainNextStep
@@ -24,6 +24,8 @@ class SpaceInfoResult(TaskResult, total=False):
     """The result of kafka_space_info; only a controller has `recorded`."""
 
     filesystems: list[DataSpace]
+    reserve: Optional[int]
+    """The bytes that each reserve should have; None for the default."""
     topics: dict[str, int]
     answers: bool
     recorded: RecordedResources

@@ -17,7 +17,7 @@ from .._preflight.space import LEAST_BYTES, describe_topics
 from .._results.installations import RecordedTopic
 from .._results.space import DataSpace, SpaceInfoResult, SpacePlan
 from .._space.braking import MARGIN
-from .._space.reserve import count_missing
+from .._space.reserve import choose_size, count_missing
 from .declared import ABSENT, POLICY, Declared
 from .plan import DANGEROUS, INTERNAL
 
@@ -39,11 +39,13 @@ class Host:
 
     @property
     def short(self) -> list[DataSpace]:
-        """The file systems with too little space."""
-        spaces = self.info["filesystems"]
-        return [
-            space for space in spaces if _is_full(space) or count_missing(space, space["reserve_bytes"], self.share)
-        ]
+        """The file systems with too little space beside the reserve, which an interrupted run may have deleted."""
+        short = []
+        for space in self.info["filesystems"]:
+            reserve = choose_size(self.info["reserve"], space)
+            if _is_full(space) or (self.share and count_missing(space, reserve, self.share)):
+                short.append(space)
+        return short
 
     @property
     def is_stuck(self) -> bool:

@@ -37,6 +37,7 @@ filesystems:
   returned: success
   type: list
   elements: dict
+reserve: {description: "O(reserve) in bytes; null for V(auto).", returned: success, type: int}
 topics: {description: The bytes that each topic takes., returned: success, type: dict}
 answers: {description: Whether Kafka answers., returned: success, type: bool}
 recorded: {description: "The C(topics) in the metadata log and its C(end), or an C(error).", returned: on a controller, type: dict}
@@ -84,6 +85,7 @@ def read_space(module: KafkaModule) -> SpaceInfoResult:
     result: SpaceInfoResult = {
         "changed": False,
         "filesystems": read_filesystems(module.params["directories"]),
+        "reserve": parse_reserve(module.params["reserve"]),
         "topics": read_topic_sizes(module.params["directories"]),
         "answers": is_answering(module),
     }

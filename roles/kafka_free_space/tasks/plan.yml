@@ -3,6 +3,7 @@
   kraftops.kafka.kafka_space_info:
     address: "{{ __kafka_broker_address or __kafka_controller_address }}"
     directories: "{{ __kafka_reserve_directories }}"
+    reserve: "{{ kafka_disk_reserve | string }}"
     metadata_log_dir: "{{ __kafka_node.metadata_log_dir if __kafka_controller_address else '' }}"
   register: __kafka_space
   when: __kafka_decision.started

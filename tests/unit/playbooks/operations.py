@@ -62,7 +62,7 @@ ANSWERS = {
     "kafka_restart_gate": GATE,
     "kafka_restart_request": {"changed": True},
     "kafka_retention_info": {"replicas": {}, "beyond": {}, "reason": ""},
-    "kafka_space_info": {"filesystems": [], "topics": {}, "answers": True, "recorded": {}},
+    "kafka_space_info": {"filesystems": [], "reserve": None, "topics": {}, "answers": True, "recorded": {}},
     "kafka_start_info": {"problems": []},
     "kafka_stop": {"changed": True},
     "kafka_unclean_election": {"changed": True, "elected": []},

@@ -53,17 +53,8 @@ CHANGING = {
     "switch_over",
     "load_test",
     "certificates",
-    *(
-        "site",
-        "kafka",
-        "security",
-        "replace_authority",
-        "upgrade",
-        "finalize",
-        "free_space",
-        "rolling_restart",
-        "monitoring",
-    ),
+    "free_space",
+    *("site", "kafka", "security", "replace_authority", "upgrade", "finalize", "rolling_restart", "monitoring"),
     *("log_levels", "topics", "users", "balance", "replace", "remove", "reboot", "uninstall", "recover_quorum"),
     "recover_partitions",
 }
@@ -196,7 +187,7 @@ def test_what_changes_something_takes_the_lock_before_it_plans_and_gives_it_back
     assert "unlock" in order
     work = [stage for stage in order if stage in WORKING]
     own_plays = ("certificates", "topics", "users", "balance", "finalize", "remove", "uninstall", "recover_quorum")
-    assert work or name in (*own_plays, "switch_over", "load_test", "recover_partitions")
+    assert work or name in (*own_plays, "switch_over", "load_test", "recover_partitions", "free_space")
     assert all(
         order.index("lock") < order.index(stage) < len(order) - 1 - order[::-1].index("unlock") for stage in work
     )

@@ -15,7 +15,9 @@ SHORTER = [Declared("clicks", configs=HOUR)]
 CONFIRM = {"kafka_confirm_data_loss": "orders:clicks"}
 
 
-def make_host(name, *free, answers=False, reserve=GIB, own=None, roles="controller broker", share=0.1, end=5):
+def make_host(
+    name, *free, answers=False, reserve=GIB, own=None, roles="controller broker", share=0.1, end=5, wanted=None
+):
     """Return a node with a disk of 100 GiB for each amount of free GiB. The first disk has the metadata log."""
     is_broker = "broker" in roles
     paths = [f"/d{number}" for number in range(len(free))]
@@ -25,7 +27,7 @@ def make_host(name, *free, answers=False, reserve=GIB, own=None, roles="controll
         for path, count in zip(paths, free)
     ]
     sizes = {"__consumer_offsets": 50 * GIB, "clicks": 40 * GIB, "pay": GIB} if is_broker else {}
-    info = {"filesystems": spaces, "answers": answers, "topics": sizes}
+    info = {"filesystems": spaces, "answers": answers, "topics": sizes, "reserve": wanted}
     if "controller" in roles:
         topics = [{"name": name, "config": own or {}} for name in ("__consumer_offsets", "clicks", "pay")]
         info["recorded"] = {"end": [1, end], "topics": topics}
@@ -118,3 +120,9 @@ def test_all_obstacles_are_named_at_once():
 @pytest.mark.parametrize(("share", "brake", "chosen"), [(0.1, 0, 0.1), (0.1, 0.99, 0.1), (0.1, 0.8, 0.25), (0, 0.8, 0)])
 def test_the_run_frees_enough_for_the_brokers_own_brake(share, brake, chosen):
     assert choose_share(share, brake) == pytest.approx(chosen)
+
+
+@pytest.mark.parametrize(("share", "brakes"), [(0.1, True), (0, False)])
+def test_the_space_of_a_deleted_reserve_does_not_count_as_free(share, brakes):
+    """Otherwise the run after an interrupted one would lift the brake, and the producer would fill that space too."""
+    assert plan([make_host("a", 20, reserve=0, wanted=25 * GIB, share=share)])["brakes"] is brakes
