@@ -14,7 +14,7 @@ description:
   - A broker is ready when it is unfenced and can forward requests to the active controller.
   - Waits as long as the node makes progress (its own log grows), up to O(timeout).
   - Fails immediately if the unit has stopped, or if its process ends.
-  - Without O(since), a process from before the wait may end, because it may have waited in vain for the quorum. The next one must not.
+  - Without O(since), a process from before the wait may end, because it may have timed out waiting for the quorum. The next one must not.
 extends_documentation_fragment: [kraftops.kafka.audience.public, kraftops.kafka.attributes, kraftops.kafka.connection.listeners]
 options:
   node_id: {description: The node's id., type: int, required: true}

@@ -44,7 +44,7 @@ class Machine:
         wait_for("the shutdown", 180, lambda: self._run_outside("pgrep qemu-system || true") == "")
 
     def switch_on(self, with_data_disk: bool = True) -> None:
-        """Return once the machine has booted and knows the time. A machine that runs with these disks is left alone."""
+        """Return once the machine has booted and knows the time. A machine that already runs with these disks is not restarted."""
         if self._run_outside(f"find {UNPLUGGED} 2>/dev/null || true") != ("" if with_data_disk else UNPLUGGED):
             self.cut_power()
             self._run_outside(f"rm {UNPLUGGED}" if with_data_disk else f"touch {UNPLUGGED}")
