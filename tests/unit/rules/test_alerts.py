@@ -39,6 +39,8 @@ CORE_WITH_TLS = {
 CORE_WITH_CANARY = {name for name in ALERTS if name.startswith("KafkaCanary")}
 # Only brokers with tiered storage have its metrics.
 CORE_WITH_TIERED_STORAGE = {"KafkaTieredCopyStalled"}
+# Only those who switch the brake on, or run free_space, can get this one.
+CORE_WITH_BRAKE = {"KafkaDiskBrakeOn"}
 CORE_WITH_WORKERS = {name for name in ALERTS if ALERTS[name]["file"] == "connect.yml"}
 # Playbooks that pages may name; those that other parts of the collection bring are named already.
 PLAYBOOKS = {path.stem for path in ROOT.glob("playbooks/*.yml")}
@@ -93,7 +95,7 @@ def rendered(alert: str) -> dict[str, Any]:
 
 
 def test_the_core_is_what_one_person_can_carry() -> None:
-    added = CORE_WITH_TLS | CORE_WITH_CANARY | CORE_WITH_TIERED_STORAGE | CORE_WITH_WORKERS
+    added = CORE_WITH_TLS | CORE_WITH_CANARY | CORE_WITH_TIERED_STORAGE | CORE_WITH_BRAKE | CORE_WITH_WORKERS
     core = [rule for rule in ALERTS.values() if rule["profile"] == "core" and rule["alert"] not in added]
     assert len(core) <= MOST_CORE
     assert len([rule for rule in core if rule["severity"] == "critical"]) <= MOST_CRITICAL
