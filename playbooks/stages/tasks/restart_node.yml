@@ -40,6 +40,7 @@
   kraftops.kafka.disk_reserve:
     directories: "{{ __kafka_reserve_directories }}"
     size: "{{ kafka_disk_reserve | string }}"
+    acknowledged: "{{ kafka_acknowledged_warnings | default([]) }}"
   when: __kafka_disks | length > 0
 
 - name: Return its leaders

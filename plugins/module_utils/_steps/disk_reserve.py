@@ -35,10 +35,10 @@ class ReserveResult(ActionsResult, CountedWarnings):
     """The result of disk_reserve."""
 
 
-def find_file(space: DataSpace) -> str:
-    """Return where a file system has its reserve, or else where it gets one."""
+def find_files(space: DataSpace) -> list[str]:
+    """Return where a file system has a reserve, or else where it gets one. A directory that was copied may bring a second one."""
     paths = [os.path.join(directory, RESERVE) for directory in space["directories"]]
-    return next((path for path in paths if os.path.exists(path)), paths[0])
+    return [path for path in paths if os.path.exists(path)] or paths[:1]
 
 
 def resize_file(path: str, size: int) -> None:
@@ -64,13 +64,14 @@ def keep_reserves(module: AnsibleModule) -> ReserveResult:
     """Bring all reserves to their size, and return the module's result."""
     wanted, actions, counted = parse_reserve(module.params["size"]), [], 0
     for space in read_filesystems(module.params["directories"]):
-        path, size = find_file(space), choose_size(wanted, space)
+        (path, *others), size = find_files(space), choose_size(wanted, space)
         if size > space["reserve_bytes"] and (missing := count_missing(space, size)):
             counted += give_warning(module, "no_reserve", NO_ROOM.format(path, format_size(size), format_size(missing)))
-        elif size != space["reserve_bytes"]:
-            actions.append(f"reserve {format_size(size)} in {path}" if size else f"remove {path}")
-            if not module.check_mode:
-                resize_file(path, size)
+        elif size != space["reserve_bytes"] or others:
+            for file, wanted_bytes in {**dict.fromkeys(others, 0), path: size}.items():
+                actions.append(f"reserve {format_size(wanted_bytes)} in {file}" if wanted_bytes else f"remove {file}")
+                if not module.check_mode:
+                    resize_file(file, wanted_bytes)
         if not is_allocated(path):
             counted += give_warning(module, "no_reserve", SPARSE.format(path))
     diff = {"prepared": "\n".join(actions)}

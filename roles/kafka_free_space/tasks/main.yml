@@ -75,6 +75,7 @@
   kraftops.kafka.disk_reserve:
     directories: "{{ __kafka_reserve_directories }}"
     size: "{{ kafka_disk_reserve | string }}"
+    acknowledged: "{{ kafka_acknowledged_warnings | default([]) }}"
 
 - name: Space | Lift the brake
   kraftops.kafka.kafka_free_space:

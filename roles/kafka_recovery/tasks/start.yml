@@ -22,6 +22,13 @@
     stall_timeout: "{{ kafka_start_stall_timeout }}"
   when: inventory_hostname in __kafka_recovery.voters and not __kafka_recovery.bare
 
+- name: Recovery | Reserve space on the new disks
+  kraftops.kafka.disk_reserve:
+    directories: "{{ __kafka_reserve_directories }}"
+    size: "{{ kafka_disk_reserve | string }}"
+    acknowledged: "{{ kafka_acknowledged_warnings | default([]) }}"
+  when: inventory_hostname in __kafka_recovery.starting and not __kafka_recovery.bare
+
 - name: Recovery | Show the outcome
   kraftops.kafka.show_text:
     lines: ["{{ __kafka_recovery_next if __kafka_recovery.bare else __kafka_recovery_done }}"]

@@ -51,6 +51,15 @@ def test_the_reserve_is_allocated_resized_and_removed(keep, tmp_path):
         assert not keep(size, order=("metadata", "data"))["changed"]
 
 
+@pytest.mark.parametrize(("size", "left"), [("2MiB", {"data": 2}), ("4MiB", {"data": 4}), ("0", {})])
+def test_a_second_reserve_on_the_same_file_system_is_removed(keep, tmp_path, size, left):
+    keep("2MiB", order=["data"])
+    keep("2MiB", order=["metadata"])
+    assert keep(size)["changed"]
+    assert list_reserves(tmp_path) == left
+    assert not keep(size)["changed"]
+
+
 def test_an_uninstall_erases_it_with_the_data(keep, tmp_path):
     keep("1MiB")
     assert find_foreign(str(tmp_path / "data")) == []
