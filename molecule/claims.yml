@@ -346,15 +346,17 @@ claims:
       acknowledged message is lost
   full_disks:
     cluster: K42
-    minutes: 24
+    minutes: 17
+    long_minutes: 23
     fresh: true
     affected_by:
       [playbooks/free_space.yml, roles/kafka_free_space/*, plugins/module_utils/_space/*, plugins/module_utils/_topics/free_space.py,
        plugins/module_utils/_steps/disk_reserve.py, plugins/module_utils/_preflight/space.py, tests/lab/flood.py]
     shows: >-
       when a producer has filled all disks and goes on, the doctor and `site` name the topic, and `free_space` leads back to a healthy cluster with
-      its reserve, also after it was killed, and without a reserve; one full disk of two restarts only its node; the brake stops the producer while
-      reading and committing go on, and restores the quotas; a brake that leaves the inventory is lifted; no other topic loses a message
+      its reserve; the brake stops the producer while reading and committing go on, and restores the quotas; a brake that leaves the inventory is
+      lifted; no other topic loses a message; *long:* `free_space` also leads out after it was killed, and without a reserve; one full disk of two
+      restarts only its node
   disks:
     cluster: K24
     minutes: 22

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import time
 
+import pytest
+
 from tests.lab.accidents import refuse, run, wait_until_whole
 from tests.lab.advice import follow_advice
 from tests.lab.change import Background, Processes, words
@@ -63,6 +65,7 @@ def test_all_disks_fill_up_and_one_playbook_leads_out(live, ledger, declare):
     )
 
 
+@pytest.mark.long
 def test_a_killed_run_leaves_the_brake_on_and_the_next_one_finishes(live, ledger, declare):
     rules = read_rules(live)
     declare(kafka_topics=[{"name": TOPIC, "config": {"retention.ms": 86_400_000}}])
@@ -81,6 +84,7 @@ def test_a_killed_run_leaves_the_brake_on_and_the_next_one_finishes(live, ledger
     check_healthy(live, ledger, rules)
 
 
+@pytest.mark.long
 def test_without_a_reserve_a_deleted_partition_leads_out(live, ledger, declare):
     rules = read_rules(live)
     declare(kafka_disk_reserve=0)
@@ -95,6 +99,7 @@ def test_without_a_reserve_a_deleted_partition_leads_out(live, ledger, declare):
     check_healthy(live, ledger, rules)
 
 
+@pytest.mark.long
 def test_one_full_disk_of_two_restarts_only_its_node(live, ledger, declare):
     rules, two = read_rules(live), {"node-3": {"kafka_log_dirs": [f"{FIRST}/data", f"{SECOND}/data"]}}
     live.run("node-3", f"mount -o remount,size=250m {SECOND}")
