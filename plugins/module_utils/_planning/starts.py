@@ -20,7 +20,7 @@ from .._host.replicas import parse_disks
 from .._model.model import Model, Node
 from .._model.results import HostResults, RunResults
 from .._preflight.answers import find_reports, gather_answers
-from .._recovery.last_writes import choose_leaders
+from .._recovery.last_writes import choose_leaders, drop_given_up
 from .._recovery.start_order import Candidate, Round, plan_round
 from .._results.host_report import HostReport
 from .._results.starts import BrokerDirectories, FencingQuestion, LogLocation, OfflineInfoResult, StartVerdict
@@ -206,7 +206,7 @@ class Starts:
         unclean = [known.name(node) for node in planned.unclean]
         stopped = [host for host, runs in self.candidates.items() if not runs]
         is_stuck = not planned.starting and not planned.unfenced
-        elections = self._plan_elections(known, disks, candidates) if is_stuck else {}
+        elections = self._plan_elections(drop_given_up(known, disks, confirmed), disks, candidates) if is_stuck else {}
         can_go_on = bool(elections) or self._can_go_on(known, planned)
         refusals = self._find_unnamed(known) or ([] if can_go_on else planned.refusals)
         refusals = [Refusal(reason, self._fit_step(step)) for reason, step in refusals]

@@ -8,19 +8,30 @@ Any broker may have lost its page cache, so nothing proves that the end of the l
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from dataclasses import replace
 
-from .._guard.actions import Disks, Known, Start
+from .._guard.actions import Copies, Disks, Known, Start
 from .._guard.ranking import find_copies, find_cut, rank_copies
 from .._guard.starts import find_losses
 
 
+def _is_whole(partition: Copies, disks: Mapping[int, Disks]) -> bool:
+    copies = find_copies(partition, disks)
+    has_left = any(copy.left_in for copy in copies.values())
+    return len(copies) == len(partition.replicas) and not find_cut(copies) and not has_left
+
+
 def are_whole(known: Known, disks: Mapping[int, Disks]) -> bool:
     """Return whether every replica was read, is in a listed directory, and has its old segments."""
-    for partition in known.partitions or ():
-        copies = find_copies(partition, disks)
-        if len(copies) < len(partition.replicas) or find_cut(copies) or any(copy.left_in for copy in copies.values()):
-            return False
-    return True
+    return all(_is_whole(partition, disks) for partition in known.partitions or ())
+
+
+def drop_given_up(known: Known, disks: Mapping[int, Disks], confirmed: Collection[str]) -> Known:
+    """Return the cluster without the damaged partitions of confirmed topics, whose folders may have been deleted to free space."""
+    if known.partitions is None:
+        return known
+    kept = (item for item in known.partitions if item.topic not in confirmed or _is_whole(item, disks))
+    return replace(known, partitions=tuple(kept))
 
 
 def choose_leaders(known: Known, disks: Mapping[int, Disks], held: Collection[int]) -> dict[str, int]:
