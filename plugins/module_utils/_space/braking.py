@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from typing import Optional
 
@@ -47,7 +47,7 @@ def judge_space(filesystems: Sequence[DataSpace], threshold: float) -> Optional[
     return True if used >= threshold else False if used < threshold - MARGIN else None
 
 
-def follow_verdict(broker: HostNode, holds: Optional[bool]) -> None:
+def follow_verdict(broker: HostNode, holds: Optional[bool]) -> Iterator[str]:
     """Take hold of the brake, or let go of it. In any case, complete what another broker has left unfinished."""
     with first_current(AccessNode, [broker.endpoint]) as node:
         stored, own = node.quotas(), {str(broker.node_id)}
@@ -55,21 +55,21 @@ def follow_verdict(broker: HostNode, holds: Optional[bool]) -> None:
         if holds is not None:
             holders = holders | own if holds else holders - own
         if set_holders(node, stored, holders):
-            print(f"The brake is on, held by {', '.join(sorted(holders))}." if holders else "The brake is off.")
+            yield f"The brake is on, held by {', '.join(sorted(holders))}." if holders else "The brake is off."
 
 
-def watch_disks(broker: HostNode, directories: Sequence[str], threshold: float) -> None:
-    """Watch for a minute. Kafka is asked at the start and when the verdict changes, so that looking often costs nothing."""
+def watch_disks(broker: HostNode, directories: Sequence[str], threshold: float) -> Iterator[str]:
+    """Watch for a minute, and yield lines for the journal. Kafka is asked only at the start and when the verdict changes."""
     followed: list[Optional[bool]] = []
     for _attempt in Wait(WATCH_SECONDS, pause=LOOK_SECONDS):
         holds = judge_space(read_filesystems(directories), threshold)
         try:
             if followed != [holds]:
-                follow_verdict(broker, holds)
+                yield from follow_verdict(broker, holds)
                 followed = [holds]
         except AdminError as problem:
             if holds:
-                print(f"A disk is too full, but the brake was not applied: {problem}")
+                yield f"A disk is too full, but the brake was not applied: {problem}"
             time.sleep(RETRY_SECONDS)
 
 

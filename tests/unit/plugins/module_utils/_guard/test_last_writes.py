@@ -99,7 +99,7 @@ def replace_disk(story):
 def delete_folder(story):
     """That of a broker which a partition waits for."""
     for topic, item in story.world.partitions.items():
-        if item.leader < 0 and not story.world.hosts[node := (item.isr or item.last_known)[0]].process:
+        if item.leader < 0 and not story.world.hosts[(node := (item.isr or item.last_known)[0])].process:
             story.happen(story.world.delete, node, topic, "folder")
             return [SITE]
     return []

@@ -108,17 +108,18 @@ def test_holders_are_named():
     )
 
 
-def test_a_watch_asks_kafka_when_the_verdict_changes_and_again_after_a_failure(monkeypatch, capsys):
+def test_a_watch_asks_kafka_when_the_verdict_changes_and_again_after_a_failure(monkeypatch):
     free, asked = chain([900, 900, 40, 40, 40, 70, 70], repeat(200)), []
 
     def follow(_broker, holds):
         asked.append(holds)
         if len(asked) == 2:
             raise AdminError("no broker answered")
+        return []
 
     Clock(monkeypatch, braking)
     monkeypatch.setattr(braking, "read_filesystems", lambda _paths: [{"free_bytes": next(free), "total_bytes": 1000}])
     monkeypatch.setattr(braking, "follow_verdict", follow)
-    braking.watch_disks(None, [], 0.95)
+    (line,) = braking.watch_disks(None, [], 0.95)
     assert asked == [False, True, True, None, False]
-    assert "the brake was not applied: no broker answered" in capsys.readouterr().out
+    assert "the brake was not applied: no broker answered" in line

@@ -11,7 +11,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._topics.free_space 
 
 GIB = 1 << 30
 HOUR = {"retention.ms": "3600000"}
-SHORTER = [Declared("clicks", configs=HOUR)]
+SHORTER = (Declared("clicks", configs=HOUR),)
 CONFIRM = {"kafka_confirm_data_loss": "orders:clicks"}
 
 
