@@ -347,7 +347,7 @@ claims:
   full_disks:
     cluster: K42
     minutes: 17
-    long_minutes: 23
+    long_minutes: 18
     fresh: true
     affected_by:
       [playbooks/free_space.yml, roles/kafka_free_space/*, plugins/module_utils/_space/*, plugins/module_utils/_topics/free_space.py,
@@ -411,7 +411,7 @@ claims:
       the same upgrade from version 0.2.0, whose plug-in and OAuth keys still work after a restart; Prometheus keeps its history
   release_0_3:
     cluster: K43
-    minutes: 7
+    minutes: 4
     fresh: true
     affected_by: *stored
     shows: >-
