@@ -85,6 +85,21 @@ def test_a_killed_run_leaves_the_brake_on_and_the_next_one_finishes(live, ledger
 
 
 @pytest.mark.long
+def test_a_share_of_zero_lets_applications_write_although_nothing_was_freed(live, ledger, declare):
+    rules = read_rules(live)
+    declare(kafka_topics=[{"name": TOPIC, "config": {"retention.ms": 86_400_000}}])
+    with flood(live):
+        fill_disks(live)
+    said = words(run("free_space", *CONFIRM, "-e", "kafka_free_space_share=0").output)
+    assert "There is no room for the reserve" in said
+    assert read_rules(live) == rules
+    ledger.write("ledger", 1000)
+    declare(kafka_topics=SHORTER)
+    run("free_space", *CONFIRM)
+    check_healthy(live, ledger, rules)
+
+
+@pytest.mark.long
 def test_without_a_reserve_a_deleted_partition_leads_out(live, ledger, declare):
     rules = read_rules(live)
     declare(kafka_disk_reserve=0)

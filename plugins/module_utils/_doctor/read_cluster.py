@@ -89,7 +89,7 @@ def read_cluster(brokers: Mapping[int, Endpoint], pace: Optional[Pace], longest:
         frozenset(throttled),
         throttled,
         compacted=frozenset(topic for topic, configs in topics.items() if "compact" in (configs[POLICY].value or "")),
-        brake=read_holders(brokers[asked]),
+        brake=read_holders(brokers[asked]) or [],
     )
     active = {node_id: Broker(snapshot.brokers[node_id].endpoint, longest) for node_id in serving}
     return _ask_brokers(state, active, {topic: _find_retention(topics[topic]) for topic in topics}, pace)

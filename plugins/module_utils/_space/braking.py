@@ -25,11 +25,11 @@ STEP_SECONDS = 1
 WATCH_SECONDS, LOOK_SECONDS, RETRY_SECONDS = 60, 1, 5
 
 
-def read_holders(broker: Endpoint) -> list[str]:
-    """Return who holds the brake; no one if the broker does not say. The login of a found cluster may lack the right to ask."""
+def read_holders(broker: Endpoint) -> Optional[list[str]]:
+    """Return who holds the brake; None if the broker does not say. The login of a found cluster may lack the right to ask."""
     with suppress(AdminError), AccessNode(broker) as node:
         return list_holders(node.quotas())
-    return []
+    return None
 
 
 def set_holders(node: AccessNode, stored: Quotas, holders: Collection[str]) -> bool:
@@ -73,9 +73,11 @@ def watch_disks(broker: HostNode, directories: Sequence[str], threshold: float) 
             time.sleep(RETRY_SECONDS)
 
 
-def drop_stale_holders(broker: Endpoint, watching: Collection[int]) -> list[str]:
+def drop_stale_holders(broker: Endpoint, watching: Collection[int]) -> Optional[list[str]]:
     """Take the brake from brokers that no longer watch their disks, and so could never let go; return the other holders."""
     valid, holders = {PLAYBOOK, *map(str, watching)}, read_holders(broker)
+    if holders is None:
+        return None
     if not valid.issuperset(holders):
         with suppress(AdminError), first_current(AccessNode, [broker]) as node:
             stored = node.quotas()

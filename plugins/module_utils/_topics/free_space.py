@@ -24,6 +24,8 @@ from .plan import DANGEROUS, INTERNAL
 # The configs that decide what Kafka deletes, and how soon a segment can go.
 LIMITS = ("retention.ms", "retention.bytes", "local.retention.ms", "local.retention.bytes", POLICY)
 ROLL = "segment.ms"
+# The run's own segment.ms ends in these digits, so that the run after an interrupted one tells it from the topic's own.
+ROLL_MARK = "997"
 REPLACES = "this replaces the cluster's default, and the messages that it does not keep would be deleted"
 TAKEN = (*LIMITS, ROLL, "segment.bytes")
 
@@ -75,23 +77,24 @@ def find_losses(topic: Declared, own: Mapping[str, str]) -> list[str]:
     return losses
 
 
-def choose_configs(topic: Declared, own: Mapping[str, str]) -> tuple[dict[str, str], bool]:
-    """Return a topic's new configs, and whether their segment.ms is the run's own.
+def choose_configs(topic: Declared, own: Mapping[str, str]) -> dict[str, str]:
+    """Return a topic's new configs, with a segment.ms of about its retention unless it has its own.
 
     Kafka deletes a segment only when its newest message has expired, and so never one that a producer is still writing to.
     """
     configs = {key: value for key, value in topic.configs.items() if key in TAKEN and value is not None}
     retention = configs.get("local.retention.ms") or configs.get("retention.ms") or "-1"
-    # An interrupted run has left it equal to the retention.
-    is_free = own.get(ROLL) in (None, own.get("retention.ms"), own.get("local.retention.ms"))
-    rolls = int(retention) > 0 and ROLL not in configs and is_free
-    return ({**configs, ROLL: retention} if rolls else configs), rolls
+    if int(retention) > 0 and (ROLL not in own or own[ROLL].endswith(ROLL_MARK)):
+        configs.setdefault(ROLL, str(int(retention) // 1000 * 1000 + int(ROLL_MARK)))
+    return configs
 
 
-def find_obstacles(hosts: Sequence[Host], largest: str) -> Iterator[Refusal]:
-    """Yield why a node could not start."""
+def find_obstacles(hosts: Sequence[Host], given_up: Collection[str]) -> Iterator[Refusal]:
+    """Yield why a node could not start; `given_up` are the topics whose loss is confirmed."""
     for host in (host for host in hosts if host.is_stuck):
         node, unformatted = host.node, {host.node.metadata_log_dir, *host.node.log_dirs}
+        sizes = host.info["topics"]
+        largest = max((name for name in given_up if name in sizes), key=sizes.__getitem__, default="")
         for space in host.info["filesystems"]:
             unformatted -= {*space["directories"]}
             if space["free_bytes"] + space["reserve_bytes"] < LEAST_BYTES:
@@ -144,9 +147,11 @@ def plan_space(
             refusals.append(Refusal(f"{topic.name}: {'; '.join(losses)}", step))
         # Without losses, an interrupted run may have set the limits already.
         elif topic.name in confirmed and any(topic.configs.get(key) for key in LIMITS):
-            configs[topic.name], rolls = choose_configs(topic, own[topic.name])
-            rolled += [topic.name] if rolls else []
+            configs[topic.name] = choose_configs(topic, own[topic.name])
             lines += [f"{topic.name}: {loss}" for loss in losses]
+        roll = configs.get(topic.name, {}).get(ROLL) or own[topic.name].get(ROLL, "")
+        if roll.endswith(ROLL_MARK) and not topic.configs.get(ROLL):
+            rolled.append(topic.name)
     if not logs:
         step = NextStep("Make a controller's host reachable, and run again with it", AGAIN, limit=NO_LIMIT)
         refusals.append(Refusal("no controller's metadata log could be read", step))
@@ -154,7 +159,7 @@ def plan_space(
         text = f"Declare a shorter retention.ms in kafka_topics. If you do that for {largest}, accept the loss of its older messages"
         reason = "nothing would be freed, because kafka_topics shortens the retention of no topic"
         refusals.append(Refusal(reason, NextStep(text, AGAIN, {CONFIRM: f"{cluster}:{largest}"})))
-    refusals += find_obstacles(hosts, largest)
+    refusals += find_obstacles(hosts, configs)
     stuck = [host for host in hosts if host.is_stuck]
     if refusals:
         lines += [refusal.reason for refusal in refusals]

@@ -56,7 +56,7 @@
     stall_timeout: "{{ kafka_free_space_stall_timeout }}"
   register: __kafka_space_freed
   failed_when: false # the next task fails with the way out
-  when: __kafka_broker_address | length > 0 and __kafka_space_plan.brakes
+  when: __kafka_broker_address | length > 0 and __kafka_space_plan.brakes and __kafka_space_plan.share > 0
 
 - name: Space | Fail if too little was freed
   kraftops.kafka.refuse:

@@ -53,6 +53,13 @@ def test_nothing_changes_without_a_confirmation_or_a_controller_or_in_check_mode
     assert "largest topics: clicks" in run.output or "--limit" in arguments
 
 
+def test_a_share_of_zero_does_not_wait_for_room_for_the_reserve(replay):
+    short = Record("kafka_space_info", ["broker-1"], {"failed": True, "msg": "no room"}, {"task": WAIT})
+    run = replay(*BOOK, *CONFIRM, "-e", "kafka_free_space_share=0", changes=[*fill("broker-1"), short])
+    brakes = [call.arguments["brake"] for call in run.orders("kafka_free_space")]
+    assert (run.code, brakes) == (0, [True, False]), run.output
+
+
 def test_the_brake_stays_on_if_too_little_was_freed(replay):
     short = Record(
         "kafka_space_info", ["broker-1"], {"failed": True, "msg": f"{DATA} needs 1 GiB more"}, {"task": WAIT}

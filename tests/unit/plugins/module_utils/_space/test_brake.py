@@ -108,6 +108,14 @@ def test_holders_are_named():
     )
 
 
+def test_a_broker_that_does_not_answer_is_not_taken_for_a_lifted_brake(monkeypatch):
+    def refuse(_broker):
+        raise AdminError("no answer")
+
+    monkeypatch.setattr(braking, "AccessNode", refuse)
+    assert braking.drop_stale_holders(None, []) is None
+
+
 def test_a_watch_asks_kafka_when_the_verdict_changes_and_again_after_a_failure(monkeypatch):
     free, asked = chain([900, 900, 40, 40, 40, 70, 70], repeat(200)), []
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from types import SimpleNamespace
 
 import pytest
@@ -48,7 +49,7 @@ def test_the_printed_steps_lead_from_no_retention_to_a_plan():
     last = plan(hosts)
     assert (last["next_steps"], last["controller"], last["brakes"]) == ([], "b", True)
     assert last["released"] == {"a": ["/d0"], "b": ["/d0"]}
-    assert last["configs"] == {"clicks": {**HOUR, "segment.ms": "3600000"}}
+    assert last["configs"] == {"clicks": {**HOUR, "segment.ms": "3600997"}}
     assert last["restore"] == {"clicks": {"segment.ms": None}}
 
 
@@ -76,7 +77,7 @@ def test_only_the_configs_about_deleting_are_taken():
     assert (found["configs"], found["restore"]) == ({"clicks": {**HOUR, "segment.ms": "5000"}}, {})
 
 
-@pytest.mark.parametrize(("own", "is_ours"), [("600000", False), ("3600000", True)])
+@pytest.mark.parametrize(("own", "is_ours"), [("600000", False), ("3600000", False), ("3600997", True)])
 def test_a_topic_keeps_its_own_segment_time_but_not_that_of_an_interrupted_run(own, is_ours):
     found = plan([make_host("a", 0, own={**HOUR, "segment.ms": own})])
     assert (found["next_steps"], "segment.ms" in found["configs"]["clicks"]) == ([], is_ours)
@@ -84,8 +85,22 @@ def test_a_topic_keeps_its_own_segment_time_but_not_that_of_an_interrupted_run(o
 
 
 def test_the_segment_time_of_an_interrupted_run_follows_a_shorter_retention():
-    found = plan([make_host("a", 0, own={"retention.ms": "86400000", "segment.ms": "86400000"})])
-    assert found["configs"] == {"clicks": {**HOUR, "segment.ms": "3600000"}}
+    found = plan([make_host("a", 0, own={"retention.ms": "86400000", "segment.ms": "86400997"})])
+    assert found["configs"] == {"clicks": {**HOUR, "segment.ms": "3600997"}}
+
+
+def test_the_segment_time_of_an_interrupted_run_goes_without_a_confirmation():
+    found = plan([make_host("a", 50, answers=True, own={**HOUR, "segment.ms": "3600997"})], confirmed=[])
+    assert (found["configs"], found["restore"]) == ({}, {"clicks": {"segment.ms": None}})
+
+
+@pytest.mark.parametrize(
+    ("confirmed", "named"), [(["pay"], ["pay"]), (["pay", "clicks"], ["clicks"]), (["gone"], []), ([], [])]
+)
+def test_only_a_confirmed_topic_is_offered_for_deletion(confirmed, named):
+    topics = [Declared(name, configs=HOUR) for name in confirmed]
+    steps = plan([make_host("a", 0, reserve=0)], topics, confirmed)["next_steps"]
+    assert re.findall(r"folder of a partition of (\w+)", str(steps)) == named
 
 
 def test_only_nodes_that_are_full_or_silent_start_again():
