@@ -57,6 +57,7 @@ def count_acks(live: Live) -> int:
 def check_serving(live: Live, machine: Machine) -> None:
     """Check that writes work, our services and timers run, the kernel has our settings, and the reserve has its blocks."""
     wait_for_write(live)
+    assert "state" in machine.run("ls /run/kafka/loaded").split(), "the record of the start was not finished"
     timers = machine.run("ls /etc/systemd/system/timers.target.wants | grep ^kafka").split()
     for unit in [*live.units(NODE), *timers]:
         assert machine.run(f"systemctl show --value --property=ActiveState {unit}") == "active", unit

@@ -10,12 +10,12 @@ from .process_state import OPTIONS, UNIT_DIGEST, find_digest, parse_options
 
 WITHOUT_EFFECT = ("#", ";", f"Environment={UNIT_DIGEST}=")
 # systemd uses these only when the process has ended, so a reload applies them.
-RESTART_POLICY = ("Restart=", "RestartSec=", "StartLimitIntervalSec=", "StartLimitBurst=")
+BETWEEN_STARTS = ("Restart=", "RestartSec=", "StartLimitIntervalSec=", "StartLimitBurst=", "ExecStartPre=")
 
 
 def needs_restart(line: str) -> bool:
     """Return whether a line of the JVM options or of the unit shapes the process."""
-    return bool(line.strip()) and not line.lstrip().startswith(WITHOUT_EFFECT + RESTART_POLICY)
+    return bool(line.strip()) and not line.lstrip().startswith(WITHOUT_EFFECT + BETWEEN_STARTS)
 
 
 def read_directives(unit: str) -> list[str]:

@@ -111,6 +111,19 @@ def test_what_another_version_of_the_collection_put_there_goes_away(tmp_path: Pa
     assert found == {path.name for path in files}
 
 
+def test_the_probe_reports_a_broker_that_is_still_starting_in_one_line():
+    code = (
+        "import runpy, sys\n"
+        "probe = runpy.run_path(sys.argv[1])\n"
+        "def refuse(_directory): raise probe['AdminError']('node-1:9096 did not answer')\n"
+        "probe['main'].__globals__['write_metrics'] = refuse\n"
+        "probe['main']()"
+    )
+    command = [sys.executable, "-c", code, ROLE / "files/kafka-probe"]
+    done = subprocess.run(command, cwd=ROLE.parents[1] / ".collections", text=True, capture_output=True, check=False)
+    assert (done.returncode, done.stderr) == (1, "The cluster was not probed: node-1:9096 did not answer\n")
+
+
 def test_the_probe_does_not_load_what_only_runs_need():
     code = "import runpy, sys; runpy.run_path(sys.argv[1]); print(*sys.modules)"
     command = [sys.executable, "-c", code, ROLE / "files/kafka-probe"]

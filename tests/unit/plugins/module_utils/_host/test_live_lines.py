@@ -31,6 +31,11 @@ def test_a_running_node_loses_its_start_limit_at_once():
     assert rewrite_live_lines(UNIT, written, unit("b", *lines)) == written
 
 
+def test_what_runs_before_a_start_changes_at_once():
+    old, new = unit("a", "ExecStartPre=-timeout 5 x"), unit("b", "ExecStartPre=-timeout 60 x")
+    assert rewrite_live_lines(UNIT, old, new) == unit("a", "ExecStartPre=-timeout 60 x")
+
+
 @pytest.mark.parametrize(
     ("path", "old", "new"),
     [
