@@ -202,7 +202,7 @@ claims:
       without a restart; the advice of the alert about a scrape near its sample limit works; an uninstall keeps what the monitoring needs
   machine:
     cluster: K50
-    minutes: 45
+    minutes: 30
     only_long: true
     affected_by: [tools/hosts/machine.sh, tests/lab/machine.py]
     shows: >-
