@@ -96,21 +96,25 @@ def test_site_alone_leads_out_if_the_last_leader_only_lacks_its_last_writes(live
     assert LONGEST in way.said
 
 
+def kill_broker(live, host):
+    """Kill a broker, and wait until it is fenced. POWER_OFF may leave it the time to begin a controlled shutdown."""
+    live.run(host, "systemctl kill --signal=KILL kafka.service; systemctl stop kafka.service")
+    node_id = live.nodes[host].node_id
+    wait_for(f"{host} to be fenced", 60, lambda: node_id not in read_cluster(live.brokers[:1]).unfenced)
+
+
 def make_circle(live, ledger, first, second):
     """Let one topic wait for node-2 and another for node-3. Each of them lacks the end of that topic, which the other one has."""
     asked = live.brokers[:1]
     for topic in (first, second):
         ledger.create(topic, "--replica-assignment=12:13 --config=min.insync.replicas=1")
         ledger.write(topic, 20_000)
-    live.run("node-3", POWER_OFF)
-    wait_for("a smaller ISR", 60, lambda: read_partition(asked, second).isr == (12,))
-    live.run("node-2", POWER_OFF)
-    wait_for("no leader", 60, lambda: read_partition(asked, second).leader < 0)
+    kill_broker(live, "node-3")
+    kill_broker(live, "node-2")
     live.run("node-3", POWER_ON)
     wait_for("node-3 to serve", 120, lambda: 13 in read_cluster(asked).unfenced)
     elect_unclean(asked[0], second)
-    live.run("node-3", POWER_OFF)
-    wait_for("node-3 to be fenced", 60, lambda: 13 not in read_cluster(asked).unfenced)
+    kill_broker(live, "node-3")
     damage_copy(live, "node-2", f"{first}-0", "tail")
     damage_copy(live, "node-3", f"{second}-0", "tail")
 
