@@ -127,7 +127,8 @@ def test_site_starts_brokers_that_wait_for_each_other(live, ledger, third):
     if third == "stopped":
         live.run("node-1", POWER_OFF)
     said = words(playbook("kraftops.kafka.site", "--limit=node-2,node-3").output)
-    assert (LONGEST in said, "were not elected" in said, "must not start" in said) == (True, False, False), said
+    assert (LONGEST in said, "were not elected" in said) == (True, False), said
+    assert {12, 13} <= read_cluster(live.brokers).unfenced, said
     assert follow_advice("site").playbooks == ["site"]
     wait_until_whole(live, BROKERS)
     assert ledger.find_lost() == {}
