@@ -346,8 +346,8 @@ claims:
       acknowledged message is lost
   full_disks:
     cluster: K42
-    minutes: 17
-    long_minutes: 18
+    minutes: 15
+    long_minutes: 15
     fresh: true
     affected_by:
       [playbooks/free_space.yml, roles/kafka_free_space/*, plugins/module_utils/_space/*, plugins/module_utils/_topics/free_space.py,

@@ -8,4 +8,4 @@ bugfixes:
   - A slow boot no longer cuts short the record of what Kafka has loaded, without which a run overlooks changed drop-ins.
 minor_changes:
   - The doctor names the topics that fill a disk, and reports brokers that are waiting for their quorum.
-  - The ``site`` playbook names the full disk of a stopped node before it tries a start.
+  - The ``site`` playbook names the full disk of a node before it changes anything.

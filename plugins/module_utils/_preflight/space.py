@@ -36,15 +36,19 @@ def advise_retention(cluster: str, sizes: Mapping[str, int], used: int) -> Optio
 
 
 def check_space(node: Node, report: HostReport) -> Iterator[Obstacle]:
-    """Yield each full file system of a node that the run would have to start."""
-    full = [item for item in report["directories"] if item["free_bytes"] < LEAST_BYTES and not report["kafka_active"]]
+    """Yield each full file system of a node, unless it runs and can go on with another data disk."""
+    full = [item for item in report["directories"] if item["free_bytes"] < LEAST_BYTES]
+    paths = {item["path"] for item in full}
+    # A process alone proves nothing: Kafka 3.9 starts on a full disk, and ends at its first write.
+    if report["kafka_active"] and node.metadata_log_dir not in paths and {*node.log_dirs} - paths:
+        return
     # The data directories come last, and so stand for a file system that they share with the metadata log.
     for mountpoint, directory in {item["mountpoint"]: item for item in full}.items():
         sizes = report.get("topic_sizes", {}).get(mountpoint, {})
         step = advise_retention(node.cluster, sizes, directory["size_bytes"])
         variable = "kafka_log_dirs" if directory["path"] in node.log_dirs else "kafka_metadata_log_dir"
         space = f"{format_size(directory['free_bytes'])} of {format_size(directory['size_bytes'])} free"
-        facts = [f"Kafka cannot start, because the disk {mountpoint} is full ({space})", *describe_topics(sizes)]
+        facts = [f"Kafka cannot run, because the disk {mountpoint} is full ({space})", *describe_topics(sizes)]
         fix = "Enlarge the disk and run again, or shorten a topic's retention" if step else ENLARGE
         step = step or NextStep(f"{fix}. Then run again", AGAIN)
         yield Obstacle(node.name, variable, directory["path"], "; ".join(facts), fix, step)

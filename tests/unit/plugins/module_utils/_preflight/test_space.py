@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
 import pytest
+
+from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.space import check_space
 
 DATA, METADATA, MIB = "/var/lib/kafka/data", "/var/lib/kafka/metadata", 1 << 20
 
@@ -53,11 +57,28 @@ def test_a_run_that_starts_nothing_there_goes_on(running, options):
     assert running.problems() == []
 
 
-@pytest.mark.parametrize("state", [{"kafka_active": True}, {"kafka_masked": True}])
-def test_a_node_that_runs_or_is_skipped_is_no_obstacle(running, state):
+def test_a_node_that_is_skipped_is_no_obstacle(running):
     fill(running, "broker-2", DATA, clicks=880)
-    running.reports["broker-2"].update(state)
+    running.reports["broker-2"]["kafka_masked"] = True
     assert running.problems() == []
+
+
+@pytest.mark.parametrize(("name", "path"), [("broker-2", DATA), ("broker-2", METADATA), ("controller-1", METADATA)])
+def test_a_node_that_runs_between_two_crashes_is_refused_too(running, name, path):
+    """Kafka 3.9 starts on a full disk and opens its ports, but ends at its first write."""
+    fill(running, name, path, clicks=880)
+    running.reports[name]["kafka_active"] = True
+    assert "is full" in running.problems()[0]
+
+
+@pytest.mark.parametrize(("is_active", "count"), [(True, 0), (False, 1)])
+def test_a_broker_goes_on_running_on_its_other_disk(is_active, count):
+    node = SimpleNamespace(name="broker-2", cluster="orders", metadata_log_dir="/m", log_dirs=["/a", "/b"])
+    directories = [
+        {"path": path, "mountpoint": path, "size_bytes": 900 * MIB, "free_bytes": free * MIB}
+        for path, free in (("/m", 500), ("/a", 0), ("/b", 500))
+    ]
+    assert len(list(check_space(node, {"directories": directories, "kafka_active": is_active}))) == count
 
 
 def test_a_node_outside_the_limit_is_no_obstacle(running):
