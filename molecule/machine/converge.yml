@@ -3,6 +3,12 @@
   hosts: kafka
   gather_facts: false
   tasks:
+    # The guest's sshd may still close connections just after its first greeting.
+    - name: Converge | Wait for a login
+      ansible.builtin.wait_for_connection:
+        sleep: 5
+        timeout: 300
+
     - name: Converge | Wait for the data disk
       ansible.builtin.systemd_service:
         name: var-lib-kafka.mount
