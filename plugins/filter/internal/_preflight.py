@@ -57,7 +57,7 @@ options:
     type: list
     elements: str
     default: []
-  starts: {description: Whether this run starts stopped nodes; no node may then have a full disk., type: bool, default: false}
+  starts: {description: Whether the run starts nodes; it then refuses those that a full disk stops., type: bool, default: false}
   others:
     description: Deprecated; see O(hostvars). The results for nodes outside the run's limit, by name or before O(accept_new_disk).
     type: list
@@ -210,7 +210,7 @@ class Verdict:
             self.problems += check_tags(host, self.reports[host], run, skipped)
 
     def check_starts(self, run: Collection[str], skipped: Collection[str]) -> None:
-        """Check that no node has a disk so full that it cannot start, or is about to stop."""
+        """Check that a full disk keeps no node of the run from starting or from staying up."""
         if {"all", "kafka"} & {*run} and "kafka" not in skipped:
             for host, report in self.reports.items():
                 if host not in self.outside and host not in self.leaving:
