@@ -87,6 +87,7 @@ plugin_routing:
     kafka_metadata_info: {redirect: kraftops.kafka.internal.kafka_metadata_info}
     kafka_metadata_restore: {redirect: kraftops.kafka.internal.kafka_metadata_restore}
     kafka_mirror_info: {redirect: kraftops.kafka.internal.kafka_mirror_info}
+    kafka_mirror_ledger: {redirect: kraftops.kafka.internal.kafka_mirror_ledger}
     kafka_mirror_topics: {redirect: kraftops.kafka.internal.kafka_mirror_topics}
     kafka_missed_election: {redirect: kraftops.kafka.internal.kafka_missed_election}
     kafka_oauth_check: {redirect: kraftops.kafka.internal.kafka_oauth_check}

@@ -127,6 +127,7 @@ internal:
     - kafka_metadata_info
     - kafka_metadata_restore
     - kafka_mirror_info
+    - kafka_mirror_ledger
     - kafka_mirror_topics
     - kafka_missed_election
     - kafka_oauth_check

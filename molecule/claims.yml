@@ -539,13 +539,16 @@ claims:
       connectors come through a roll
   mirror:
     cluster: K36
-    minutes: 15
-    long_minutes: 8
-    affected_by: [plugins/module_utils/_connect/*, plugins/module_utils/_switch_over/*, roles/kafka_switch_over/*]
+    minutes: 24
+    long_minutes: 11
+    affected_by:
+      [plugins/module_utils/_connect/*, plugins/module_utils/_switch_over/*, roles/kafka_switch_over/*, plugins/module_utils/_admin/codecs.py,
+       plugins/module_utils/_admin/batches.py, plugins/module_utils/_admin/mirror_node.py]
     shows: >-
       only committed messages are copied; a mirror that may not read raises an alert; no consumer skips a message in a planned switch-over, a killed
-      one, one from Kafka 3.9 on ZooKeeper, or one from a dead source; a shorter retention on the target needs a confirmation; *long:* a prefix,
-      a cancelled switch-over, and 1,000 topics
+      one, one from Kafka 3.9 on ZooKeeper, or one from a dead source; a shorter retention on the target needs a confirmation; a lost, trimmed, replaced or
+      overtaken copy, a foreign write and a rejected message are named and mended, in all four codecs; a source that returns is fenced, and a mirror
+      that is declared again moves no group; *long:* a prefix, a cancelled switch-over, one without a ledger, the way back, and 1,000 topics
   workers:
     cluster: K37
     minutes: 15

@@ -1,5 +1,5 @@
 ---
-# Move applications from a mirror's source to its target. --check is the drill, and a killed run can be repeated. See docs/mirrors.md.
+# Move applications from a mirror's source to its target. --check is the drill, and a killed run can be repeated. See docs/switch_over.md.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
 

@@ -52,6 +52,8 @@ groups:
           and on (cluster, instance, mirror) kafka:mirror:measured)
       - record: kafka:mirror:stale_groups
         expr: max by (cluster, mirror) (kafka_mirror_stale_groups and on (cluster, instance, mirror) kafka:mirror:measured)
+      - record: kafka:mirror:findings
+        expr: max by (cluster, mirror, kind) (kafka_mirror_findings and on (cluster, instance) kafka:worker:healthy == 1)
 
       # The other workers take over its tasks. If they cannot, the alerts about tasks and mirrors page.
       - alert: KafkaConnectWorkerDown
@@ -135,6 +137,17 @@ groups:
         description: >-
           The lag of the mirror {{ $labels.mirror }} into {{ $labels.cluster }} is {{ $value | humanizePercentage }} of a topic's retention time on
           the source.
+      - alert: KafkaMirrorCopyDiffers
+        profile: core
+        severity: warning
+        since: "3.9"
+        dashboard: kafka-connect
+        expr: sum by (cluster, mirror) (kafka:mirror:findings) > 0
+        for: 5m
+        keep_firing_for: 5m
+        summary: "The copies of the mirror {{ $labels.mirror }} differ from their source"
+        description: >-
+          In {{ $value }} places, {{ $labels.cluster }} may lack messages that the mirror {{ $labels.mirror }} should have copied, or has others.
       - alert: KafkaMirrorOffsetsStale
         profile: core
         severity: warning

@@ -126,6 +126,7 @@ MIRRORS = (
         "deletes messages that were never copied.",
         _query_topics("retention_used:ratio"),
         unit="percentunit",
+        width=8,
     ),
     graph(
         "Groups with stale offsets",
@@ -133,6 +134,15 @@ MIRRORS = (
         "KafkaMirrorOffsetsStale.",
         Query(f"max by (mirror) (kafka:mirror:stale_groups{{{MIRROR}}})", "{{mirror}}"),
         unit="none",
+        width=8,
+    ),
+    graph(
+        "Findings in the copies",
+        "Places where a copy lacks messages of its source, or has others. Normal: 0. Otherwise, see the runbook "
+        "KafkaMirrorCopyDiffers.",
+        Query(f"max by (mirror, kind) (kafka:mirror:findings{{{MIRROR}}})", "{{mirror}} {{kind}}"),
+        unit="none",
+        width=8,
     ),
 )
 WORKERS = (

@@ -69,6 +69,7 @@ MAY_BE_EMPTY: Mapping[tuple[str, str], str] = {
     (CONNECT, "Failed and skipped records"): _NO_TASK,
     (CONNECT, "Mirror lag in time"): _NO_MIRROR,
     (CONNECT, "Mirror lag in messages"): _NO_MIRROR,
+    (CONNECT, "Findings in the copies"): _NO_MIRROR,
     (CONNECT, "Source retention used"): "No topic with a retention time is measured",
     (CONNECT, "Groups with stale offsets"): _NO_MIRROR,
     (CONNECT, "Tasks, by worker"): _NO_WORKER,

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import json
 import shlex
 import time
-import uuid
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
@@ -14,14 +12,14 @@ import pytest
 from tests.lab.advice import follow_advice
 from tests.lab.change import Background, docker, words
 from tests.lab.clients import write
-from tests.lab.connect import ask_worker, read_passwords, run_book, wait_for_alert
+from tests.lab.connect import ask_worker, run_book, wait_for_alert
 from tests.lab.doctor import ask_doctor
-from tests.lab.live import Live, figure, wait_for
+from tests.lab.live import figure, wait_for
 from tests.lab.metrics import Prometheus
-from tests.lab.mirrors import CLIENTS, Application, connect, wait_for_copy
+from tests.lab.mirrors import CLIENTS, WORKER, Application, check_group, fill_topics, read_advice, wait_for_copy
 
 testinfra_hosts = ["ansible://west-1"]
-WORKER, OLD = "west-1", "monitor-1:19092"
+OLD = "monitor-1:19092"
 JAVA = "java -Xmx384m -XX:TieredStopAtLevel=1 -cp '/opt/kafka/kafka-3.9.2/libs/*'"
 OLD_BROKER = f"""
 zookeeper.connect=127.0.0.1:2181
@@ -33,30 +31,6 @@ offsets.topic.replication.factor=1
 offsets.topic.num.partitions=1
 group.initial.rebalance.delay.ms=0
 """
-
-
-@pytest.fixture(scope="module")
-def live():
-    return Live("west")
-
-
-@pytest.fixture
-def name(live):
-    unique = f"m{uuid.uuid4().hex[:6]}"
-    yield unique
-    for connector in ask_worker(live, WORKER, "/connectors"):
-        ask_worker(live, WORKER, f"/connectors/{connector}", "DELETE")
-
-
-@pytest.fixture
-def east(live, name):
-    live.run("east-1", f"kafka-topics --create --topic {name} --partitions 2 --config cleanup.policy=compact")
-    return connect(live, "east", name)
-
-
-@pytest.fixture
-def west(live, name):
-    return connect(live, "west", name)
 
 
 @pytest.fixture
@@ -74,29 +48,6 @@ def old(live, name):
     wait_for("the old broker", 30, lambda: live.hosts[CLIENTS].run(f"kcat -L -b {OLD}").rc == 0)
     yield Application(live, f"kcat -b {OLD}", name)
     live.run(CLIENTS, f"systemctl stop {' '.join(programs)}")
-
-
-@pytest.fixture
-def declare(name, tmp_path):
-    def write_variables(source="east", **more):
-        mirror = {
-            "from": source,
-            "password": read_passwords()["connect"],
-            "topics": [f"{name}*"],
-            "groups": [f"{name}-*"],
-        }
-        (tmp_path / "mirror.json").write_text(json.dumps({"kafka_mirrors": {name: {**mirror, **more}}}), "utf-8")
-        return "-e", f"@{tmp_path}/mirror.json"
-
-    return write_variables
-
-
-def check_group(what, target, group, seen, last):
-    """Let a group go on, and return how many messages it gets twice. Without an offset, it would skip to the end."""
-    seen = seen + target.consume(group, reset="latest")
-    assert set(seen) == set(range(1, last + 1))
-    figure(f"{what}, group {group}: {last} messages acknowledged, none lost, {len(seen) - last} repeated")
-    return len(seen) - last
 
 
 def test_committed_messages_arrive_and_the_lag_is_true(live, name, east, west, declare):
@@ -178,13 +129,13 @@ def test_a_source_on_zookeeper_with_more_history_and_a_lagging_group(old, west, 
     assert way.playbooks == ["connect", "connect"]
     assert "retention" in words(way.plays[0].output)
     wait_for_copy(west, 1000)
-    assert follow_advice("switch_over", *arguments).playbooks == ["switch_over", "switch_over"]
+    assert follow_advice("switch_over", *arguments).playbooks == ["switch_over"]
     assert west.send(1001, 1100)
     assert check_group("from ZooKeeper", west, "billing", seen["billing"], 1100) == 0
-    check_group("from ZooKeeper", west, "slow", seen["slow"], 1100)
+    assert check_group("from ZooKeeper", west, "slow", seen["slow"], 1100) == 0
 
 
-def test_a_dead_source_needs_a_confirmation(live, name, east, west, declare):
+def test_a_dead_source_needs_a_confirmation_and_is_fenced_when_it_returns(live, name, east, west, declare):
     assert east.send(1, 1000)
     seen = east.consume("billing", "-c 700")
     run_book("connect", *declare())
@@ -198,6 +149,26 @@ def test_a_dead_source_needs_a_confirmation(live, name, east, west, declare):
     assert way.plays[0].code != 0
     assert "lag" in words(way.plays[0].output)
     check_group("a dead source", west, "billing", seen, 1000)
+
+    wait_for("the source", 30, lambda: east.send(1001, 1040))
+    assert west.send(2001, 2500)
+    assert len(east.consume("billing")) >= 340
+    refused = run_book("switch_over", *declare(), code=2)
+    assert f"{name}-0: the source has uncopied messages" in words(refused.output)
+    assert not east.send(0, 0)
+    assert not replace(east, name=f"{name}-later").send(0, 0)
+    run_book(*read_advice(refused, 1))
+    run_book("switch_over", *declare())
+
+    # Somebody reverts the commit that removed the mirror.
+    run_book("connect", *declare(state="absent"))
+    refused = run_book("connect", *declare(), code=2)
+    assert ask_worker(live, WORKER, "/connectors") == []
+    run_book(*read_advice(refused))
+    wait_for("the late messages", 30, lambda: 1040 in west.read())
+    # MirrorMaker moves idle groups every 10 s.
+    time.sleep(35)
+    assert check_group("a revived mirror", west, "billing", [], {*range(1001, 1041), *range(2001, 2501)}) == 0
 
 
 @pytest.mark.long
@@ -229,6 +200,7 @@ def test_a_thousand_topics_are_measured_and_switched_over(live, name, east, west
     topics = [{"name": f"{name}-{number}", "partitions": 1} for number in range(999)]
     try:
         run_book("topics", "--limit", "east-1", kafka_topics=topics)
+        fill_topics(live, [topic["name"] for topic in topics], f"{name}-998-slow")
         assert east.send(1, 1000)
         seen = east.consume("billing")
         assert "cannot be created" in words(
@@ -238,11 +210,15 @@ def test_a_thousand_topics_are_measured_and_switched_over(live, name, east, west
         run_book("connect", *declare())
         measured = f'count(kafka_mirror_lag_messages{{mirror="{name}"}} == 0)'
         wait_for("the lag of each topic", 40, lambda: Prometheus(live).number(measured) == 1000)
-        done = run_book("switch_over", *declare())
-        figure(f"the switch-over of 1,000 topics took {done.wall:.0f} s")
+        with ThreadPoolExecutor() as pool:
+            running = pool.submit(run_book, "switch_over", *declare())
+            last, denied = send_until_denied(east, 1000, running)
+            done = running.result()
+        figure(f"1,000 topics: the run took {done.wall:.0f} s, and paused writes for {time.monotonic() - denied:.0f} s")
         assert len(done.output.splitlines()) < 50
         assert not replace(east, name=f"{name}-998").send(0, 0)
-        assert west.send(1001, 1100)
-        assert check_group("1,000 topics", west, "billing", seen, 1100) == 0
+        assert west.send(last + 1, last + 100)
+        assert check_group("1,000 topics", west, "billing", seen, last + 100) == 0
+        assert replace(west, name=f"{name}-998").consume("slow", reset="latest") == list(range(51, 101))
     finally:
         live.everywhere(f"kafka-topics --delete --if-exists --topic '{name}-.*'", live.nodes)

@@ -15,7 +15,7 @@ import ssl
 import time
 from collections.abc import Mapping
 from functools import lru_cache
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Optional
 
 from .._base.endpoint import Endpoint
 from .._base.mechanisms import PLAIN, SCRAM_512, name_hash
@@ -42,6 +42,20 @@ class TopicView(NamedTuple):
 
     brokers: dict[int, Endpoint]
     partitions: tuple[Partition, ...]
+
+
+def request_append(topic: str, partition: int, key: Optional[bytes], value: bytes, timeout: float) -> Any:
+    """Return the request that writes one message with acks=all."""
+    from kafka.protocol.producer import ProduceRequest
+    from kafka.record.memory_records import MemoryRecordsBuilder
+
+    batch = MemoryRecordsBuilder(magic=2, compression_type=0, batch_size=FETCH_BYTES)
+    batch.append(int(time.time() * 1000), key, value)
+    batch.close()
+    written = ProduceRequest.TopicProduceData.PartitionProduceData(index=partition, records=bytes(batch.buffer()))
+    topics = [ProduceRequest.TopicProduceData(name=topic, partition_data=[written])]
+    # The broker times out first, so that a slow replica gives another error than a silent broker. Later versions need the topic's id.
+    return ProduceRequest[9](acks=ALL_REPLICAS, timeout_ms=int(timeout * 800), topic_data=topics, max_version=9)
 
 
 class ClientConnection:
@@ -109,16 +123,7 @@ class ClientConnection:
 
     def produce(self, topic: str, partition: int, value: bytes) -> int:
         """Write one message with acks=all; return its offset."""
-        from kafka.protocol.producer import ProduceRequest
-        from kafka.record.memory_records import MemoryRecordsBuilder
-
-        batch = MemoryRecordsBuilder(magic=2, compression_type=0, batch_size=FETCH_BYTES)
-        batch.append(int(time.time() * 1000), None, value)
-        batch.close()
-        written = ProduceRequest.TopicProduceData.PartitionProduceData(index=partition, records=bytes(batch.buffer()))
-        topics = [ProduceRequest.TopicProduceData(name=topic, partition_data=[written])]
-        # The broker times out first, so that a slow replica gives another error than a silent broker.
-        request = ProduceRequest[9](acks=ALL_REPLICAS, timeout_ms=int(self._timeout * 800), topic_data=topics)
+        request = request_append(topic, partition, None, value, self._timeout)
         result = self._ask(request).responses[0].partition_responses[0]
         _check(result.error_code)
         return int(result.base_offset)

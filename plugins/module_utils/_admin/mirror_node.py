@@ -5,9 +5,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import NamedTuple
+from typing import NamedTuple, Optional
 
 from .batches import Batch, read_batches
+from .client import request_append
 from .client_node import ClientNode
 from .moves import Name
 from .resources import split_batches
@@ -26,10 +27,16 @@ class Setting(NamedTuple):
 
 
 class Group(NamedTuple):
-    """A consumer group: its state, such as Empty or Stable, and its committed offsets."""
+    """A consumer group: its state, such as Empty or Stable, and its committed offsets with the `metadata` that some have."""
 
     state: str
     offsets: dict[Name, int]
+    metadata: Mapping[Name, str] = {}
+
+    @property
+    def is_active(self) -> bool:
+        """Whether it has members."""
+        return self.state not in ("Empty", "Dead")
 
 
 class Fetched(NamedTuple):
@@ -37,7 +44,6 @@ class Fetched(NamedTuple):
 
     stable: int
     batches: list[Batch]
-    data: bytes
 
 
 class MirrorNode(ClientNode):
@@ -68,13 +74,13 @@ class MirrorNode(ClientNode):
                 }
         return found
 
-    def list_consumers(self) -> dict[str, str]:
-        """Return the states of the consumer groups that the broker coordinates; before Kafka 2.6, they are empty."""
+    def list_consumers(self, kinds: tuple[str, ...] = ("", "consumer")) -> dict[str, str]:
+        """Return the states of the groups of some protocol types that the broker coordinates; before Kafka 2.6, they are empty."""
         from kafka.protocol.admin import ListGroupsRequest
 
         answer = self._ask(ListGroupsRequest())
         self._check(answer.error_code, None)
-        return {item.group_id: item.group_state for item in answer.groups if item.protocol_type in ("", "consumer")}
+        return {item.group_id: item.group_state for item in answer.groups if item.protocol_type in kinds}
 
     def read_group(self, group: str, state: str) -> Group:
         """Return one of those groups."""
@@ -85,14 +91,16 @@ class MirrorNode(ClientNode):
             [described] = self._ask(DescribeGroupsRequest(groups=[group])).groups
             self._check_part(described.error_code, f"group {group}")
             state = described.group_state
-        answer, offsets = self._ask(OffsetFetchRequest(group_id=group, topics=None, max_version=7)), {}
+        answer, offsets, metadata = self._ask(OffsetFetchRequest(group_id=group, topics=None, max_version=7)), {}, {}
         self._check_part(answer.error_code, f"group {group}")
         for topic in answer.topics:
             for item in topic.partitions:
                 self._check_part(item.error_code, f"group {group}")
                 if item.committed_offset >= 0:
                     offsets[topic.name, item.partition_index] = item.committed_offset
-        return Group(state, offsets)
+                if item.metadata:
+                    metadata[topic.name, item.partition_index] = item.metadata
+        return Group(state, offsets, metadata)
 
     def find_coordinator(self, group: str) -> int:
         """Return the id of the broker that keeps the offsets of a group."""
@@ -102,13 +110,14 @@ class MirrorNode(ClientNode):
         self._check_part(answer.error_code, f"group {group}")
         return int(answer.node_id)
 
-    def commit(self, group: str, offsets: Mapping[Name, int]) -> None:
+    def commit(self, group: str, offsets: Mapping[Name, int], metadata: Mapping[Name, str]) -> None:
         """Commit offsets for a group without members."""
         from kafka.protocol.consumer import OffsetCommitRequest
 
         kind, topics = OffsetCommitRequest.OffsetCommitRequestTopic, dict[str, list[object]]()
         for (name, number), offset in offsets.items():
             partition = kind.OffsetCommitRequestPartition(partition_index=number, committed_offset=offset)
+            partition.committed_metadata = metadata.get((name, number), "")
             topics.setdefault(name, []).append(partition)
         wanted = [kind(name=name, partitions=partitions) for name, partitions in topics.items()]
         for topic in self._ask(OffsetCommitRequest(group_id=group, topics=wanted, max_version=8)).topics:
@@ -130,11 +139,15 @@ class MirrorNode(ClientNode):
         for topic in answer.responses:
             for item in topic.partitions:
                 self._check_part(item.error_code, f"{topic.topic}-{item.partition_index}")
-                data = bytes(item.records or b"")
                 aborted = [(entry.first_offset, entry.producer_id) for entry in item.aborted_transactions or ()]
-                batches = list(read_batches(data, aborted))
-                found[topic.topic, item.partition_index] = Fetched(item.last_stable_offset, batches, data)
+                batches = list(read_batches(bytes(item.records or b""), aborted))
+                found[topic.topic, item.partition_index] = Fetched(item.last_stable_offset, batches)
         return found
+
+    def append(self, name: Name, key: Optional[bytes], value: bytes) -> None:
+        """Write one message with acks=all."""
+        answer = self._ask(request_append(*name, key, value, self.timeout_ms / 1000))
+        self._check_part(answer.responses[0].partition_responses[0].error_code, name[0])
 
     def _check_part(self, code: int, part: str) -> None:
         from kafka.errors import for_code

@@ -76,6 +76,8 @@ class Metadata(NamedTuple):
     partitions: tuple[Partition, ...]
     degraded: frozenset[int] = frozenset()
     """The unfenced brokers that have replicas in a failed directory."""
+    topic_ids: tuple[tuple[str, str], ...] = ()
+    """Each topic with its id, which is empty before Kafka 2.8."""
 
     @property
     def endpoints(self) -> dict[int, Endpoint]:
@@ -111,7 +113,8 @@ class BrokerNode(AdminNode):
         answer = self._ask(MetadataRequest(topics=None, allow_auto_topic_creation=False))
         brokers = {item.node_id: self._registration(item.node_id, item) for item in answer.brokers}
         offline = {node for topic in answer.topics for item in topic.partitions for node in item.offline_replicas or ()}
-        return Metadata(answer.cluster_id, brokers, read_partitions(answer), frozenset(offline & brokers.keys()))
+        ids = tuple((topic.name, str(topic.topic_id or "")) for topic in answer.topics)
+        return Metadata(answer.cluster_id, brokers, read_partitions(answer), frozenset(offline & brokers.keys()), ids)
 
     def registered(self) -> dict[int, Registration]:
         """Return the registered brokers, including fenced ones from Kafka 4.0 on."""

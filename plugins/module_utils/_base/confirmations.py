@@ -38,10 +38,17 @@ CONFIRMATIONS = {
     "kafka_confirm_data_loss": Confirmation(
         LIST, "orders:log.retention.ms", "lose messages through a property change, in a topic, or on a host's disk", []
     ),
+    "kafka_confirm_gaps": Confirmation(
+        LIST,
+        "standby:orders/0/deleted-100-499",
+        "accept a finding in a mirror's copy, and let groups skip those messages",
+        [],
+    ),
     "kafka_confirm_load_test": Confirmation(SWITCH, "orders", "run a load test on a cluster with traffic", False),
     "kafka_confirm_mirror": Confirmation(
         LIST, "standby:old", "accept that a mirror's target differs from its source, or lacks some of its messages", []
     ),
+    "kafka_confirm_mirror_restart": Confirmation(LIST, "standby:old", "start a mirror again after its switch-over", []),
     "kafka_confirm_old_clients": Confirmation(NAME, "orders", "upgrade even though old clients can no longer connect"),
     "kafka_confirm_repeats": Confirmation(
         LIST, "standby:billing", "let a consumer group read messages again after a switch-over", []
@@ -51,6 +58,9 @@ CONFIRMATIONS = {
     ),
     "kafka_confirm_source_lost": Confirmation(
         LIST, "standby:old", "switch over without the messages that a mirror has not copied", []
+    ),
+    "kafka_copy_again": Confirmation(
+        LIST, "standby:orders", "let a mirror copy a topic again from its start", [], is_task=True
     ),
     "kafka_finalize": Confirmation(TEXT, "orders:4.4", "finalize the features of a release", is_task=True),
     "kafka_foreign_overrides": Confirmation(
@@ -63,7 +73,9 @@ CONFIRMATIONS = {
     "kafka_remove": Confirmation(NAME, "broker-4", "remove nodes from their cluster", [], is_task=True),
     "kafka_replace": Confirmation(NAME, "broker-3", "start a node with new disks", is_task=True),
     "kafka_restart_all": Confirmation(REQUEST, "true", "restart nodes that have no pending change", False),
-    "kafka_switch_over_cancel": Confirmation(SWITCH, "standby", "give up an unfinished switch-over", False),
+    "kafka_switch_over_cancel": Confirmation(
+        SWITCH, "standby", "give up an unfinished switch-over, or lift the denial of a deleted mirror", False
+    ),
     "kafka_topics_allow_delete": Confirmation(LIST, "orders:old-orders", "delete topics that are declared absent", []),
     "kafka_uninstall": Confirmation(NAME, "orders", "uninstall a cluster", is_task=True),
     "kafka_uninstall_data": Confirmation(NAME, "orders", "delete the data of that cluster too"),

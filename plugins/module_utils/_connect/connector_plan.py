@@ -15,6 +15,7 @@ from .._results.connect import DeclaredConnector
 from . import layout, rest
 from .connector_config import CLASS, is_literal_secret
 from .logins import list_files
+from .mirror_config import add_marks
 
 _MIRROR_CLASS = re.compile(r"(org\.apache\.kafka\.connect\.mirror\.)?Mirror(Source|Checkpoint)(Connector)?")
 _PLUGIN_KIND = re.compile(r"(Connector|(Header)?Converter|Transformation|Predicate)$")
@@ -61,9 +62,9 @@ def plan_connectors(
     for connector in declared:
         name, state = connector["name"], connector["state"]
         old = live.get(name)
-        kept = {key: value for key, value in old.config.items() if key.startswith(layout.MARK)} if old else {}
-        change = Change(name, state, {**connector["config"], **kept, **marks.get(name, {})}, old)
-        if layout.SWITCHED_OVER in kept and state != ABSENT:
+        config = add_marks(connector["config"], {**(old.config if old else {}), **marks.get(name, {})})
+        change = Change(name, state, config, old)
+        if old and layout.SWITCHED_OVER in old.config and layout.SWITCHED_OVER in config and state != ABSENT:
             notes.append(f"{name}: left unchanged after a switch-over. To delete it, give its mirror `state: absent`.")
         elif change.configures or summarize_state(old) != state:
             changes.append(change)

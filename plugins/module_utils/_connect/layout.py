@@ -26,7 +26,7 @@ TOPICS = CONFIGS, OFFSETS, STATUS = CONNECT_TOPICS
 
 # Keys of a connector's config that record what has happened to it. The inventory neither sets nor removes them.
 MARK = "kraftops.mark."
-SWITCHED_OVER = f"{MARK}switched.over"
+SWITCHED_OVER, COMMITTED = f"{MARK}switched.over", f"{MARK}offsets.committed"
 
 
 class WorkerFile(TypedDict):

@@ -15,7 +15,7 @@ from .._admin.resources import NewTopic
 from .._base.next_step import AGAIN, NextStep
 from .._base.text import shorten_names
 from . import layout
-from .mirror_config import TARGET, RunningMirror, list_source_acls
+from .mirror_config import RunningMirror, list_source_acls
 
 SOURCE_ID, ACCEPTED = f"{layout.MARK}source.id", f"{layout.MARK}accepted"
 POLICY, LATER = "cleanup.policy", "topics that appear later"
@@ -132,7 +132,7 @@ def judge_mirror(mirror: RunningMirror, survey: Survey, is_confirmed: bool) -> V
             NextStep("Give the mirror a new prefix, leave those topics out, or delete them on the target")
         )
     elif verdict.problems:
-        variables = {"kafka_confirm_mirror": f"{mirror.config[f'{TARGET}alias']}:{mirror.name}"}
+        variables = {"kafka_confirm_mirror": f"{mirror.target}:{mirror.name}"}
         verdict.steps.append(NextStep("Only if the target may lack those messages", AGAIN, variables))
     verdict.is_held = bool(verdict.problems)
     if not verdict.is_held:

@@ -8,6 +8,8 @@ import math
 import sys
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
+from typing import Optional
 
 from .._admin.batches import Batch
 from .._admin.groups import EARLIEST
@@ -22,7 +24,7 @@ from .._base.waiting import Wait
 from .logins import read_login
 from .mirror_config import COPIED_CONFIGS, SOURCE, TARGET, RunningMirror
 
-SILENT_SECONDS, COMMIT_SECONDS, PEEK_BYTES = 15, 30, 32768
+SILENT_SECONDS, COMMIT_SECONDS, PEEK_BYTES, BULK_BYTES = 15, 30, 32768, 1 << 20
 
 
 class ClusterClient:
@@ -42,7 +44,11 @@ class ClusterClient:
         self._bootstrap, metadata = self._read_metadata(servers)
         self._brokers = metadata.endpoints
         self._leaders = {(item.topic, item.number): item.leader for item in metadata.partitions}
-        self.cluster_id = metadata.cluster_id
+        self.cluster_id, self.topic_ids, self.is_target = (
+            metadata.cluster_id,
+            dict(metadata.topic_ids),
+            prefix == TARGET,
+        )
         # The number of partitions, by topic.
         self.topics = {topic: number + 1 for topic, number in sorted(self._leaders)}
 
@@ -77,9 +83,11 @@ class ClusterClient:
                 missing[pattern.removesuffix("*")] = pattern
         return [missing[name] for name in self._connect(self._bootstrap).find_hidden(missing)] if missing else []
 
-    def read_configs(self, topics: Iterable[str]) -> dict[str, dict[str, Setting]]:
-        """Return the effective COPIED_CONFIGS of topics."""
-        return self._connect(self._bootstrap).read_settings(TOPIC, topics, COPIED_CONFIGS)
+    def read_configs(
+        self, topics: Iterable[str], keys: Iterable[str] = COPIED_CONFIGS
+    ) -> dict[str, dict[str, Setting]]:
+        """Return some effective configs of topics."""
+        return self._connect(self._bootstrap).read_settings(TOPIC, topics, keys)
 
     def read_broker_configs(self, keys: Iterable[str]) -> dict[str, Setting]:
         """Return some properties of the first broker."""
@@ -108,13 +116,21 @@ class ClusterClient:
         """Return the first offsets at or after a time (ms); -1 where all messages are older."""
         return self.find_by_time(dict.fromkeys(partitions, moment), committed)
 
-    def find_by_time(self, moments: Mapping[Name, int], committed: bool = False) -> dict[Name, int]:
-        """Return the same with a time for each partition."""
+    def find_by_time(
+        self, moments: Mapping[Name, int], committed: bool = False, errors: Optional[dict[Name, str]] = None
+    ) -> dict[Name, int]:
+        """Return the same with a time for each partition. With `errors`, partitions without an answer go there."""
         offsets: dict[Name, int] = {}
-        for node, led in self._split_by_leader(moments):
-            offsets |= node.find_offsets({name: moments[name] for name in led}, committed)
-            if missing := [name for name in led if name not in offsets]:
-                raise AdminError(f"{node.endpoint} did not report the offsets of {name_partitions(missing)}")
+        for led in self._split_by_leader(moments):
+            try:
+                node = self._find_leader(led)
+                offsets |= node.find_offsets({name: moments[name] for name in led}, committed)
+                if missing := [name for name in led if name not in offsets]:
+                    raise AdminError(f"{node.endpoint} did not report the offsets of {name_partitions(missing)}")
+            except AdminError as error:
+                if errors is None:
+                    raise
+                errors |= {name: str(error) for name in led if name not in offsets}
         return offsets
 
     def read_groups(self, matches: Callable[[str], bool]) -> dict[str, Group]:
@@ -126,15 +142,42 @@ class ClusterClient:
                     groups[name] = self._connect(endpoint).read_group(name, state)
         return groups
 
-    def commit(self, group: str, offsets: Mapping[Name, int]) -> None:
+    def list_groups(self, *kinds: str) -> list[str]:
+        """Return the groups of some protocol types."""
+        nodes = map(self._connect, self._brokers.values())
+        return sorted(name for node in nodes for name in node.list_consumers(kinds))
+
+    def find_coordinator(self, group: str) -> MirrorNode:
+        """Return the broker that keeps the offsets of a group."""
+        return self._find_broker(self._connect(self._bootstrap).find_coordinator(group), f"group {group}")
+
+    def commit(self, group: str, offsets: Mapping[Name, int], metadata: Mapping[Name, str]) -> None:
         """Commit offsets for a group without members. This retries, because a cluster's first group has to wait for its coordinator."""
         for _attempt in Wait(COMMIT_SECONDS):
             try:
-                coordinator = self._connect(self._bootstrap).find_coordinator(group)
-                return self._find_broker(coordinator, f"group {group}").commit(group, offsets)
+                return self.find_coordinator(group).commit(group, offsets, metadata)
             except AdminError as error:
                 failure = error
         raise failure
+
+    def append(self, name: Name, key: Optional[bytes], value: bytes) -> None:
+        """Write one message."""
+        self._find_leader([name]).append(name, key, value)
+
+    def fetch(self, name: Name, offset: int, is_bulk: bool = False) -> list[Batch]:
+        """Return at least one batch, from the one that has an offset on."""
+        if batches := self._fetch_next({name: offset}, BULK_BYTES if is_bulk else PEEK_BYTES)[name].batches:
+            return batches
+        raise AdminError(f"{name_partitions([name])} has become shorter")
+
+    def peek(self, offsets: Mapping[Name, int]) -> dict[Name, list[Batch]]:
+        """Return the batches at some offsets, as far as one request to each broker brings them."""
+        found: dict[Name, list[Batch]] = {}
+        for led in self._split_by_leader(offsets):
+            with suppress(AdminError):
+                fetched = self._find_leader(led).fetch_committed({name: offsets[name] for name in led}, PEEK_BYTES)
+                found |= {name: answer.batches for name, answer in fetched.items()}
+        return found
 
     def find_data(self, offsets: Mapping[Name, int]) -> dict[Name, Batch]:
         """Return the first committed data at or after offsets that are within the logs; leave out the partitions that have none."""
@@ -146,25 +189,27 @@ class ClusterClient:
                     pending.pop(name, None)
         return found
 
-    def read_records(self, topic: str) -> Iterator[tuple[bytes, bytes]]:
-        """Yield the keys and values in one of Connect's topics, without tombstones."""
-        from kafka.errors import KafkaError
-        from kafka.record.memory_records import MemoryRecords
-
+    def read_records(self, topic: str) -> Iterator[tuple[bytes, Optional[bytes]]]:
+        """Yield the keys and values in one of Connect's topics."""
         pending = self.read_earliest(self.list_partitions([topic]))
         while pending:
             for fetched in self._fetch_next(pending, FETCH_BYTES).values():
                 try:
-                    for header, batch in zip(fetched.batches, MemoryRecords(fetched.data)):
-                        yield from ((item.key, item.value) for item in batch if header.has_data and item.value)
-                except KafkaError as error:
+                    for batch in fetched.batches:
+                        yield from ((item.key, item.value) for item in batch.read_records() if batch.has_data)
+                except ValueError as error:
                     raise AdminError(f"{topic} cannot be parsed: {error}") from error
+
+    def check_time(self) -> None:
+        """Raise AdminError once the time is up."""
+        if time.monotonic() >= self._deadline:
+            raise AdminError("the time was up before all requests were answered")
 
     def _fetch_next(self, pending: dict[Name, int], size: int) -> dict[Name, Fetched]:
         """Fetch once, advance the pending offsets, and remove those that have reached the end."""
         before, answers = dict(pending), dict[Name, Fetched]()
-        for node, led in self._split_by_leader(pending):
-            answers |= node.fetch_committed({name: pending[name] for name in led}, size)
+        for led in self._split_by_leader(pending):
+            answers |= self._find_leader(led).fetch_committed({name: pending[name] for name in led}, size)
         for name, fetched in answers.items():
             pending[name] = fetched.batches[-1].end if fetched.batches else pending[name]
             if pending[name] >= fetched.stable >= 0:
@@ -173,13 +218,15 @@ class ClusterClient:
             raise AdminError(f"the brokers sent no data for {name_partitions(pending)}; a quota may hold it back")
         return answers
 
-    def _split_by_leader(self, partitions: Iterable[Name]) -> Iterator[tuple[MirrorNode, list[Name]]]:
+    def _split_by_leader(self, partitions: Iterable[Name]) -> Iterator[list[Name]]:
         led: dict[int, list[Name]] = {}
         for name in partitions:
             led.setdefault(self._leaders.get(name, -1), []).append(name)
-        for leader, names in led.items():
-            for batch in split_batches(names, BATCH):
-                yield self._find_broker(leader, name_partitions(names)), batch
+        for names in led.values():
+            yield from map(list, split_batches(names, BATCH))
+
+    def _find_leader(self, partitions: list[Name]) -> MirrorNode:
+        return self._find_broker(self._leaders.get(partitions[0], -1), name_partitions(partitions))
 
     def _find_broker(self, node_id: int, subject: str) -> MirrorNode:
         if node_id not in self._brokers:
@@ -187,8 +234,7 @@ class ClusterClient:
         return self._connect(self._brokers[node_id])
 
     def _connect(self, endpoint: Endpoint) -> MirrorNode:
-        if time.monotonic() >= self._deadline:
-            raise AdminError(f"the time was up before {endpoint} had answered all requests")
+        self.check_time()
         if endpoint in self._failures:
             raise AdminError(self._failures[endpoint])
         if endpoint not in self._nodes:

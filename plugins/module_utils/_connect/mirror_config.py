@@ -23,6 +23,8 @@ SAME_NAMES, PREFIXED_NAMES = f"{PACKAGE}.IdentityReplicationPolicy", f"{PACKAGE}
 BYTES = "org.apache.kafka.connect.converters.ByteArrayConverter"
 SOURCE, TARGET = "source.cluster.", "target.cluster."
 NOTHING = "(?!)"
+# The patterns of the groups that work on the target, which are excluded.
+MOVED = f"{layout.MARK}moved.groups"
 # Kafka 3.9 always skips the last kind. Skipping it everywhere keeps an upgrade from changing what is mirrored.
 INTERNAL_TOPICS = r"__.*,\..*,.*[-.]internal"
 INTERNAL_GROUPS = f"__.*,{layout.GROUP},connect-.*,console-consumer-.*"
@@ -40,6 +42,8 @@ DEFAULTS = {
     # The size of the producer's buffer, so that the topic's own limit decides.
     "producer.override.max.request.size": "33554432",
 }
+# A message may fit the target only while it is compressed, and every client can read gzip.
+COMPRESSION = {"producer.override.compression.type": "gzip"}
 FIXED = {
     **dict.fromkeys(("key.converter", "value.converter", "header.converter"), BYTES),
     "groups.exclude": INTERNAL_GROUPS,
@@ -80,6 +84,11 @@ class RunningMirror:
         return self.config[f"{SOURCE}alias"]
 
     @property
+    def target(self) -> str:
+        """The name of the workers' cluster."""
+        return self.config[f"{TARGET}alias"]
+
+    @property
     def topics(self) -> list[str]:
         """The declared names and prefixes."""
         return _read_patterns(self.config["topics"])
@@ -101,6 +110,15 @@ class RunningMirror:
         """Return whether the offsets of a group are translated."""
         return self._matches("groups", group) and not self._matches("groups.exclude", group)
 
+    def omits_group(self, group: str) -> bool:
+        """Return whether a group could be declared, but is not."""
+        return not self._matches("groups", group) and not self._matches("groups.exclude", group)
+
+    def find_original(self, copy: str) -> Optional[str]:
+        """Return the topic of the source that has a copy of this name."""
+        topics = filter(self.matches_topic, (copy, copy.removeprefix(f"{self.alias}.")))
+        return next((topic for topic in topics if self.name_target(topic) == copy), None)
+
     def name_target(self, topic: str) -> str:
         """Return the name of a topic's copy. MirrorMaker always renames what looks like its own heartbeats."""
         keeps_name = self.config["replication.policy.class"] == SAME_NAMES and not topic.endswith("heartbeats")
@@ -118,9 +136,10 @@ def describe_mirror(
     if mirror.state == ABSENT:
         return [{"name": name, "state": ABSENT, "config": {}} for name in names]
     # With a prefix, MirrorMaker skips the topics whose names say that they came from the target.
-    returning = rf",(.*\.)?{_write_patterns([f'{connect.cluster}.*'])}" if mirror.prefix else ""
+    returning = rf",(.*\.)?{write_patterns([f'{connect.cluster}.*'])}" if mirror.prefix else ""
     config = {
         **DEFAULTS,
+        **COMPRESSION,
         **dict.fromkeys(FACTORS, str(connect.replication_factor)),
         **mirror.config,
         **FIXED,
@@ -128,9 +147,9 @@ def describe_mirror(
         f"{SOURCE}alias": _name_alias(mirror),
         f"{TARGET}alias": connect.cluster,
         "replication.policy.class": PREFIXED_NAMES if mirror.prefix else SAME_NAMES,
-        "topics": _write_patterns(mirror.topics),
+        "topics": write_patterns(mirror.topics),
         "topics.exclude": INTERNAL_TOPICS + returning,
-        "groups": _write_patterns(mirror.groups),
+        "groups": write_patterns(mirror.groups),
     }
     for prefix, connection, password in (
         (SOURCE, mirror.source, secrets.sources.get(mirror.name, "")),
@@ -143,6 +162,19 @@ def describe_mirror(
         {"name": name, "state": mirror.state, "config": {**config, "name": name, "connector.class": kind}}
         for name, kind in zip(names, (SOURCE_CLASS, CHECKPOINT_CLASS))
     ]
+
+
+def add_marks(config: Mapping[str, str], marks: Mapping[str, str]) -> dict[str, str]:
+    """Return a connector's config with those of some marks that are not empty."""
+    marked = {**config, **{key: value for key, value in marks.items() if key.startswith(layout.MARK) and value}}
+    if MOVED in marked and "groups.exclude" in marked:
+        marked["groups.exclude"] += f",{marked[MOVED]}"
+    return marked
+
+
+def matches_pattern(pattern: str, name: str) -> bool:
+    """Return whether a declared name or prefix covers a topic or a group."""
+    return name.startswith(pattern[:-1]) if pattern.endswith("*") else name == pattern
 
 
 def find_config_problems(config: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
@@ -189,12 +221,13 @@ def _name_alias(mirror: Mirror) -> str:
     return mirror.prefix or f"mirror-{mirror.name}"
 
 
-def _write_patterns(patterns: Iterable[str]) -> str:
+def write_patterns(patterns: Iterable[str], as_text: bool = False) -> str:
     """Return a list of regular expressions that Java and Python read alike. Kafka splits it at commas, and strips spaces."""
     expressions = []
     for pattern in dict.fromkeys(patterns):
-        name = re.sub(r"[ -,/:-@\[-^{-~]", lambda found: f"\\x{ord(found[0]):02x}", pattern.removesuffix("*"))
-        expressions.append(name.replace(".", r"\.") + (".*" if pattern.endswith("*") else ""))
+        text = pattern if as_text else pattern.removesuffix("*")
+        name = re.sub(r"[ -,/:-@\[-^{-~]", lambda found: f"\\x{ord(found[0]):02x}", text)
+        expressions.append(name.replace(".", r"\.") + ("" if text == pattern else ".*"))
     return ",".join(expressions) or NOTHING
 
 

@@ -81,7 +81,10 @@ def _measure_topics(
 def _measure_together(source: ClusterClient, topics: list[str], positions: Mapping[Name, int]) -> dict[str, TopicLag]:
     partitions, lags = source.list_partitions(topics), dict[str, TopicLag]()
     for topic, config in source.read_configs(topics).items():
-        retention = int(config["retention.ms"].value) if "delete" in config["cleanup.policy"].value else -1
+        # Compaction removes a tombstone after a while, and a copy that misses it keeps the key forever.
+        retention = int(
+            config["retention.ms" if "delete" in config["cleanup.policy"].value else "delete.retention.ms"].value
+        )
         lags[topic] = {"messages": 0, "seconds": 0, "retention_seconds": retention / 1000 if retention >= 0 else None}
     starts, ends = source.read_earliest(partitions), source.read_stable(partitions)
     if ahead := [name for name in partitions if positions.get(name, 0) > ends[name]]:

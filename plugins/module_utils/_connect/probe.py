@@ -8,26 +8,36 @@ import json
 import sys
 import time
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from pathlib import Path
 from threading import Thread
+from typing import TypeVar
 from urllib.parse import urlsplit
 
+from .._admin.node import AdminError
+from .._base.text import shorten_names
 from .._files.atomic import replace_file
 from .._files.textfile import Gauge, write_textfile
 from .._results.connect_probe import RECORD_FILE, ProbeRecord, Restarts
-from .._results.mirror import MirrorLag
+from .._results.mirror import MirrorAudit, MirrorLag
 from . import layout
+from .audit import CHANGED, open_audit
+from .findings import DELETED, FOREIGN, MISSING, REJECTED, REPLACED, UNCHECKED, describe_faults
+from .ledger import load_ledger, save_ledger
 from .logins import hide_secrets
+from .mirror_client import ClusterClient
 from .mirror_config import RunningMirror
-from .mirror_lag import measure_lag
+from .mirror_lag import measure_lag, read_positions
 from .rest import FAILED, RUNNING, STOPPED, UNASSIGNED, LiveConnector, Rest, RestError, Status, locate_connector
 
 # Connect takes 10 s to answer that it is not healthy.
-REQUEST_SECONDS, RESTART_SECONDS, LAG_SECONDS = 15, 15, 20
+REQUEST_SECONDS, RESTART_SECONDS, LAG_SECONDS, AUDIT_SECONDS = 15, 15, 20, 15
 FIRST_PAUSE, LONGEST_PAUSE = 30, 600
+KINDS = (MISSING, DELETED, REPLACED, FOREIGN, REJECTED)
+UNFINISHED = "the measurement did not finish; see journalctl -u kafka_connect_probe"
 Connectors = Mapping[str, LiveConnector]
+Result = TypeVar("Result")
 
 
 def run_probe(directory: str) -> None:
@@ -43,13 +53,14 @@ def run_probe(directory: str) -> None:
     except RestError:
         is_healthy, connectors = False, {}
     restarts = restart_failed(rest, connectors, earlier.get("restarts", {}))
-    lags = measure_mirrors(rest, connectors)
+    lags, audits = measure_mirrors(rest, connectors), audit_mirrors(rest, connectors)
     healthy = Gauge("kafka_connect_worker_healthy", "Whether the worker can serve.", [({}, int(is_healthy))])
     done = Gauge("kafka_connect_probe_timestamp_seconds", "When the probe last ran.", [({}, int(time.time()))])
-    metrics = [healthy, done, *describe_states(connectors, restarts), *describe_lags(lags)]
+    metrics = [healthy, done, *describe_states(connectors, restarts), *describe_lags(lags), describe_audits(audits)]
     write_textfile(f"{directory}/kafka_connect.prom", metrics)
     stale = {name: earlier.get("stale", {}).get(name, lag["time"]) for name, lag in lags.items() if lag["stale_groups"]}
-    replace_file(str(path), json.dumps(ProbeRecord(restarts=restarts, lags=lags, stale=stale)), 0o640, durable=False)
+    record = ProbeRecord(restarts=restarts, lags=lags, audits=audits, stale=stale)
+    replace_file(str(path), json.dumps(record), 0o640, durable=False)
     for name, lag in lags.items():
         if not lag["error"]:
             # Durable, because switch_over shows it when the source is dead and it cannot be measured again.
@@ -92,25 +103,64 @@ def restart_failed(rest: Rest, connectors: Connectors, earlier: Mapping[str, Res
 
 
 def measure_mirrors(rest: Rest, connectors: Connectors) -> dict[str, MirrorLag]:
-    """Measure the mirrors whose connector is on this worker, all at once, so that a dead source hides no other mirror."""
-    lags: dict[str, MirrorLag] = {}
+    """Measure the active mirrors whose connector is on this worker."""
+    mirrors = _list_own(rest, filter(_is_active, connectors.values()))
+    unfinished = MirrorLag(time=time.time(), error=UNFINISHED, topics={}, stale_groups=[])
+    return _run_all(mirrors, lambda mirror: measure_lag(rest, mirror, LAG_SECONDS), unfinished, LAG_SECONDS)
 
-    def measure(mirror: RunningMirror) -> None:
-        lags[mirror.name] = measure_lag(rest, mirror, LAG_SECONDS)
 
-    threads = []
-    for connector in connectors.values():
-        running = RunningMirror.from_config(connector.config)
-        if running and _is_active(connector) and _is_own(rest, connector.status):
-            unfinished = "the measurement did not finish; see journalctl -u kafka_connect_probe"
-            lags[running.name] = MirrorLag(time=time.time(), error=unfinished, topics={}, stale_groups=[])
-            threads.append(Thread(target=measure, args=(running,), daemon=True))
-            threads[-1].start()
-    # Later than the measurement's own limit, whose error says more.
-    deadline = time.monotonic() + 1.5 * LAG_SECONDS
+def audit_mirrors(rest: Rest, connectors: Connectors) -> dict[str, MirrorAudit]:
+    """Compare their copies, and those of stopped mirrors: the source deletes messages whether a mirror runs or not."""
+    mirrors = _list_own(rest, (found for found in connectors.values() if layout.SWITCHED_OVER not in found.config))
+    unfinished = MirrorAudit(time=time.time(), counts={}, lines=[], unchecked=UNFINISHED)
+    return _run_all(
+        mirrors, lambda mirror: _audit(rest, mirror, connectors[mirror.config["name"]]), unfinished, AUDIT_SECONDS
+    )
+
+
+def _audit(rest: Rest, mirror: RunningMirror, live: LiveConnector) -> MirrorAudit:
+    result = MirrorAudit(time=time.time(), counts={}, lines=[], unchecked="")
+    try:
+        with ClusterClient.open_target(mirror, AUDIT_SECONDS) as target:
+            ledger = load_ledger(target, mirror)
+        before = ledger.encode()
+        with open_audit(mirror, ledger, read_positions(rest, mirror), AUDIT_SECONDS) as audit:
+            audit.compare(CHANGED, live.is_started, live.has_failed)
+        faults = [fault for fault in audit.list_faults() if fault.finding.kind != UNCHECKED]
+        result["counts"] = {kind: sum(fault.finding.kind == kind for fault in faults) for kind in KINDS}
+        result["lines"] = describe_faults(faults)
+        result["unchecked"] = shorten_names((str(f) for f in audit.list_faults() if f.finding.kind == UNCHECKED), 2)
+        if ledger.encode() != before:
+            save_ledger(mirror, ledger, yields=True)
+    except (AdminError, RestError) as error:
+        result["unchecked"] = hide_secrets(str(error))
+    return result
+
+
+def _list_own(rest: Rest, connectors: Iterable[LiveConnector]) -> list[RunningMirror]:
+    mirrors = [
+        RunningMirror.from_config(connector.config) for connector in connectors if _is_own(rest, connector.status)
+    ]
+    return list(filter(None, mirrors))
+
+
+def _run_all(
+    mirrors: list[RunningMirror], work: Callable[[RunningMirror], Result], unfinished: Result, seconds: float
+) -> dict[str, Result]:
+    """Work on all mirrors at once, so that a dead source hides no other mirror."""
+    results = {mirror.name: unfinished for mirror in mirrors}
+
+    def run(mirror: RunningMirror) -> None:
+        results[mirror.name] = work(mirror)
+
+    threads = [Thread(target=run, args=(mirror,), daemon=True) for mirror in mirrors]
+    for thread in threads:
+        thread.start()
+    # Later than the work's own limit, whose error says more.
+    deadline = time.monotonic() + 1.5 * seconds
     for thread in threads:
         thread.join(max(deadline - time.monotonic(), 0))
-    return lags.copy()
+    return results.copy()
 
 
 def describe_states(connectors: Connectors, restarts: Mapping[str, Restarts]) -> list[Gauge]:
@@ -147,3 +197,14 @@ def describe_lags(lags: Mapping[str, MirrorLag]) -> list[Gauge]:
             if figures["retention_seconds"]:
                 retention.add(figures["retention_seconds"], mirror=name, topic=topic)
     return [measured, messages, seconds, retention, stale]
+
+
+def describe_audits(audits: Mapping[str, MirrorAudit]) -> Gauge:
+    """Return the metric about their copies."""
+    findings = Gauge(
+        "kafka_mirror_findings", "The differences between a mirror's copies and their source that nobody has accepted."
+    )
+    for name, audit in audits.items():
+        for kind, count in audit["counts"].items():
+            findings.add(count, mirror=name, kind=kind)
+    return findings

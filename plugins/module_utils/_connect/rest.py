@@ -47,6 +47,16 @@ class LiveConnector(NamedTuple):
     status: Status
     tasks: dict[int, Status]
 
+    @property
+    def is_started(self) -> bool:
+        """Whether it is meant to run."""
+        return self.status.state not in (PAUSED, STOPPED)
+
+    @property
+    def has_failed(self) -> bool:
+        """Whether one of its tasks has failed."""
+        return any(task.state == FAILED for task in self.tasks.values())
+
 
 def read_worker_file() -> layout.WorkerFile:
     """Return the settings of this host's worker; raise RestError if it is not set up."""

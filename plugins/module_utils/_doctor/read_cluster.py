@@ -110,7 +110,7 @@ def _look(brokers: Mapping[int, Endpoint], longest: int) -> tuple[Snapshot, int,
 
 def _read_known(broker: Broker) -> Snapshot:
     with broker.connect(GroupsNode) as node:
-        cluster_id, brokers, partitions, _degraded = node.known_metadata()
+        cluster_id, brokers, partitions, *_rest = node.known_metadata()
         minimums = node.min_isr(partition.topic for partition in partitions)
     return Snapshot(partitions, minimums, {}, str(broker.endpoint), cluster_id, brokers, frozenset(brokers))
 

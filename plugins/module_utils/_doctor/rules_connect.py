@@ -17,7 +17,7 @@ from .._results.mirror import TopicLag
 from .case import Case, Host
 from .questions import CONNECT
 from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
-from .workers import find_lags, get_connectors, list_serving, map_declared
+from .workers import find_audits, find_lags, get_connectors, list_serving, map_declared
 
 SET_UP, SHOW_LOG = f"{PLAYBOOK}connect", f"sudo tail -n 200 {layout.LOGS}/connect.log"
 OF_MIRROR = re.compile(r"mirror-(.+)-(?:source|checkpoint)")
@@ -175,6 +175,16 @@ def find_mirror_near_retention(case: Case) -> Iterator[Finding]:
             if (kept := item["retention_seconds"]) and item["seconds"] > case.limits.mirror_retention_used * kept
         }:
             yield _describe_mirror(case, host, name, "may lose messages to retention", _describe_topics(near), advice)
+
+
+@make_rule(Stage.CONNECT, "KafkaMirrorCopyDiffers")
+def find_mirror_copy_differs(case: Case) -> Iterator[Finding]:
+    """Find copies that lack messages of their source, or have others."""
+    advice = "This run lists the ways out, such as copying a topic again while the source still has its messages"
+    for name, (host, audit) in find_audits(case).items():
+        if audit["lines"]:
+            what = f"the copies of the mirror {name} differ from their source"
+            yield Finding([host.name], what, audit["lines"], advice, SET_UP)
 
 
 @make_rule(Stage.CONNECT, "KafkaMirrorOffsetsStale")

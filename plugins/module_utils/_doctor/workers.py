@@ -7,10 +7,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from .._connect.layout import name_mirror_connectors
+from .._connect.mirror_config import matches_pattern
 from .._connect.rest import STOPPED
 from .._model.connect import ABSENT
 from .._results.doctor import ConnectorAnswer
-from .._results.mirror import MirrorLag
+from .._results.mirror import MirrorAudit, MirrorLag
 from .case import Case, Host
 
 
@@ -51,6 +52,17 @@ def find_lags(case: Case) -> dict[str, tuple[Host, MirrorLag]]:
     return lags
 
 
+def find_audits(case: Case) -> dict[str, tuple[Host, MirrorAudit]]:
+    """Return the same for the comparisons of the copies, which stopped mirrors have too."""
+    audits: dict[str, tuple[Host, MirrorAudit]] = {}
+    for host in list_serving(case):
+        for name, audit in host.symptoms["worker"]["probe"].get("audits", {}).items():
+            is_recent = host.symptoms["time"] - audit["time"] < case.limits.connect_probe_age_seconds
+            if is_recent and (name not in audits or audit["time"] > audits[name][1]["time"]):
+                audits[name] = host, audit
+    return audits
+
+
 def is_copied(case: Case, group: str, topic: str) -> bool:
     """Return whether a group's offsets in a topic are a mirror's copies, which no application uses before the switch-over."""
     for name, mirror in case.connect.mirrors.items() if case.connect else ():
@@ -63,7 +75,7 @@ def is_copied(case: Case, group: str, topic: str) -> bool:
 
 
 def _matches(patterns: Iterable[str], name: str) -> bool:
-    return any(name.startswith(pattern[:-1]) if pattern.endswith("*") else name == pattern for pattern in patterns)
+    return any(matches_pattern(pattern, name) for pattern in patterns)
 
 
 def list_connect_gaps(case: Case) -> Iterator[str]:
@@ -74,3 +86,6 @@ def list_connect_gaps(case: Case) -> Iterator[str]:
         if is_active(case, name) and name not in find_lags(case):
             why = "no worker that was read has a recent measurement; see journalctl -u kafka_connect_probe"
             yield f"the lag of the mirror {name} into {case.name}: {why}"
+    for name, (_host, audit) in find_audits(case).items():
+        if audit["unchecked"]:
+            yield f"the copies of the mirror {name} into {case.name}: {audit['unchecked']}"

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import TypedDict
 
-from .mirror import MirrorLag
+from .mirror import MirrorAudit, MirrorLag
 
 # In the worker's state directory.
 RECORD_FILE = "probe.json"
@@ -22,8 +22,9 @@ class Restarts(TypedDict):
 
 
 class ProbeRecord(TypedDict, total=False):
-    """The `restarts` by connector; by mirror, the latest `lags` and since when the offsets of its groups are `stale`."""
+    """The `restarts` by connector; by mirror, the latest `lags` and `audits`, and since when the offsets of its groups are `stale`."""
 
     restarts: dict[str, Restarts]
     lags: dict[str, MirrorLag]
+    audits: dict[str, MirrorAudit]
     stale: dict[str, float]

@@ -26,6 +26,15 @@ class MirrorLag(TypedDict):
     stale_groups: list[str]
 
 
+class MirrorAudit(TypedDict):
+    """One comparison of the copies: the number of open findings by kind, the first as `lines`, and why some is `unchecked`."""
+
+    time: float
+    counts: dict[str, int]
+    lines: list[str]
+    unchecked: str
+
+
 class MirrorsChecked(TypedDict):
     """The result of kafka_mirror_info. `marks` are by connector, and the connectors in `held` must be left unchanged."""
 
@@ -47,3 +56,9 @@ class CopiesCreated(TypedDict):
     problems: list[str]
     next_steps: list[PlainNextStep]
     diff: dict[str, str]
+
+
+class LedgersReviewed(CopiesCreated):
+    """The result of kafka_mirror_ledger."""
+
+    marks: dict[str, dict[str, str]]

@@ -31,7 +31,10 @@ class SwitchResult(TaskResult, total=False):
     passed: bool
     phase: str
     is_lost: bool
+    is_used: bool
     topics: list[str]
+    fence: list[str]
+    located: str
     acls: list[list[str]]
     lag: MirrorLag
     lines: list[str]

@@ -8,15 +8,34 @@ Each denial of a switch-over has a twin for an `owner`, a principal that never l
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
+from typing import Optional
 
 from .._admin.access import AclEntry
+from .._connect.mirror_config import RunningMirror, matches_pattern
 
 EVERYONE = "User:*"
 
 
+def plan_fence(mirror: RunningMirror, topics: Iterable[str], present: Optional[Collection[str]]) -> list[str]:
+    """Return the names and prefixes to deny. A prefix covers later topics too, but must spare all `present` that are not mirrored."""
+    prefixes, others = [], [topic for topic in present or () if not mirror.matches_topic(topic)]
+    for pattern in mirror.topics if present is not None else ():
+        if (
+            pattern[0].isalnum()
+            and pattern.endswith("*")
+            and not any(matches_pattern(pattern, topic) for topic in others)
+        ):
+            prefixes.append(pattern)
+    names = {*topics, *(pattern for pattern in mirror.topics if not pattern.endswith("*"))}
+    return prefixes + sorted(name for name in names if not any(matches_pattern(prefix, name) for prefix in prefixes))
+
+
 def plan_denial(acls: Collection[AclEntry], topics: Iterable[str], owner: str) -> list[AclEntry]:
     """Return the ACLs to create. The twins come first, so that a killed run leaves no denial without one."""
-    denials = [AclEntry(EVERYONE, "topic", "literal", topic, "write", "deny", "*") for topic in topics]
+    denials = []
+    for topic in topics:
+        pattern = "prefixed" if topic.endswith("*") else "literal"
+        denials.append(AclEntry(EVERYONE, "topic", pattern, topic.removesuffix("*"), "write", "deny", "*"))
     missing = [acl for acl in denials if acl not in acls]
     return [*(acl._replace(principal=owner) for acl in missing), *missing]
 

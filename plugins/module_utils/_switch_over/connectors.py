@@ -11,7 +11,7 @@ from .._connect import layout
 from .._connect.rest import STOPPED, Rest, RestError, locate_connector
 
 COPYING, HALTED, DONE = "copying", "halted", "done"
-COMMITTED = f"{layout.MARK}offsets.committed"
+SYNCS = "sync.group.offsets.enabled"
 # A connector whose source is dead first waits out its own requests.
 STOP_SECONDS = 240
 
@@ -27,9 +27,19 @@ class MirrorConnectors:
     @property
     def phase(self) -> str:
         """How far the switch-over had come when the configs were last read or written."""
-        if COMMITTED in self.configs[0]:
+        if layout.COMMITTED in self.configs[0]:
             return DONE
         return HALTED if any(layout.SWITCHED_OVER in config for config in self.configs) else COPYING
+
+    @property
+    def stopped_at(self) -> str:
+        """When the switch-over stopped them."""
+        return self.configs[0][layout.SWITCHED_OVER]
+
+    def has_failed(self) -> bool:
+        """Return whether a task that copies messages has failed."""
+        live = self._rest.read_connectors().get(self.configs[0]["name"])
+        return bool(live and live.has_failed)
 
     def stop(self) -> None:
         """Stop and mark both, in this order because a new config would restart running tasks."""
@@ -41,15 +51,16 @@ class MirrorConnectors:
             raise RestError(f"the connectors have not stopped within {STOP_SECONDS} s")
 
     def finish(self) -> None:
-        """Record that no run may move the offsets again."""
-        self._mark(0, COMMITTED)
+        """Record that no run may move the offsets again. Nor may MirrorMaker, if somebody resumes it by hand."""
+        self._rest.call("PUT", f"{self._paths[1]}/config", {**self.configs[1], SYNCS: "false"})
+        self._mark(0, layout.COMMITTED)
 
     def resume(self) -> None:
         """Undo `stop`."""
         for path, config in zip(self._paths, self.configs):
             self._rest.call("PUT", f"{path}/resume")
             if config.pop(layout.SWITCHED_OVER, None):
-                self._rest.call("PUT", f"{path}/config", config)
+                self._rest.call("PUT", f"{path}/config", {**config, SYNCS: "true"})
 
     def _mark(self, index: int, key: str) -> None:
         if key not in self.configs[index]:

@@ -4,56 +4,59 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
-from typing import NamedTuple, Optional
+from collections.abc import Mapping
+from typing import NamedTuple
 
-from .._admin.mirror_node import Group
 from .._admin.moves import Name
+from .._connect.findings import FOREIGN
+from .._connect.ledger import Progress
 
 
-@dataclass
-class Survey:
-    """The target's copies and the groups of both sides. If the source is lost, only the first three fields are filled."""
+class Copy(NamedTuple):
+    """A partition of the target."""
 
-    starts: dict[Name, int]
-    ends: dict[Name, int]
-    target_groups: dict[str, Group]
-    source_groups: dict[str, Group] = field(default_factory=dict)
-    limits: dict[str, dict[Name, Optional[int]]] = field(default_factory=dict)
-    """By group, an offset at or before the copy of its first unread message; None where it has read everything."""
-    written: set[Name] = field(default_factory=set)
-    """The partitions whose last message is not from the source."""
+    start: int
+    end: int
+    progress: Progress
+
+
+class Position(NamedTuple):
+    """A group's offset on the source, and the offset on the target from which it gets all later messages."""
+
+    source: int
+    target: int
 
 
 class Placement(NamedTuple):
-    """The offsets of one group, and whether it may read messages again from there."""
+    """The offsets of one group with their metadata, and whether it may read messages again from there."""
 
     offsets: dict[Name, int]
+    metadata: Mapping[Name, str]
     repeats: bool
 
 
-def list_active(groups: dict[str, Group]) -> list[str]:
-    """Return the groups that have members."""
-    return sorted(name for name, group in groups.items() if group.state not in ("Empty", "Dead"))
+def place_group(
+    copies: Mapping[Name, Copy],
+    found: Mapping[Name, Position],
+    translated: Mapping[Name, int],
+    metadata: Mapping[Name, str],
+) -> Placement:
+    """Return an offset for each of `copies`, because a consumer without one starts at the end by default.
 
-
-def place_groups(survey: Survey, is_lost: bool) -> dict[str, Placement]:
-    """Return an offset for every partition of each group's topics, because a consumer without one starts at the end by default."""
-    placements = {}
-    for name in sorted(survey.target_groups if is_lost else survey.limits):
-        translated = survey.target_groups[name].offsets if name in survey.target_groups else {}
-        limits = translated if is_lost else survey.limits[name]
-        topics, offsets, repeats = {topic for topic, _number in limits}, {}, False
-        for partition in (partition for partition in survey.ends if partition[0] in topics):
-            start, end = survey.starts[partition], survey.ends[partition]
-            limit, offset = limits.get(partition, start), translated.get(partition, start)
-            if limit is None and partition not in survey.written:
-                offsets[partition] = end
-                continue
-            # MirrorMaker never lowers an offset on the target, so the translation of a rewound group is too far ahead.
-            offset = offset if limit is None else min(offset, limit)
-            offsets[partition] = offset if start <= offset <= end else start
-            repeats = repeats or start < end
-        if offsets:
-            placements[name] = Placement(offsets, repeats)
-    return placements
+    MirrorMaker's translation counts only where nothing was `found`. It never moves back, so it is wrong for a group that was rewound.
+    """
+    offsets, repeats = {}, False
+    for name, (start, end, known) in copies.items():
+        progress = known if known.source >= 0 else Progress(target=end)
+        offset = found[name].target if name in found else translated.get(name, start)
+        if name not in found and not progress.stale < offset <= end:
+            offset = start
+        foreign = [finding for finding in progress.findings if finding.kind == FOREIGN]
+        unread = [finding.first for finding in foreign if not finding.is_accepted]
+        offset = offsets[name] = max(min(offset, progress.target, end, *unread), start)
+        if name in found:
+            others = sum(finding.last + 1 - max(finding.first, offset) for finding in foreign if finding.last >= offset)
+            repeats = repeats or progress.target - offset - others > max(progress.source - found[name].source, 0)
+        else:
+            repeats = repeats or offset < end
+    return Placement(offsets, metadata, repeats)

@@ -20,6 +20,8 @@ def find_scope(model: Model, wanted: str, hosts: Collection[str]) -> SwitchScope
     declared = [(target, name) for target, connect in model.connect.items() for name in connect.mirrors]
     present = [(target, name) for target, name in declared if model.connect[target].mirrors[name].state != ABSENT]
     chosen = [(target, name) for target, name in present if wanted in ("", name, f"{target}:{name}")]
+    # The denial outlasts its mirror, and a cancellation lifts it.
+    chosen = chosen or [(target, name) for target, name in declared if wanted == f"{target}:{name}"]
     if len(chosen) != 1:
         steps = [
             NextStep(f"To switch over to {target} with {name}", AGAIN, {OPTION: f"{target}:{name}"})

@@ -17,6 +17,7 @@ options:
   connectors: {description: "The declared connectors, with C(name), C(state) and C(config).", type: list, elements: dict, required: true}
   login: {description: "The client properties of the workers, with references in place of secrets.", type: dict, required: true}
   confirmed: {description: The mirrors whose risks are accepted., type: list, elements: str, default: []}
+  restarted: {description: The mirrors that may start again after a switch-over., type: list, elements: str, default: []}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -36,7 +37,6 @@ problems: {description: Why mirrors are refused., returned: success, type: list,
 next_steps: {description: The ways out of the refusals., returned: success, type: list, elements: dict}
 """
 
-import json
 from collections.abc import Mapping
 
 from ...module_utils._admin.module import KafkaModule
@@ -44,11 +44,13 @@ from ...module_utils._admin.node import AdminError
 from ...module_utils._base.next_step import CORRECT, NextStep, list_steps
 from ...module_utils._base.text import shorten_names
 from ...module_utils._connect import layout
+from ...module_utils._connect.ledger import load_ledger
 from ...module_utils._connect.logins import hide_secrets
 from ...module_utils._connect.mirror_checks import BROKER_KEYS, Side, Survey, Verdict, judge_mirror, judge_unread
 from ...module_utils._connect.mirror_client import ClusterClient
-from ...module_utils._connect.mirror_config import TARGET, RunningMirror
-from ...module_utils._connect.rest import PAUSED, STOPPED, LiveConnector, Rest, RestError
+from ...module_utils._connect.mirror_config import RunningMirror, add_marks
+from ...module_utils._connect.rest import LiveConnector, Rest, RestError
+from ...module_utils._connect.storage import open_storage, recall_config, recall_positions
 from ...module_utils._model.connect import RUNNING
 from ...module_utils._results.connect import DeclaredConnector
 from ...module_utils._results.mirror import MirrorsChecked
@@ -69,31 +71,10 @@ def read_source(mirror: RunningMirror) -> tuple[Side, list[str]]:
         return Side(source.cluster_id, configs, broker), skipped
 
 
-def recall_config(storage: ClusterClient, connector: str) -> dict[str, str]:
-    """Return the last config of a deleted connector, unless Kafka has compacted it away."""
-    config: dict[str, str] = {}
-    for key, value in storage.read_records(layout.CONFIGS):
-        if key == f"connector-{connector}".encode():
-            config = json.loads(value)["properties"]
-    return config
-
-
-def find_uncopied(storage: ClusterClient, mirror: RunningMirror, topics: set[str]) -> set[str]:
-    """Return the topics without a stored offset. Offsets outlive their connector, but the REST API then no longer shows them."""
-    uncopied, prefix = set(topics), f'["{mirror.config["name"]}",'.encode()
-    for key, _value in storage.read_records(layout.OFFSETS) if topics else ():
-        place = json.loads(key)[1] if key.startswith(prefix) else {}
-        if place.get("cluster") == mirror.alias:
-            uncopied.discard(place["topic"])
-            if not uncopied:
-                break
-    return uncopied
-
-
 def survey_mirror(mirror: RunningMirror, live: LiveConnector | None, login: Mapping[str, str]) -> Survey:
     """Read both clusters, and what Connect has stored about the mirror."""
     source, skipped = read_source(mirror)
-    current = RunningMirror.from_config(live.config) if live and live.status.state not in (PAUSED, STOPPED) else None
+    current = RunningMirror.from_config(live.config) if live and live.is_started else None
     with ClusterClient.open_target(mirror) as client:
         origins = {mirror.name_target(topic): topic for topic in source.topics}
         copies = origins.keys() & client.topics.keys()
@@ -101,11 +82,14 @@ def survey_mirror(mirror: RunningMirror, live: LiveConnector | None, login: Mapp
         # A running mirror writes to a topic some seconds before it stores the first offset.
         if current and current.alias == mirror.alias:
             copies = {copy for copy in copies if not current.matches_topic(origins[copy])}
+        # The ledger tells the mirror's own messages from others, even while it copies a topic again.
+        copies -= {mirror.name_target(topic) for topic, _number in load_ledger(client, mirror).partitions}
         starts = client.read_earliest(client.list_partitions(copies))
         filled = {origins[name[0]] for name, end in client.read_latest(starts).items() if end > starts[name]}
-    with ClusterClient({**login, "bootstrap.servers": mirror.config[f"{TARGET}bootstrap.servers"]}) as storage:
-        previous = live.config if live else recall_config(storage, mirror.config["name"])
-        foreign = sorted(map(mirror.name_target, find_uncopied(storage, mirror, filled)))
+    with open_storage(mirror, login) as storage:
+        previous = live.config if live else recall_config(storage, mirror)
+        copied = {topic for topic, _number in recall_positions(storage, mirror)} if filled else set()
+    foreign = sorted(map(mirror.name_target, filled - copied))
     return Survey(source, target, previous, foreign, skipped)
 
 
@@ -116,11 +100,12 @@ def check_mirror(module: KafkaModule, mirror: RunningMirror, state: str) -> Verd
         connectors = Rest.local().read_connectors()
         live, checkpoint = map(connectors.get, layout.name_mirror_connectors(mirror.name))
         if live:
-            is_same = mirror.config == {key: live.config[key] for key in live.config if not key.startswith(layout.MARK)}
+            is_same = add_marks(mirror.config, live.config) == live.config
+            is_over = layout.SWITCHED_OVER in live.config and mirror.name not in module.params["restarted"]
             # A mirror can always be paused or stopped, even without its source.
-            if layout.SWITCHED_OVER in live.config or (is_same and state != RUNNING):
+            if is_over or (is_same and state != RUNNING):
                 return Verdict()
-            is_unchanged = is_same and checkpoint is not None and live.status.state not in (PAUSED, STOPPED)
+            is_unchanged = is_same and checkpoint is not None and live.is_started
         survey = survey_mirror(mirror, live, module.params["login"])
     except (AdminError, RestError) as error:
         return judge_unread(mirror, hide_secrets(str(error)), is_unchanged, module.check_mode)
@@ -143,7 +128,7 @@ def check_mirrors(module: KafkaModule) -> MirrorsChecked:
     for connector in declared:
         if mirror := RunningMirror.from_config(connector["config"]):
             verdict = check_mirror(module, mirror, connector["state"])
-            subject = f"Mirror {mirror.name} into {mirror.config[f'{TARGET}alias']}"
+            subject = f"Mirror {mirror.name} into {mirror.target}"
             result["marks"][connector["name"]] = verdict.marks
             result["held"] += layout.name_mirror_connectors(mirror.name) if verdict.is_held else ()
             if verdict.lacks_topics and connector["state"] == RUNNING:
@@ -162,6 +147,7 @@ def main() -> None:
             "connectors": {"type": "list", "elements": "dict", "required": True},
             "login": {"type": "dict", "required": True},
             "confirmed": {"type": "list", "elements": "str", "default": []},
+            "restarted": {"type": "list", "elements": "str", "default": []},
         }
     ).run_action(check_mirrors)
 

@@ -25,6 +25,7 @@ options:
   target: {description: The same for the target., type: dict, default: {}}
   inspected: {description: The result of the step V(inspect)., type: dict, default: {}}
   lags: {description: The RV(lag) of each worker., type: list, elements: dict, default: []}
+  compare_all: {description: Whether V(inspect) compares every message from the start., type: bool, default: false}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 
@@ -41,6 +42,9 @@ lag: {description: The last lag that this worker has measured., returned: from t
 phase: {description: "V(copying), V(halted) once the mirror is marked as stopped, or V(done).", returned: if known, type: str}
 is_lost: {description: Whether the source cannot be read., returned: with phase, type: bool}
 topics: {description: The mirrored topics of the source., returned: with phase, type: list, elements: str}
+fence: {description: The names and prefixes of the topics to deny writes to., returned: from the step inspect, type: list, elements: str}
+located: {description: "Where the groups' messages were found, for the later steps.", returned: from the step inspect, type: str}
+is_used: {description: Whether applications may have written to the target., returned: if a cancellation is refused for that, type: bool}
 lines: {description: Lines for people., returned: with phase, type: list, elements: str}
 next_steps: {description: The ways out of a refusal., returned: with phase, type: list, elements: dict}
 """
@@ -62,7 +66,7 @@ from ...module_utils._switch_over.steps import Request, SwitchOver
 OPTIONS: dict[str, dict[str, Any]] = {
     "step": {"type": "str", "required": True, "choices": ["read", "inspect", "stop", "commit", "cancel"]},
     "mirror": {"type": "str", "required": True},
-    "secured": {"type": "bool", "default": False},
+    **{name: {"type": "bool", "default": False} for name in ("secured", "compare_all")},
     "lags": {"type": "list", "elements": "dict", "default": []},
     **{name: {"type": "dict", "default": {}} for name in ("confirmed", "source", "target", "inspected")},
 }
@@ -93,6 +97,12 @@ def run_step(module: KafkaModule) -> SwitchResult:
             return SwitchOver(rest, request).run("inspect" if module.check_mode and step != "cancel" else step)
     except RestError as error:
         result: SwitchResult = {"changed": False, "passed": False, "msg": f"{hide_secrets(str(error))}."}
+        if error.status == NOT_FOUND and step == "cancel":
+            return {
+                "changed": False,
+                "passed": True,
+                "lines": ["The mirror does not exist, so only its denial can be left."],
+            }
         if error.status == NOT_FOUND:
             result["next_steps"] = list_steps([NextStep("Start the mirror", "connect")])
         return result

@@ -15,7 +15,7 @@ extends_documentation_fragment: [kraftops.kafka.audience.internal, kraftops.kafk
 options:
   mirror: {description: "The mirror, as C(<target>:<name>).", type: str, required: true}
   state: {description: Whether to add or remove denials., type: str, choices: [present, absent], default: present}
-  topics: {description: The topics to add. Without any the module only reads., type: list, elements: str, default: []}
+  topics: {description: The names or prefixes to add. Without any the module only reads., type: list, elements: str, default: []}
 author: The kraftops.kafka maintainers (@kraftops)
 """
 

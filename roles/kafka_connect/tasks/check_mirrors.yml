@@ -5,6 +5,7 @@
     connectors: "{{ __kafka_connect_declared.connectors }}"
     login: "{{ __kafka_connect_declared.login }}"
     confirmed: "{{ lookup('kraftops.kafka.confirmed', 'kafka_confirm_mirror', cluster=__kafka_worker.cluster) }}"
+    restarted: "{{ lookup('kraftops.kafka.confirmed', 'kafka_confirm_mirror_restart', cluster=__kafka_worker.cluster) }}"
   check_mode: "{{ __kafka_connect_checks | bool }}"
   register: __kafka_mirror_checked
 

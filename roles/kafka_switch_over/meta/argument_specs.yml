@@ -26,3 +26,19 @@ argument_specs:
         description: The mirrors whose target may differ from their source, or lack some of its messages, each as target:name.
         type: raw
         default: []
+      kafka_confirm_gaps:
+        description: The findings in the copies of mirrors to accept, each as target:name with the name that a refusal prints, or as target:topic.
+        type: raw
+        default: []
+      kafka_confirm_mirror_restart:
+        description: The mirrors that kraftops.kafka.connect may start again after their switch-over, each as target:name.
+        type: raw
+        default: []
+      kafka_copy_again:
+        description: The copies that kraftops.kafka.connect lets their mirror fill again from the start of the source, each as target:topic.
+        type: raw
+        default: []
+      kafka_switch_over_compare_all:
+        description: Compare every message from the start of each partition, and not only samples. This reads both clusters whole.
+        type: bool
+        default: false

@@ -13,6 +13,7 @@
         source: "{{ __kafka_switch_sources[0][1] | default({}) }}"
         target: "{{ __kafka_switch_targets[0] | default({}) }}"
         lags: "{{ __kafka_switch_healths | selectattr('lag', 'defined') | map(attribute='lag') | list }}"
+        compare_all: "{{ kafka_switch_over_compare_all }}"
       register: __kafka_switch_inspected
       failed_when: false
 
@@ -20,7 +21,7 @@
       kraftops.kafka.kafka_write_denial:
         bootstrap: "{{ __kafka_model.clusters[__kafka_switch.source].bootstrap }}"
         mirror: "{{ __kafka_switch_name }}"
-        topics: "{{ __kafka_switch_inspected.topics }}"
+        topics: "{{ __kafka_switch_inspected.fence }}"
       delegate_to: "{{ __kafka_switch_broker }}"
       register: __kafka_switch_denied
       failed_when: false

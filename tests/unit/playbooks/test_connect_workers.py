@@ -18,6 +18,7 @@ ANSWERS = {
     "kafka_connect_secrets": {"healthy": True, "files": []},
     "kafka_connectors": {"lines": [], "problems": [], "next_steps": []},
     "kafka_mirror_info": {"notes": []},
+    "kafka_mirror_ledger": {"lines": [], "held": [], "marks": {}, "problems": [], "next_steps": []},
     "component_info": {"components": COMPARED},
     "config_files": {"previous": [{"path": "/etc/kafka_connect/jvm.options", "copy_of": "/kept"}]},
     "systemd_service": {},

@@ -61,7 +61,7 @@ def switch(validate, tmp_path):
                 "passed": True,
                 "phase": phase,
                 "is_lost": False,
-                "topics": ["orders"],
+                "fence": ["orders"],
                 "lines": [step],
                 **changes.get(step, {}),
             }
@@ -95,7 +95,8 @@ def switch(validate, tmp_path):
         ([], {"dies": {"worker-1": "Switch-over | Find the workers that answer"}}, "inspect deny stop commit", 0),
         ([], {"dies": {"east-1": LOCK}, "inspect": {"is_lost": True}}, "inspect stop commit", 0),
         (["--check"], {}, "inspect", 0),
-        ([], {"inspect": {"phase": "done"}}, "inspect", 0),
+        ([], {"inspect": {"phase": "done"}, "stop": {**REFUSED, "phase": "done"}}, "inspect deny stop", 2),
+        (["-e", CANCEL], {"cancel": {**REFUSED, "phase": "halted", "is_used": True}}, "cancel", 2),
         ([], {"stop": REFUSED}, "inspect deny stop lift", 2),
         (["--limit", "worker-1"], {}, "", 2),
         (["-e", "kafka_switch_over_mirror=new"], {}, "", 2),

@@ -17,7 +17,7 @@ BOARDS = {board["uid"]: board for board in queries.dashboards()}
 PANELS = {panel["title"]: panel for board in BOARDS.values() for panel in queries.panels(board)}
 # Labels whose values are few, or grow only with the nodes.
 FEW = {"instance", "broker", "job", "listener", "mountpoint", "probe"}
-FEW |= {"level", "loss", "mirror", "mode", "protocol", "quantile", "stage", "state"}
+FEW |= {"kind", "level", "loss", "mirror", "mode", "protocol", "quantile", "stage", "state"}
 LAG, OVERDUE, MOVED = "kafka:group_topic:lag", "kafka:group_partition:overdue", "kafka:group_partition:moved"
 GRAPH = "Lag by Consumer Group"
 # Series have a sample every five minutes, for 25 hours.

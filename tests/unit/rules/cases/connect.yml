@@ -73,8 +73,9 @@ KafkaMirrorBehind:
     kafka_mirror_lag_seconds{cluster="a", instance="w1", mirror="old", topic="orders"}: $lag
     kafka_mirror_source_retention_seconds{cluster="a", instance="w1", mirror="old", topic="orders"}: $retention
     kafka_mirror_stale_groups{cluster="a", instance="w1", mirror="old"}: $groups
+    kafka_mirror_findings{cluster="a", instance="w1", mirror="old", kind="missing"}: $findings
   quiet:
-    - &mirror {<<: *worker, active: 1, measured: 1, lag: 290, retention: 600, groups: 0}
+    - &mirror {<<: *worker, active: 1, measured: 1, lag: 290, retention: 600, groups: 0, findings: 0}
     # Switched over; a restart of the only worker.
     - {<<: *mirror, active: 0, measured: null, lag: null}
     - {<<: *mirror, healthy: 1x10 0x2 1x5}
@@ -94,3 +95,8 @@ KafkaMirrorOffsetsStale:
   series: *measurement
   fires: [{<<: *mirror, groups: 1}]
   quiet: [*mirror, {<<: *mirror, groups: 1, active: 0}, {<<: *mirror, groups: 1, probed: -190+60}]
+KafkaMirrorCopyDiffers:
+  labels: {cluster: a, mirror: old}
+  series: *measurement
+  fires: [{<<: *mirror, findings: 1}, {<<: *mirror, findings: 1, active: 0}]
+  quiet: [*mirror, {<<: *mirror, findings: 1, probed: -190+60}]

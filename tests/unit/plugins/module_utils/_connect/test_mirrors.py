@@ -77,7 +77,7 @@ class Handler(StreamRequestHandler):
 class Cluster(ThreadingTCPServer):
     """One broker whose topics have one partition. A fetch returns one batch."""
 
-    daemon_threads = True
+    daemon_threads, note = True, ""
 
     def __init__(self, name, release):
         super().__init__(("127.0.0.1", 0), Handler)
@@ -154,13 +154,15 @@ class Cluster(ThreadingTCPServer):
 
     def offsetfetch(self, request):
         assert request.topics is None
-        return {"topics": [{"name": "orders", "partitions": [{"committed_offset": self.groups[request.group_id]}]}]}
+        partition = {"committed_offset": self.groups[request.group_id], "metadata": self.note}
+        return {"topics": [{"name": "orders", "partitions": [partition]}]}
 
     def findcoordinator(self, _request):
         return {"node_id": 1}
 
     def offsetcommit(self, request):
         self.groups[request.group_id] = request.topics[0].partitions[0].committed_offset
+        self.note = request.topics[0].partitions[0].committed_metadata
         return {}
 
 
@@ -188,7 +190,9 @@ class Site:
         place = {"cluster": "mirror-old", "partition": 0, "topic": topic}
         self.offsets.append({"partition": place, "offset": {"offset": count - 1}})
         self.target.write(topic, count)
-        self.target.write(layout.OFFSETS, key=json.dumps([NAMES[0], place], separators=(",", ":")).encode())
+        self.target.write(
+            layout.OFFSETS, key=json.dumps([NAMES[0], place], separators=(",", ":")).encode(), value=b'{"offset":4}'
+        )
 
     def measure(self, **options):
         return measure_lag(self, self.recover(**options), DAY)
@@ -281,6 +285,11 @@ def test_the_lag_of_an_unreadable_topic_is_unknown(site, fault):
     assert {name: topic["messages"] for name, topic in lag["topics"].items()} == {"orders-new": 3}
 
 
+def test_a_compacted_topic_must_be_copied_before_its_tombstones_are_removed(site):
+    site.source.configs["orders"] = {"cleanup.policy": ("compact", OWN), "delete.retention.ms": ("60000", OWN)}
+    assert site.measure()["topics"]["orders"]["retention_seconds"] == 60
+
+
 def test_a_deleted_topic_is_missed_only_while_it_is_named(site):
     site.copy("orders-gone", 1)
     assert not site.measure()["error"]
@@ -298,8 +307,8 @@ def test_stale_groups(site):
 @pytest.mark.parametrize("side", [mirror_config.SOURCE, mirror_config.TARGET])
 def test_commits_are_read_back_from_old_and_new_brokers(site, side):
     with mirror_client.ClusterClient(site.recover().config, side) as client:
-        client.commit("shop", {("orders", 0): 4})
-        assert client.read_groups(bool) == {"shop": ("Empty", {("orders", 0): 4})}
+        client.commit("shop", {("orders", 0): 4}, {("orders", 0): "time"})
+        assert client.read_groups(bool) == {"shop": ("Empty", {("orders", 0): 4}, {("orders", 0): "time"})}
 
 
 @pytest.mark.parametrize("key", TOPIC)

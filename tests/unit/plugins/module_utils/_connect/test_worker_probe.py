@@ -13,7 +13,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._connect.mirror_con
 from tests.unit.plugins.clock import HANG
 from tests.unit.plugins.probed_worker import serve_worker
 
-MIRROR = {"kraftops.mirror": "old", "connector.class": SOURCE_CLASS}
+MIRROR = {"name": "mirror-old-source", "kraftops.mirror": "old", "connector.class": SOURCE_CLASS}
 TOPICS = {
     "orders": {"messages": 7, "seconds": 40, "retention_seconds": 3600},
     "users": {"messages": 0, "seconds": 0, "retention_seconds": None},
@@ -28,7 +28,7 @@ def start_worker(tmp_path, monkeypatch):
 
 @pytest.fixture(name="run")
 def prepare_probe(tmp_path, monkeypatch):
-    for limit in ("REQUEST_SECONDS", "RESTART_SECONDS", "LAG_SECONDS"):
+    for limit in ("REQUEST_SECONDS", "RESTART_SECONDS", "LAG_SECONDS", "AUDIT_SECONDS"):
         monkeypatch.setattr(probe, limit, HANG)
 
     def run(now=0):

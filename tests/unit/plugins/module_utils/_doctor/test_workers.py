@@ -59,6 +59,10 @@ def measure(seconds=9, kept=None, stale=0, host=OWN, **values):
     return put(host, "worker", "probe", lags={"old": lag}, stale={"old": NOW - stale})
 
 
+def compare(lines=(), unchecked="", time=NOW):
+    return put(OWN, "worker", "probe", audits={"old": {"time": time, "lines": list(lines), "unchecked": unchecked}})
+
+
 def change(*path, **values):
     return put(OWN, "worker", "connectors", *path, **values)
 
@@ -111,6 +115,13 @@ CASES = [
     ("mirror_behind", "problems", OWN, "it is paused", [measure(301), change(SOURCE, "status", state="PAUSED")]),
     ("mirror_behind", "problems", OWN, "not authorized", [measure(error="not authorized")]),
     ("mirror_near_retention", "problems", OWN, "keeps them", [measure(200, 399)]),
+    (
+        "mirror_copy_differs",
+        "problems",
+        OWN,
+        "offsets 3 to 9",
+        [compare(["orders-0: offsets 3 to 9"]), change(SOURCE, "status", state="STOPPED")],
+    ),
     ("mirror_offsets_stale", "risks", OWN, "orders: copied", [measure(stale=300)]),
     ("service_down", "risks", OWN, "node_exporter", [put(OWN, "units", "node_exporter", pid=0)]),
 ]
@@ -129,6 +140,8 @@ def test_a_fault_has_one_finding(rule, kind, host, words, faults):
     [
         [],
         [stall("copied")],
+        [compare()],
+        [compare(["orders-0: offsets 3 to 9"], time=NOW - 900)],
         [measure(300, 600, stale=299)],
         [measure(900, host=MONITOR, time=NOW - 20)],
         [measure(900), change(SOURCE, switched_over=True)],
