@@ -89,7 +89,7 @@ class Worker:
         self.next[name] = offset if log.start <= offset <= log.end else log.start
         batch, is_compressed = [], "producer.override.compression.type" in self.configs[SOURCE]
         for offset, message in list(log.read(self.next[name]).items())[:most]:
-            size = len(set(message.value) if is_compressed else message.value) * (10 if is_compressed else 1)
+            size = len(set(message.value or b"") if is_compressed else message.value) * (10 if is_compressed else 1)
             if size > int(copy.configs["max.message.bytes"]):
                 self.has_failed = True
                 break
