@@ -129,7 +129,9 @@ def test_a_source_on_zookeeper_with_more_history_and_a_lagging_group(old, west, 
     assert way.playbooks == ["connect", "connect"]
     assert "retention" in words(way.plays[0].output)
     wait_for_copy(west, 1000)
-    assert follow_advice("switch_over", *arguments).playbooks == ["switch_over"]
+    # The shorter retention needs its confirmation here too, but the lagging group needs none.
+    way = follow_advice("switch_over", *arguments)
+    assert [word.partition("=")[0] for word in way.commands[-1] if "kafka_confirm" in word] == ["kafka_confirm_mirror"]
     assert west.send(1001, 1100)
     assert check_group("from ZooKeeper", west, "billing", seen["billing"], 1100) == 0
     assert check_group("from ZooKeeper", west, "slow", seen["slow"], 1100) == 0
