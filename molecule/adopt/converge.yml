@@ -14,7 +14,6 @@
       ansible.builtin.apt:
         name: openjdk-21-jre-headless
         update_cache: true
-        cache_valid_time: 86400
         install_recommends: false
 
     - name: Create the user

@@ -17,7 +17,7 @@
   gather_facts: false
   tasks:
     - name: Converge | Install PostgreSQL
-      ansible.builtin.apt: { name: postgresql, install_recommends: false, cache_valid_time: 3600 }
+      ansible.builtin.apt: { name: postgresql, install_recommends: false, update_cache: true }
 
     - name: Converge | Let Debezium in
       ansible.builtin.lineinfile: { path: /etc/postgresql/17/main/pg_hba.conf, line: host all debezium all scram-sha-256 }

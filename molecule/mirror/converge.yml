@@ -4,7 +4,7 @@
   gather_facts: false
   tasks:
     - name: Converge | Install Java
-      ansible.builtin.apt: { name: openjdk-21-jre-headless, install_recommends: false, cache_valid_time: 3600 }
+      ansible.builtin.apt: { name: openjdk-21-jre-headless, install_recommends: false, update_cache: true }
 
     - name: Converge | Install Kafka 3.9
       kraftops.kafka.artifact_install: { component: kafka, version: 3.9.2, source: "{{ kafka_artifacts }}" }

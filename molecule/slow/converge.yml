@@ -10,4 +10,4 @@
       ansible.builtin.apt:
         name: nftables
         install_recommends: false
-        cache_valid_time: 3600
+        update_cache: true
