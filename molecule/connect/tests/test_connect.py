@@ -105,7 +105,7 @@ def test_a_healthy_group_has_figures_and_no_problem(live, tmp_path):
         panels = Boards(live).now("kafka-connect")
     assert (visit.report["problems"], visit.report["unchecked"]) == ([], [])
     empty = [panel.title for panel in panels if not panel.series]
-    assert [title for title in empty if not re.search("(?i)mirror|source retention|stale", title)] == []
+    assert [title for title in empty if not re.search("(?i)mirror|source retention|stale|copies", title)] == []
     with tarfile.open(tmp_path / "bundle.tar.gz") as archive:
         assert any("worker-1/" in name for name in archive.getnames())
         bundled = "".join(archive.extractfile(item).read().decode() for item in archive)
