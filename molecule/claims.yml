@@ -281,7 +281,7 @@ claims:
     fresh: true
     affected_by:
       [plugins/module_utils/_config/oauth*.py, plugins/module_utils/_config/security.py, plugins/module_utils/_access/*,
-       plugins/module_utils/_inventory/logins.py, plugins/modules/internal/kafka_certificate_reload.py, roles/kafka_users/*, tests/lab/issuer.py]
+       plugins/module_utils/_inventory/security_logins.py, plugins/modules/internal/kafka_certificate_reload.py, roles/kafka_users/*, tests/lab/issuer.py]
     shows: >-
       a running cluster gets both SCRAMs, PLAIN and OAuth; on Kafka 3.9 and 4, only signed tokens for this cluster are accepted; a removed user
       loses all logins; no node stops while the issuer is down; a listener has its own address and certificate, which is renewed without a
@@ -302,7 +302,7 @@ claims:
   clusters:
     cluster: K11
     minutes: 5
-    affected_by: [playbooks/*.yml, plugins/module_utils/_model/*, plugins/module_utils/_inventory/topology.py]
+    affected_by: [playbooks/*.yml, plugins/module_utils/_model/*, plugins/module_utils/_inventory/cluster_topology.py]
     shows: >-
       one run sets up two clusters, and every playbook copes with both; clients of one log in with certificates;
       a change that the first one cannot start with is rolled back there,
@@ -520,7 +520,7 @@ claims:
     minutes: 14
     fresh: true
     affected_by:
-      [plugins/module_utils/*/tiered_storage.py, plugins/module_utils/_inventory/plugin_variables.py, plugins/module_utils/_artifact/*,
+      [plugins/module_utils/*/*tiered_storage.py, plugins/module_utils/_inventory/host_plugins.py, plugins/module_utils/_artifact/*,
        plugins/module_utils/_host/java_options.py, templates/rules/tiered_storage.yml, roles/kafka/*]
     shows: >-
       a running cluster of Kafka 3.9.2 gets plug-ins and tiered storage; messages that have left the brokers' disks are read back, also after an

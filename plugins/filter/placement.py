@@ -9,9 +9,9 @@ from typing import Any
 from ansible.errors import AnsibleFilterError
 
 from ..module_utils._base.errors import InputError
-from ..module_utils._inventory import placement as _placement
-from ..module_utils._inventory.fault_tolerance import describe_tolerance
-from ..module_utils._inventory.plain_data import PlacementCheck, check_hosts, is_model, reject_options
+from ..module_utils._inventory import cluster_placement as _placement
+from ..module_utils._inventory.cluster_fault_tolerance import describe_tolerance
+from ..module_utils._inventory.cluster_plain_data import PlacementCheck, check_hosts, is_model, reject_options
 from ..module_utils._model.model import from_plain
 from ..module_utils._results.inventory import PlainFindings
 from ..plugin_utils._role_specs import read_role_defaults

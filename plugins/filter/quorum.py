@@ -9,8 +9,8 @@ from typing import Any
 from ansible.errors import AnsibleFilterError
 
 from ..module_utils._base.errors import InputError
-from ..module_utils._inventory import quorum as _quorum
-from ..module_utils._inventory.plain_data import QuorumCheck, check_controllers, is_model, reject_options
+from ..module_utils._inventory import cluster_quorum as _quorum
+from ..module_utils._inventory.cluster_plain_data import QuorumCheck, check_controllers, is_model, reject_options
 from ..module_utils._model.model import from_plain
 from ..module_utils._results.inventory import PlainFindings
 from ..plugin_utils._role_specs import read_role_defaults

@@ -38,8 +38,8 @@ from typing import Any
 
 from ..module_utils._base.untag import untag_value
 from ..module_utils._deprecated.model import with_old_keys
+from ..module_utils._inventory.cluster_topology import build_model
 from ..module_utils._inventory.secret_references import with_references
-from ..module_utils._inventory.topology import build_model
 from ..module_utils._model.model import to_plain
 from ..plugin_utils._deprecated_calls import warn_deprecated
 from ..plugin_utils._role_specs import read_role_defaults

@@ -46,7 +46,7 @@ from ansible.plugins.loader import lookup_loader
 from ansible.plugins.lookup import LookupBase
 
 from ..module_utils._base.untag import untag_value
-from ..module_utils._inventory.dashboard_files import OURS, VAULT, match_folder, read_matches, read_runbooks
+from ..module_utils._inventory.monitoring_dashboards import OURS, VAULT, match_folder, read_matches, read_runbooks
 from ..module_utils._monitoring.dashboards import DashboardFault, complete_dashboards, drop_unused, select_dashboards
 from ..module_utils._monitoring.data_sources import list_sources
 from ..module_utils._monitoring.grafana_access import find_root_path

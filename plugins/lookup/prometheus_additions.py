@@ -40,8 +40,8 @@ from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
 from ..module_utils._base.problems import Findings, format_finding
-from ..module_utils._inventory.prometheus_additions import read_additions
-from ..module_utils._inventory.reader import HostReader
+from ..module_utils._inventory.monitoring_additions import read_additions
+from ..module_utils._inventory.variable_reader import HostReader
 from ..module_utils._monitoring.additions import (
     JOBS,
     REMOTE_WRITE,

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ..module_utils._inventory.parser_table import MODEL_VARIABLES
+from ..module_utils._inventory.variable_table import MODEL_VARIABLES
 
 COLLECTION = "kraftops.kafka."
 VALIDATE = f"Put `- ansible.builtin.import_playbook: {COLLECTION}validate` before this play."

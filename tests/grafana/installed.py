@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.dashboard_files import (
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.monitoring_dashboards import (
     OURS,
     match_folder,
     read_matches,

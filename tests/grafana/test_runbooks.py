@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.dashboard_files import read_runbooks
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.monitoring_dashboards import read_runbooks
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.runbook_dashboard import convert_page
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.runbook_links import link_runbook
 from tests.grafana.client import Grafana

@@ -23,7 +23,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint impo
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.properties import complete_properties
 from ansible_collections.kraftops.kafka.plugins.module_utils._files.java_properties import write_properties
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.storage import random_id
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.topology import build_model
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.cluster_topology import build_model
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import Model, Node, to_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.cluster_identity import format_voter
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import kafka_storage

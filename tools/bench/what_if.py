@@ -17,7 +17,7 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".collections"))
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Partition
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import (
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case_state import (
     Group,
     Reading,
     State,

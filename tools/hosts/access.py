@@ -16,7 +16,7 @@ import yaml
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin import node
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.identity import ADMIN_FILE, TRUST_FILE
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.topology import build_model
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.cluster_topology import build_model
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import Model
 
 ROOT = Path(__file__).resolve().parents[2]

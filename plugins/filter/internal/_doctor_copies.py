@@ -34,13 +34,13 @@ _value:
 
 from typing import Any, TypedDict
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case import Limits, open_cases
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.copies import (
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.ask_copies import (
     CopiesQuestion,
     PartitionsQuestion,
     ask_copies,
     ask_partitions,
 )
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case import Limits, open_cases
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 

@@ -31,7 +31,7 @@ _value:
 
 from typing import Any
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.questions import list_questions
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.ask_hosts import list_questions
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._results.doctor import HostQuestions
 

@@ -9,7 +9,7 @@ from typing import Any, Optional
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import Findings, format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.dashboard_files import read_runbooks
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.monitoring_dashboards import read_runbooks
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring import rule_settings as _rule_settings
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.rule_text import RECORD

@@ -39,7 +39,7 @@ import re
 from typing import Any
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.untag import untag_value
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.exporter_ports import keep_ports
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.monitoring_exporter_ports import keep_ports
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain, to_plain
 
 # Every release writes it, whichever exporter runs; unlike a listener, it is there while the exporter is down.

@@ -17,8 +17,8 @@ from .._base.internal_topics import INTERNAL_TOPICS
 from .._base.text import count_things, shorten_names
 from .._config.property_types import whole_number
 from .._inventory.components import KAFKA
-from .._inventory.principals import find_renamed
-from .._inventory.users import ACLS, QUOTAS, USERS, Declaration
+from .._inventory.security_principals import find_renamed
+from .._inventory.security_users import ACLS, QUOTAS, USERS, Declaration
 from .._model.model import Cluster, Model, Node
 from .._recovery.description import describe_acl
 from .._results.installations import RecordedTopic

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from typing import Union
 
 from .._base.values import BadValueError
-from .._inventory.reserved_properties import Beyond, accept_property, allowed_beyond
+from .._inventory.property_rules import Beyond, accept_property, allowed_beyond
 from .found_node import FoundNode
 
 Value = Union[str, int, bool]

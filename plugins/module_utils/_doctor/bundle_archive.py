@@ -10,7 +10,7 @@ import time
 from collections.abc import Collection, Iterable
 
 from .._files.atomic import open_replacement
-from .redaction import hide_values
+from .bundle_redaction import hide_values
 
 FOLDER = "kafka-bundle"
 

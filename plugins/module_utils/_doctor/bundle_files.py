@@ -24,9 +24,9 @@ from .._logs.range import Range, read_range
 from .._results.doctor import (
     ReadOptions,
 )
-from .broker import LONGEST_SECONDS
+from .bundle_redaction import redact_text
+from .read_connection import LONGEST_SECONDS
 from .read_host import read_secrets
-from .redaction import redact_text
 
 # Never collected: keys, client.properties, the heap dump, the request log, segments, and the metadata log (it has users' credentials).
 KAFKA_FILES = ("log4j2.yaml", "log4j.properties", "loggers.json", "manifest.json", "node.json", "dynamic-keys")

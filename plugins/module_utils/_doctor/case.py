@@ -40,9 +40,9 @@ from .._results.starts import OfflineInfoResult
 from .._results.stored_logs import ReplicaInfoResult
 from .._results.task import TaskResult
 from .._results.usage import Requests, Usage
-from .positions import Pace
-from .questions import KAFKA, Route, list_routes
-from .state import State, read_state
+from .ask_hosts import KAFKA, Route, list_routes
+from .case_state import State, read_state
+from .judge_positions import Pace
 
 CANARY_SECONDS = 300
 

@@ -32,10 +32,10 @@ from . import (
     rules_upkeep,
     rules_writes,
 )
+from .ask_copies import list_unread
 from .case import Case, Host
-from .copies import list_unread
+from .case_workers import list_connect_gaps
 from .rule import Finding, Rule, Stage, Subject
-from .workers import list_connect_gaps
 
 # Within a stage, findings come in this order.
 FILES = (

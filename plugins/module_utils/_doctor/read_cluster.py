@@ -25,11 +25,11 @@ from .._rolling.gates import Question
 from .._rolling.summary import summarize_quorum
 from .._space.braking import read_holders
 from . import read_groups
-from .broker import Broker
-from .positions import Marks, Pace
+from .case_state import Group, Position, State
+from .judge_positions import Marks, Pace
+from .read_connection import Broker
 from .read_groups import Activity, Offsets, Pair
 from .read_transactions import name_transactions
-from .state import Group, Position, State
 
 # Rates need some time between two offsets.
 SHORTEST_WATCH = 2.0

@@ -14,8 +14,8 @@ from .._admin.groups import SHARE, GroupsNode, Listed, Member, Share
 from .._admin.moves import Name
 from .._admin.node import AdminError
 from .._base.waiting import Wait
-from .positions import NEARLY, STEP, Marks, Pace, Progress, is_idle, place_offset, sum_progress
-from .state import Position, Reading
+from .case_state import Position, Reading
+from .judge_positions import NEARLY, STEP, Marks, Pace, Progress, is_idle, place_offset, sum_progress
 
 # Consumers commit every 5 s by default, so the watch spans two commits.
 LONGEST_WATCH = 12.0

@@ -70,11 +70,11 @@ from .._run.lock import read_lock
 from .._usage.paths import watch_paths
 from .._usage.series import ScrapePair
 from .._usage.watch import watch_usage
+from .bundle_redaction import list_secret_values, redact_data
 from .read_metrics import read_metrics
 from .read_rejections import read_rejections
 from .read_scrapes import read_scrapes
 from .read_worker import ask_worker, watch_worker
-from .redaction import list_secret_values, redact_data
 
 CONNECT_SECONDS, TRIES, TIMEOUT_MS = 2.0, 2, 1000 * SILENT_SECONDS
 # The keys of Symptoms that have a reader.

@@ -21,7 +21,7 @@ from .._results.doctor import (
 from .._usage.requests import describe_requests
 from .._usage.series import ScrapePair, find_agent, list_series, scrape_agent, unescape_label
 from .._usage.stalls import watch_stalls
-from .broker import LONGEST_SECONDS
+from .read_connection import LONGEST_SECONDS
 
 ACL_MS, MOST_CLIENTS = 2000, 50
 DELAY, CONNECTIONS = "kafka_server_quota_throttle_time_ms", "kafka_server_quota_throttled_connections"

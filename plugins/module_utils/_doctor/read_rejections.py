@@ -26,7 +26,7 @@ from .._logs.rejections import APPEND, MOST, count_denied_writes, count_rejectio
 from .._results.doctor import NodeQuestions
 from .._results.rejections import ListenerLoad, Rejections
 from .._usage.series import ScrapePair, list_series
-from .write_errors import INVALID, LARGER_THAN_SEGMENT, NO_KEY, TOPIC_KEYS, has_small_segments
+from .judge_write_errors import INVALID, LARGER_THAN_SEGMENT, NO_KEY, TOPIC_KEYS, has_small_segments
 
 TIMEOUT_MS, LOG_SECONDS, ARRIVAL_SECONDS = 3000, 60, 2
 CLOSE_WAIT = "08"

@@ -10,8 +10,8 @@ from collections.abc import Mapping
 from .._admin.moves import Name
 from .._admin.node import ask_all
 from .._admin.transactions import Coordinated, TransactionsNode, Writer
-from .broker import Broker
-from .state import Transaction
+from .case_state import Transaction
+from .read_connection import Broker
 
 
 def name_transactions(writers: Mapping[Name, Writer], brokers: Mapping[int, Broker]) -> tuple[Transaction, ...]:

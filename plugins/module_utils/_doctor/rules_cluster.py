@@ -15,10 +15,10 @@ from .._base.majority import count_majority
 from .._base.text import count_things, shorten_names
 from .._config.voter_addresses import plan_return
 from .case import Case
+from .case_state import State
 from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
 from .rules_hosts import is_gone
 from .rules_slow import list_ruled_out
-from .state import State
 
 FIRST = "Fix the problems above"
 

@@ -14,10 +14,10 @@ from .._connect.rest import FAILED, RUNNING, UNASSIGNED
 from .._model.connect import ABSENT
 from .._results.doctor import ConnectorAnswer
 from .._results.mirror import TopicLag
+from .ask_hosts import CONNECT
 from .case import Case, Host
-from .questions import CONNECT
+from .case_workers import find_audits, find_lags, get_connectors, list_serving, map_declared
 from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
-from .workers import find_audits, find_lags, get_connectors, list_serving, map_declared
 
 SET_UP, SHOW_LOG = f"{PLAYBOOK}connect", f"sudo tail -n 200 {layout.LOGS}/connect.log"
 OF_MIRROR = re.compile(r"mirror-(.+)-(?:source|checkpoint)")

@@ -12,10 +12,10 @@ from .._admin.groups import SHARE
 from .._base.canary import GROUP
 from .._base.text import shorten_names
 from .._base.units import format_duration
-from . import consumers
+from . import judge_consumers
 from .case import Case
+from .case_state import Group, Position, Reading
 from .rule import Finding, Stage, Subject, make_rule
-from .state import Group, Position, Reading
 
 # Without --state, the tool for streams groups prints nothing about a group that has no members.
 TOOLS = {SHARE: "kafka-share-groups --describe", "streams": "kafka-streams-groups --describe --state"}
@@ -50,9 +50,9 @@ def name_partitions(_reading: Reading, positions: list[Position]) -> str:
     return f", in {'partition' if len(numbers) == 1 else 'partitions'} {shorten_names(numbers)}"
 
 
-def list_subjects(reading: Reading, verdict: consumers.Verdict) -> frozenset[Subject]:
+def list_subjects(reading: Reading, verdict: judge_consumers.Verdict) -> frozenset[Subject]:
     """Return what a cause must explain to explain this finding. A group that waits for a transaction has no other cause."""
-    if verdict.kind == consumers.HELD:
+    if verdict.kind == judge_consumers.HELD:
         return frozenset(Subject("held", f"{reading.topic}-{position.number}") for position in verdict.positions)
     return frozenset([Subject("group", reading.group), Subject("topic", reading.topic)])
 
@@ -67,7 +67,7 @@ def describe_groups(case: Case, kind: str, trouble: Trouble) -> Iterator[Finding
                 names.update(dict.fromkeys(resolved["addresses"], name))
     for reading in state.readings if state else ():
         group = state.groups[reading.group] if state else Group("")
-        verdict = consumers.judge_reading(case, reading, group) if reading.group != GROUP else None
+        verdict = judge_consumers.judge_reading(case, reading, group) if reading.group != GROUP else None
         if verdict and verdict.kind == kind:
             lag = describe_lag(case, reading, verdict.positions) + trouble.detail(reading, verdict.positions)
             yield Finding(
@@ -78,7 +78,7 @@ def describe_groups(case: Case, kind: str, trouble: Trouble) -> Iterator[Finding
                 f"sudo {TOOLS.get(group.protocol, 'kafka-consumer-groups --describe')} --group={shlex.quote(reading.group)}",
                 list_subjects(reading, verdict),
                 is_minor=case.policy_of(reading.group, reading.topic).severity in ("warning", "info"),
-                weight=sum(item.lost if kind == consumers.LOST else item.lag for item in verdict.positions),
+                weight=sum(item.lost if kind == judge_consumers.LOST else item.lag for item in verdict.positions),
             )
 
 
@@ -90,7 +90,7 @@ def find_consumer_overtaken(case: Case) -> Iterator[Finding]:
         "Tell the group's owners. Increase the retention, or make the group faster",
         lambda _reading, positions: f"; {sum(item.lost for item in positions)} were deleted before the group read them",
     )
-    return describe_groups(case, consumers.LOST, trouble)
+    return describe_groups(case, judge_consumers.LOST, trouble)
 
 
 @make_rule(Stage.CLIENT, "KafkaConsumerStalled")
@@ -100,7 +100,7 @@ def find_consumer_stalled(case: Case) -> Iterator[Finding]:
         "Start the application, or check its log to see why it hangs. "
         "If it pauses on purpose, give it a max_pause in kafka_consumer_policies"
     )
-    return describe_groups(case, consumers.STALLED, Trouble("is stalled", advice, describe_idle))
+    return describe_groups(case, judge_consumers.STALLED, Trouble("is stalled", advice, describe_idle))
 
 
 @make_rule(Stage.CLIENT, "KafkaConsumerPartitionStuck")
@@ -110,28 +110,30 @@ def find_consumer_stuck(case: Case) -> Iterator[Finding]:
         "Look in the log of the member that owns the partition: it may be failing repeatedly on one message. "
         "If it is busy with its other partitions instead, add consumers"
     )
-    return describe_groups(case, consumers.STUCK, Trouble("is stuck on some partitions", advice, name_partitions))
+    return describe_groups(case, judge_consumers.STUCK, Trouble("is stuck on some partitions", advice, name_partitions))
 
 
 @make_rule(Stage.CLIENT, "KafkaConsumerBlockedByTransaction")
 def find_consumer_held(case: Case) -> Iterator[Finding]:
     """Find groups that have read everything before an open transaction."""
     advice = "The application is not at fault. It continues by itself when the transaction ends"
-    return describe_groups(case, consumers.HELD, Trouble("is waiting for an open transaction", advice, name_partitions))
+    return describe_groups(
+        case, judge_consumers.HELD, Trouble("is waiting for an open transaction", advice, name_partitions)
+    )
 
 
 @make_rule(Stage.RISK, "KafkaConsumerNearDataLoss")
 def find_consumer_near_retention(case: Case) -> Iterator[Finding]:
     """Find groups that are reading the messages that retention will delete next."""
     advice = "Increase the retention now, or make the group faster"
-    return describe_groups(case, consumers.NEAR, Trouble("is close to losing messages to retention", advice))
+    return describe_groups(case, judge_consumers.NEAR, Trouble("is close to losing messages to retention", advice))
 
 
 @make_rule(Stage.RISK, "KafkaConsumerLagGrowing")
 def find_consumer_lagging(case: Case) -> Iterator[Finding]:
     """Find groups that work, and are behind."""
     return describe_groups(
-        case, consumers.LAGGING, Trouble("is behind", "Check that the lag shrinks; if not, add consumers")
+        case, judge_consumers.LAGGING, Trouble("is behind", "Check that the lag shrinks; if not, add consumers")
     )
 
 
@@ -139,4 +141,4 @@ def find_consumer_lagging(case: Case) -> Iterator[Finding]:
 def find_consumer_abandoned(case: Case) -> Iterator[Finding]:
     """Find groups that have not read a topic for a day, or only ever looked at it."""
     advice = "Start its application. If it has finished with the topic, delete its offsets there (--delete-offsets), or the group"
-    return describe_groups(case, consumers.ABANDONED, Trouble("is no longer running", advice))
+    return describe_groups(case, judge_consumers.ABANDONED, Trouble("is no longer running", advice))

@@ -14,8 +14,8 @@ from .._guard.starts import Kind, find_losses
 from .._host.hold import CONTROLLER, HOLD_FILE
 from .._recovery.last_writes import are_whole
 from .._recovery.start_order import Candidate, Round, plan_round
+from .ask_copies import find_disks, find_view, list_stopped
 from .case import Case
-from .copies import find_disks, find_view, list_stopped
 from .rule import PLAYBOOK, Finding, Stage, format_step, make_rule
 
 # These conditions clear by themselves, or when another broker starts.

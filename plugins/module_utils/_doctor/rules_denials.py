@@ -9,9 +9,9 @@ from collections.abc import Iterator
 from .._base.units import format_duration
 from .._results.logs import Denial
 from .case import Case, Host
-from .positions import MINUTE
+from .case_state import Reading
+from .judge_positions import MINUTE
 from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
-from .state import Reading
 
 SHOWN = 3
 # An application may give up at its first denial, so a denial counts back to about the time when the group last moved.

@@ -7,8 +7,8 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterator, Mapping
 
+from .ask_hosts import CONNECT, KAFKA, METRICS
 from .case import Case, Host
-from .questions import CONNECT, KAFKA, METRICS
 from .read_scrapes import JMX, LAG, Scrape
 from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
 from .rules_network import list_attempts

@@ -11,8 +11,8 @@ from typing import NamedTuple
 
 from .._base.problems import list_hosts
 from .._preflight.host_names import is_loopback
+from .ask_hosts import CLIENTS, METRICS, Route
 from .case import Case, Host
-from .questions import CLIENTS, METRICS, Route
 from .rule import Finding, Stage, make_rule
 from .rules_processes import START_SECONDS
 

@@ -10,8 +10,8 @@ from collections.abc import Iterator, Mapping
 
 from .._results.usage import PathUsage
 from .case import Case
+from .judge_slowness import format_peers, is_link_full
 from .rule import Finding, Stage, Subject, make_rule
-from .slowness import format_peers, is_link_full
 
 LOSS, HEAVY_LOSS, LEAST_LOST = 0.01, 0.03, 10
 # A sender and a receiver.

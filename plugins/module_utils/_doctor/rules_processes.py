@@ -20,8 +20,8 @@ from .._results.doctor import (
 )
 from .._results.services import ProcessEnd
 from .._run.lock import describe_lock
+from .ask_hosts import KAFKA
 from .case import Case, Host
-from .questions import KAFKA
 from .rule import PLAYBOOK, Finding, Stage, format_step, make_rule
 from .rules_hosts import LOST_DISK
 

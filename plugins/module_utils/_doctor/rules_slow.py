@@ -8,10 +8,10 @@ from collections.abc import Iterable, Iterator
 
 from . import rules_packets, rules_upkeep
 from .case import Case
-from .causes import CAUSES, describe_ruled_out, find_causes
+from .judge_causes import CAUSES, describe_ruled_out, find_causes
+from .judge_slowness import find_slow_nodes
 from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
 from .rules_quotas import describe_quota_change
-from .slowness import find_slow_nodes
 
 
 def list_ruled_out(case: Case, hosts: Iterable[str]) -> dict[str, str]:

@@ -12,10 +12,10 @@ from .._admin.topics import Partition
 from .._base.next_step import NextStep
 from .._base.text import shorten_names
 from .._base.units import format_size
+from .ask_hosts import BROKER
 from .case import Case
-from .questions import BROKER
+from .case_state import State
 from .rule import Finding, Stage, Subject, format_step, make_rule
-from .state import State
 
 # The default of kafka_balance_throttle.
 USUAL_RATE = 50_000_000

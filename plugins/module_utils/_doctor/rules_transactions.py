@@ -10,9 +10,9 @@ from collections.abc import Iterator
 from .._base.units import format_duration
 from .._monitoring.consumer_policies import USUAL_PAUSE
 from .case import Case
-from .positions import MINUTE
+from .case_state import Transaction
+from .judge_positions import MINUTE
 from .rule import Finding, Stage, Subject, make_rule
-from .state import Transaction
 
 
 def describe_transaction(transaction: Transaction, what: str) -> Finding:

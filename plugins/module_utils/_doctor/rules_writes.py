@@ -11,8 +11,7 @@ from .._base.units import format_size
 from .._logs.rejections import APPEND
 from .._results.rejections import Rejections
 from .case import Case, Host
-from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
-from .write_errors import (
+from .judge_write_errors import (
     CAUSED_BY_PRODUCER,
     DENIED,
     LARGER_THAN_SEGMENT,
@@ -23,6 +22,7 @@ from .write_errors import (
     find_code,
     has_small_segments,
 )
+from .rule import PLAYBOOK, Finding, Stage, Subject, make_rule
 
 
 def count_codes(rejections: Rejections) -> Counter[str]:

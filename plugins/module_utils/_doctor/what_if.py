@@ -11,7 +11,7 @@ from typing import Literal, TypedDict
 from .._admin.commit_log import OFFSETS_TOPIC, find_group_partition
 from .._admin.topics import Partition
 from .._model.model import Node
-from .state import State
+from .case_state import State
 
 Fate = Literal["offline", "under_min_isr", "unclean"]
 OFFLINE: Fate = "offline"

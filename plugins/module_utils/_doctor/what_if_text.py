@@ -10,7 +10,7 @@ from .._base.problems import list_hosts
 from .._base.text import count_things, shorten_names
 from .._base.units import format_size
 from .._model.model import Node
-from .state import State
+from .case_state import State
 from .what_if import OFFLINE, UNCLEAN, UNDER_MINIMUM, Fate, LoadForecast, LossForecast
 
 FATES: dict[Fate, str] = {

@@ -16,31 +16,31 @@ from .._config.properties import share_properties
 from .._logging.config import check_json_logs, describe_log_limits
 from .._model.model import Model, to_plain
 from .._results.inventory import InventoryCheck
-from . import alertmanager as _alertmanager_input
-from . import artifacts as _artifact_input
+from . import cluster_placement as _placement
+from . import cluster_topics as _topics_input
+from . import cluster_topology as _topology
+from . import host_artifacts as _artifact_input
 from . import limits as _limits
 from . import log_levels as _log_levels_input
 from . import log_shipper as _log_shipper_input
-from . import loggers as _loggers
-from . import placement as _placement
+from . import logger_checks as _loggers
+from . import monitoring_alertmanager as _alertmanager_input
 from . import property_relations as _property_relations
-from . import topics as _topics_input
-from . import topology as _topology
-from . import unread_variables as _unread_variables
-from . import users as _users_input
+from . import security_users as _users_input
 from . import variable_types as _variable_types
-from .authority_folders import check_folders
-from .canary import check_canary
+from . import variable_unread as _unread_variables
+from .cluster_fault_tolerance import describe_tolerance
+from .cluster_quorum import check_quorum
 from .components import CONNECT, EXTERNAL, KAFKA, MONITORING, select_workers
-from .fault_tolerance import describe_tolerance
-from .grafana_additions import check_grafana
-from .logins import check_logins, with_plain_logins
-from .plugin_variables import check_plugins
-from .prometheus import check_prometheus
-from .quorum import check_quorum
-from .reader import UNSET, HostReader
+from .host_plugins import check_plugins
+from .monitoring_canary import check_canary
+from .monitoring_grafana import check_grafana
+from .monitoring_prometheus import check_prometheus
+from .property_tiered_storage import check_tiered_storage
 from .secret_references import with_references
-from .tiered_storage import check_tiered_storage
+from .security_authorities import check_folders
+from .security_logins import check_logins, with_plain_logins
+from .variable_reader import UNSET, HostReader
 
 SECRETS = (
     "grafana_admin_password",

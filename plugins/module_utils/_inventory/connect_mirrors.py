@@ -16,7 +16,6 @@ from .._connect.layout import name_mirror_user
 from .._connect.mirror_config import find_config_problems
 from .._model.connect import ABSENT, ConnectGroup, Connection, Mirror
 from .._model.model import Cluster, Model
-from .authority_folders import CERTIFICATE
 from .connect_variables import (
     MIRRORS,
     Entry,
@@ -26,7 +25,8 @@ from .connect_variables import (
     read_connection,
     read_state,
 )
-from .value_parsers import text_matching
+from .security_authorities import CERTIFICATE
+from .variable_parsers import text_matching
 
 # Kafka takes the text before the first dot of a topic's name for the prefix.
 _parse_prefix = text_matching(re.compile("[A-Za-z0-9][A-Za-z0-9_-]*"), "word of letters, digits, _ and -", "east")

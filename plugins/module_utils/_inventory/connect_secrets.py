@@ -12,7 +12,7 @@ from .._base.values import parse_mapping
 from .._connect.logins import Secrets
 from .._model.connect import ABSENT, ConnectGroup, Connection
 from .._model.model import Model
-from .shared_values import SharedValues
+from .variable_sharing import SharedValues
 
 
 def list_connections(group: ConnectGroup) -> list[Connection]:

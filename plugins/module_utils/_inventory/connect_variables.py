@@ -12,11 +12,11 @@ from .._access.declared import MAKE_ONE, MAKE_OR_KEEP, find_problems
 from .._base import values
 from .._base.endpoint import Endpoint
 from .._model.connect import ABSENT, RUNNING, STATES, Connection
+from .cluster_external import CONNECTION as LOGIN_KEYS
 from .components import CONNECT_ENTRIES
-from .external import CONNECTION as LOGIN_KEYS
-from .parser_table import PARSERS
-from .reader import HostReader
-from .value_parsers import Parse, text_matching
+from .variable_parsers import Parse, text_matching
+from .variable_reader import HostReader
+from .variable_table import PARSERS
 
 PASSWORD, CONNECTION = "kafka_connect_password", "kafka_connect_connection"
 CONNECTORS, MIRRORS = CONNECT_ENTRIES

@@ -16,9 +16,9 @@ from .._files.directories import is_within
 from .._model.connect import Worker
 from .._model.model import Cluster, Model
 from .._model.settings import Plugin
-from .conflicts import OWN_DIRECTORIES
+from .cluster_conflicts import OWN_DIRECTORIES
 from .connect_variables import Entry
-from .reader import HostReader
+from .variable_reader import HostReader
 
 PROPERTIES, PLUGINS, DIRECTORIES = "kafka_connect_properties", "kafka_connect_plugins", "kafka_connect_plugin_dirs"
 

@@ -10,7 +10,7 @@ from typing import Any
 from .._base import values
 from .._base.problems import Findings, list_hosts
 from .._results.inventory import LogLevelOptions
-from .reader import HostReader
+from .variable_reader import HostReader
 
 OVERRIDE, TTL, MAX_TTL = "kafka_log_level_override", "kafka_log_level_ttl", "kafka_log_levels_max_ttl"
 APPLY, SERIAL = "kafka_log_levels_apply", "kafka_log_levels_serial"

@@ -8,7 +8,7 @@ from typing import Any
 
 from .._base import values
 from .._base.problems import Findings
-from .reader import HostReader
+from .variable_reader import HostReader
 
 ENABLED, URLS, USER, PASSWORD = "log_shipper_enabled", "log_shipper_urls", "log_shipper_user", "log_shipper_password"
 SETTINGS = (

@@ -12,7 +12,7 @@ from .._base.monitoring_tls import GROUP, HOST_FILE, TRUST_FILE, WEB_FILE
 from .._base.problems import Findings, list_hosts
 from .._model.model import MonitoringTls
 from .components import COMPONENTS, JMX_PROXY
-from .reader import HostReader
+from .variable_reader import HostReader
 
 SWITCH, FOLDER = "monitoring_tls", "monitoring_tls_dir"
 ARGUMENTS = sorted(f"{item.name}_arguments" for item in COMPONENTS if item.tls and item.tags)

@@ -16,7 +16,7 @@ from .._files.formats import FormatError, ini_name, ini_value
 from .._monitoring.alertmanager import SEVERITIES, WATCHDOG
 from .._monitoring.patterns import find_fault
 from .._monitoring.silences import find_refusal
-from .value_parsers import Parse, text_matching
+from .variable_parsers import Parse, text_matching
 
 # Prometheus' own units (model.ParseDuration), and those of Go's time.ParseDuration.
 _PROMETHEUS_DURATION = re.compile(r"(?:\d+y)?(?:\d+w)?(?:\d+d)?(?:\d+h)?(?:\d+m)?(?:\d+s)?(?:\d+ms)?")

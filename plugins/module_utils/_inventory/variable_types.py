@@ -1,6 +1,6 @@
 # Copyright: The kraftops.kafka maintainers
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Check every variable of every role: with its parser in parser_table.py, or else by its type in the role's argument_specs.
+"""Check every variable of every role: with its parser in variable_table.py, or else by its type in the role's argument_specs.
 
 Ansible also checks argument_specs, but host by host when the role starts, after other hosts have changed. It also accepts a string
 as a list, splits it at commas, and leaves the value unchanged; here a value is rejected before any host is contacted.
@@ -16,11 +16,11 @@ from typing import Any, TypedDict
 from .._base import values
 from .._base.untag import untag_value
 from . import log_shipper
-from . import value_parsers as _parsers
+from . import variable_parsers as _parsers
 from .components import COMPONENTS, CONNECT, CONNECT_ENTRIES, KAFKA, MONITORING
-from .parser_table import PARSERS
-from .reader import Readable
-from .value_parsers import Parse
+from .variable_parsers import Parse
+from .variable_reader import Readable
+from .variable_table import PARSERS
 
 # The groups whose hosts use the variables with each prefix. Too many other roles use the prefix monitoring_ to count it as ours.
 GROUPS_BY_PREFIX = {

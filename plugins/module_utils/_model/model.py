@@ -81,7 +81,7 @@ class Node:
     jaas_file: str = ""
     """In a found cluster, the JAAS file that its JVM options name."""
     plugins: list[Plugin] = field(default_factory=list)
-    """The entries of kafka_plugins, as _inventory/plugin_variables.py completes them."""
+    """The entries of kafka_plugins, as _inventory/host_plugins.py completes them."""
     program_dir: str = USUAL
     plugin_dirs: list[str] = field(default_factory=list)
     java_options: dict[str, list[str]] = field(default_factory=dict)

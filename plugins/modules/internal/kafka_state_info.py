@@ -50,10 +50,10 @@ reason: {description: Why no broker answered; empty if one did., returned: alway
 
 from ...module_utils._admin.module import NODES, KafkaModule, Options
 from ...module_utils._admin.node import AdminError, LibraryError
-from ...module_utils._doctor.broker import LONGEST_SECONDS
-from ...module_utils._doctor.positions import Pace
+from ...module_utils._doctor.case_state import write_state
+from ...module_utils._doctor.judge_positions import Pace
 from ...module_utils._doctor.read_cluster import read_cluster
-from ...module_utils._doctor.state import write_state
+from ...module_utils._doctor.read_connection import LONGEST_SECONDS
 from ...module_utils._results.doctor import StateInfoResult
 from ...module_utils._rolling.collect import NoViewError
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import write_state
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case_state import write_state
 from tests.lab.answers import Record
 from tests.unit.plugins.patient import BROKERS, CONTROLLERS, Patient
 

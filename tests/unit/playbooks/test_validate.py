@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.parser_table import MODEL_VARIABLES
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.reader import UNSET
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.variable_reader import UNSET
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.variable_table import MODEL_VARIABLES
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.digest_key import NAME
 
 ROOT = Path(__file__).resolve().parents[3]

@@ -7,10 +7,15 @@ from dataclasses import replace
 from functools import cache
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import Partition
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.ask_hosts import list_questions
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case import Limits, open_cases
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.questions import list_questions
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case_state import (
+    Group,
+    Reading,
+    State,
+    write_state,
+)
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.report import build_report
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Reading, State, write_state
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import Copies, Copy, Known
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.known import describe_known
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results

@@ -13,7 +13,7 @@ import yaml
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.check import inventory_check
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.components import COMPONENTS
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.log_levels import OPTIONS as RUN
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.parser_table import PARSERS
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.variable_table import PARSERS
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._artifact_components import components
 
 ROOT = Path(__file__).resolve().parents[3]

@@ -10,7 +10,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import SUPPORTED
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory import artifacts as _artifact_input
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory import host_artifacts as _artifact_input
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.check import inventory_check
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._artifact_components import components
 

@@ -13,7 +13,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._access.declared im
 from ansible_collections.kraftops.kafka.plugins.module_utils._access.plan import Seen, plan_access
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.listeners import build_listeners
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory import limits
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.shared_values import SharedValues
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.variable_sharing import SharedValues
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 
 PASSWORD, REST = "Zq8vN2xLr7Tk4w", "9dKe2Rw"

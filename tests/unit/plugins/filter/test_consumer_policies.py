@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.questions import list_questions
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.ask_hosts import list_questions
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.consumer_policies import Policy, list_policies
 from tests.unit.plugins.filter.test_canary_input import check, describe

@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.check import SECRETS
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.template_errors import explain_unreadable
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.unread_variables import ELSEWHERE, OTHER_NAMES
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.variable_errors import explain_unreadable
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.variable_types import options_of
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.variable_unread import ELSEWHERE, OTHER_NAMES
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import read_plain
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._role_specs import read_role_specs
 

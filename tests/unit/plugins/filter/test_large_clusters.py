@@ -10,7 +10,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.install i
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.source import plan_sources
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.endpoints import set_steps
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.properties import complete_properties
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.plugin_variables import parse_plugins
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.host_plugins import parse_plugins
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.uninstall import find_installed
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps.artifact_install import install_component

@@ -6,7 +6,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.loggers import logger_exists, suggest_loggers
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.logger_checks import (
+    logger_exists,
+    suggest_loggers,
+)
 from ansible_collections.kraftops.kafka.plugins.module_utils._logging.config import (
     NEW_CLEANER,
     OLD_CLEANER,

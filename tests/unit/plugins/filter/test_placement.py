@@ -8,7 +8,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.filter.placement import FilterModule, placement
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.placement import worst_share
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.cluster_placement import worst_share
 
 HOLDS = "{} controllers ({}); if this rack fails, the quorum loses its majority. Put at most"
 MISSING = "but set on other hosts of the cluster. Set it on every host of the cluster, or on none"

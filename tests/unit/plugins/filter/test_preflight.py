@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.filter.internal._preflight import FilterModule, confirmed, preflight
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import Findings
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.operating_systems import supported_systems
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.artifacts import check_artifacts
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.host_artifacts import check_artifacts
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.answers import (
     find_causes,

@@ -12,7 +12,7 @@ from ansible_collections.kraftops.kafka.plugins.filter.internal._server_properti
     server_properties,
 )
 from ansible_collections.kraftops.kafka.plugins.filter.internal._with_secrets import with_secrets
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.reserved_properties import (
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.property_rules import (
     JMX_REPORTER,
     RESERVED,
     accept_property,

@@ -8,7 +8,7 @@ from unittest.mock import ANY
 import pytest
 from jinja2 import StrictUndefined
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.topology import build_model
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.cluster_topology import build_model
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import read_plain, to_plain
 
 SIX = "controller-1, controller-2, controller-3 and 3 more"

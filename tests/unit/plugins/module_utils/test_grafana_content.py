@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.dashboard_files import read_runbooks
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.monitoring_dashboards import read_runbooks
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring import data_sources, runbook_dashboard
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.dashboards import (
     complete_dashboards,

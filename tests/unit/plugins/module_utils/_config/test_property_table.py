@@ -18,7 +18,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._config.properties 
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.property_check import check_value
 from ansible_collections.kraftops.kafka.plugins.module_utils._files.java_properties import write_properties
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory import property_relations
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.reserved_properties import (
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.property_rules import (
     accept_property,
     allowed_beyond,
 )

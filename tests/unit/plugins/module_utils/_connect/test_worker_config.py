@@ -17,7 +17,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._connect.worker_con
     is_managed,
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._files.java_properties import parse_properties
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.artifacts import KAFKA_PYTHON
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.host_artifacts import KAFKA_PYTHON
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.connect import ConnectGroup, Connection, Worker
 
 ROLE = Path(__file__).resolve().parents[5] / "roles/kafka_connect"

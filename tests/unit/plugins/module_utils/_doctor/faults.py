@@ -2,7 +2,12 @@
 
 from __future__ import annotations
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Position, Reading, Transaction
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case_state import (
+    Group,
+    Position,
+    Reading,
+    Transaction,
+)
 from tests.unit.plugins.patient import NOW, Patient
 
 B1 = "broker-1"

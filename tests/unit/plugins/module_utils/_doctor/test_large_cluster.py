@@ -6,8 +6,8 @@ import re
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case_state import Group, Position, Reading
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.report import render_report
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Position, Reading
 from tests.unit.plugins.module_utils._doctor.faults import B1, call, examine, hold, put
 
 MONITOR = "monitor-1"

@@ -12,15 +12,18 @@ from types import SimpleNamespace
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor import read_host
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.ask_hosts import list_questions
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.bundle_archive import write_bundle
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.bundle_files import (
     ENVIRONMENT,
     collect_files,
     keep_end,
 )
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.questions import list_questions
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.bundle_redaction import (
+    list_secret_values,
+    redact_text,
+)
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.read_host import read_parts, try_connections
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.redaction import list_secret_values, redact_text
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.secret_texts import list_secret_texts
 from ansible_collections.kraftops.kafka.plugins.module_utils._logs import recent
 from ansible_collections.kraftops.kafka.plugins.module_utils._logs.events import group_events

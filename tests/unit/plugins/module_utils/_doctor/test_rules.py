@@ -10,13 +10,13 @@ import pytest
 import yaml
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case import Limits, choose_limits, choose_readers
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case_state import Group, Position, Reading
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.diagnosis import RULES
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.report import render_report
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Position, Reading
 from tests.unit.plugins.module_utils._doctor.faults import call, delay, deny, examine, hold, put, read, rebalance, stand
 from tests.unit.plugins.module_utils._doctor.slow_faults import SLOW_CASES
+from tests.unit.plugins.module_utils._doctor.test_case_workers import CASES as WORKER_CASES
 from tests.unit.plugins.module_utils._doctor.test_rejections import FAULTS as REJECTIONS
-from tests.unit.plugins.module_utils._doctor.test_workers import CASES as WORKER_CASES
 from tests.unit.plugins.patient import BROKERS, END, GIB, IDS, NOW, REFUSED, Patient
 
 ROOT = Path(__file__).resolve().parents[5]

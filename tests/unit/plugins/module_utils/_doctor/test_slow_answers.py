@@ -19,7 +19,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.heartbeat import PINGS
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.local_http import get_slow_answer
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.broker import SILENT_SECONDS
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.read_connection import SILENT_SECONDS
 from tests.unit.plugins.clock import HANG, Clock
 
 pytestmark = pytest.mark.filterwarnings("ignore:(read|open)_text is deprecated:DeprecationWarning")

@@ -5,13 +5,13 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.commit_log import find_group_partition
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.options import check_question
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import (
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case_state import (
     Group,
     Reading,
     read_state,
     write_state,
 )
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.options import check_question
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.what_if import answer_cluster
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.what_if_text import (
     render_answer,

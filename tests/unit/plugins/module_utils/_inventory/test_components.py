@@ -8,7 +8,11 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base import values
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory import components, reader, topology
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory import (
+    cluster_topology,
+    components,
+    variable_reader,
+)
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain, to_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.scrape_targets import scrape_targets
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.services import find_installed, port_owners
@@ -28,14 +32,16 @@ VARIABLES = {"registry_port": 8083, "registry_data_dir": "/var/lib/registry"}
 def build(monkeypatch: pytest.MonkeyPatch) -> Any:
     """Return a builder of the model of one node and one other host, with a component more."""
     monkeypatch.setattr(components, "COMPONENTS", (*components.COMPONENTS, REGISTRY))
-    monkeypatch.setattr(topology, "GROUPS", (*topology.GROUPS, "registry"))
-    monkeypatch.setitem(reader.PARSERS, "registry_port", values.parse_port)
-    monkeypatch.setitem(reader.PARSERS, "registry_data_dir", values.parse_directory)
+    monkeypatch.setattr(cluster_topology, "GROUPS", (*cluster_topology.GROUPS, "registry"))
+    monkeypatch.setitem(variable_reader.PARSERS, "registry_port", values.parse_port)
+    monkeypatch.setitem(variable_reader.PARSERS, "registry_data_dir", values.parse_directory)
 
     def build(**variables: Any) -> Any:
         node = {"kafka_cluster_name": "orders", "kafka_node_id": 1, "kafka_security": "plaintext"}
         groups = {"kafka": ["k1"], "kafka_controllers": ["k1"], "kafka_brokers": ["k1"], "registry": ["c1"]}
-        return topology.build_model(groups, {"k1": node, "c1": variables}, {**read_role_defaults(), **VARIABLES})
+        return cluster_topology.build_model(
+            groups, {"k1": node, "c1": variables}, {**read_role_defaults(), **VARIABLES}
+        )
 
     return build
 

@@ -13,7 +13,7 @@ from .._base.units import read_seconds
 from .._model.settings import ConsumerPolicy
 from .._monitoring.consumer_policies import SEVERITIES, USUAL_PAUSE
 from .._monitoring.patterns import find_fault
-from .value_parsers import Parse
+from .variable_parsers import Parse
 
 VARIABLE = "kafka_consumer_policies"
 EXAMPLE = '[{"group": "nightly-.*", "max_pause": "26h"}]'

@@ -9,18 +9,18 @@ from itertools import chain
 
 from .._base import program_dirs, values
 from .._space.reserve import parse_reserve
-from . import consumer_variables as _consumers
-from . import external_variables as _external
-from . import firewall_variables as _firewall
-from . import java_variables as _java
-from . import listener_variables as _listeners
+from . import cluster_external_variables as _external
+from . import host_firewall as _firewall
+from . import host_java as _java
+from . import host_plugins as _plugins
+from . import host_system as _system
 from . import log_variables as _logs
+from . import monitoring_consumers as _consumers
 from . import monitoring_variables as _monitoring
-from . import plugin_variables as _plugins
-from . import system_variables as _system
-from . import value_parsers as _parsers
+from . import security_listeners as _listeners
+from . import variable_parsers as _parsers
 from .components import COMPONENTS
-from .value_parsers import Parse
+from .variable_parsers import Parse
 
 _PORTS = tuple(chain.from_iterable(component.all_ports for component in COMPONENTS))
 _DIRECTORIES = tuple(chain.from_iterable(component.directories for component in COMPONENTS))

@@ -14,8 +14,8 @@ from .._monitoring.addition_faults import Taken, find_faults
 from .._monitoring.additions import REMOTE_WRITE, RULE_FILES, RULES, Additions
 from .._monitoring.web_addresses import EXTERNAL_URL, ROUTE_PREFIX, find_option
 from .components import COMPONENTS, CONNECT
-from .prometheus_additions import read_additions, read_own_rules
-from .reader import HostReader
+from .monitoring_additions import read_additions, read_own_rules
+from .variable_reader import HostReader
 
 CONTENT, TARGETS = "prometheus_content_dir", "prometheus_targets_dir"
 USER, PASSWORD = "prometheus_existing_user", "prometheus_existing_password"

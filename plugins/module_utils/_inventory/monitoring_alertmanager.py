@@ -10,7 +10,7 @@ from dataclasses import replace
 from .._base.problems import Findings
 from .._model.model import MonitoringNode
 from .._monitoring.alertmanager import Wishes, build_configuration
-from .reader import HostReader
+from .variable_reader import HostReader
 
 RECEIVERS, WATCHDOG, SMTP = "alertmanager_receivers", "alertmanager_watchdog", "alertmanager_smtp"
 

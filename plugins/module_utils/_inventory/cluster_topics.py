@@ -14,7 +14,7 @@ from .._config.property_types import whole_number
 from .._config.tiered_storage import is_enabled
 from .._model.model import Cluster, Model
 from .._topics import declared as _topics
-from .reader import HostReader
+from .variable_reader import HostReader
 
 VARIABLE = "kafka_topics"
 

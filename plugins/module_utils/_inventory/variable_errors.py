@@ -15,7 +15,7 @@ from .._base.secrets import SECRET_NAME
 from .._base.untag import words_behind
 from .._config.secret_values import is_secret
 from .secret_references import VARIABLES as PROPERTY_VARIABLES
-from .shared_values import ONLY_A_NAME
+from .variable_sharing import ONLY_A_NAME
 
 # Variables that may contain a secret anywhere, although their names do not say so.
 SECRET_HOLDERS = (

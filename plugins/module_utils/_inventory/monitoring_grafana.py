@@ -14,8 +14,8 @@ from .._model.model import Model
 from .._monitoring import data_sources, runbook_dashboard
 from .._monitoring.dashboards import DashboardFault, drop_unused, select_dashboards
 from .._monitoring.grafana_access import find_login_obstacle
-from .dashboard_files import OURS, VAULT, match_folder, read_matches
-from .reader import HostReader
+from .monitoring_dashboards import OURS, VAULT, match_folder, read_matches
+from .variable_reader import HostReader
 
 FILES, SOURCES = "grafana_dashboard_files", "grafana_datasources"
 CONTENT, FOLDER = "grafana_content_dir", "grafana_dashboards_dir"

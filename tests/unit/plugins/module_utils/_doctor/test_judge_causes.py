@@ -9,8 +9,8 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import check_confirmed
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case import Limits
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case_state import Group
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.report import render_report
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group
 from tests.unit.plugins.module_utils._doctor.faults import call, delay, deny, examine, put, rebalance, stand
 from tests.unit.plugins.patient import BROKERS, NOW, REFUSED
 

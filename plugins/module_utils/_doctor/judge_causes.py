@@ -13,7 +13,7 @@ from .._base.units import format_size
 from .._usage import shortages
 from .._usage.shortages import DISK, NEVER, Gauge, Shortage
 from .case import Case, Host
-from .slowness import format_peers
+from .judge_slowness import format_peers
 
 MIB, RATE = 1 << 20, "{:.1f} MiB/s"
 # In MiB a second. Less than this strains no host.

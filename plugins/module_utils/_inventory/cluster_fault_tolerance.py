@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from .._base.majority import count_majority
 from .._model.model import Model
-from .placement import Placement, read_placement, worst_share
+from .cluster_placement import Placement, read_placement, worst_share
 
 
 def describe_tolerance(model: Model, name: str) -> list[str]:

@@ -30,8 +30,8 @@ from .._config.listener import format_prefix
 from .._config.listeners import list_for_clients
 from .._config.security import ANONYMOUS, find_super_users
 from .._model.model import Cluster, Model, Node
-from .principals import check_own_names, find_renamed
-from .reader import HostReader
+from .security_principals import check_own_names, find_renamed
+from .variable_reader import HostReader
 
 VARIABLES = USERS, ACLS, QUOTAS = "kafka_users", "kafka_acls", "kafka_quotas"
 CERTIFICATES, PASSWORDS, TOKENS = "certificates", "passwords", "tokens"

@@ -16,9 +16,9 @@ from .._config.listener import CLIENT_TLS, format_prefix
 from .._config.listeners import list_declared, list_for_clients, target_step
 from .._config.security import find_oauth, format_plain_logins
 from .._model.model import Cluster, Model, Node
-from .listener_variables import OAUTH_EXAMPLE
-from .reader import HostReader
+from .security_listeners import OAUTH_EXAMPLE
 from .security_relations import check_security
+from .variable_reader import HostReader
 
 MECHANISMS, SETTINGS, LISTENERS, USERS = "kafka_sasl_mechanisms", "kafka_oauth", "kafka_listeners", "kafka_users"
 # Why the mechanisms of the main listener cannot apply, by the value of kafka_security, and what to do.

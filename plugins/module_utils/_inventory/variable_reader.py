@@ -17,14 +17,14 @@ from .._config.listeners import NAMING
 from .._config.property_check import BadElementsError
 from .._config.property_types import split_list
 from .._model.model import FOUND
-from . import reserved_properties as rules
-from .alert_templates import read_with_templates
+from . import property_rules as rules
 from .limits import check_size
-from .parser_table import MODEL_VARIABLES, PARSERS
+from .monitoring_alert_templates import read_with_templates
 from .secret_references import VARIABLES as PROPERTY_VARIABLES
 from .secret_texts import find_line_breaks
-from .shared_values import SharedValues
-from .template_errors import ALERT_RULES, SECRET_HOLDERS, USE_UNSAFE, explain_unreadable, find_cut_secrets
+from .variable_errors import ALERT_RULES, SECRET_HOLDERS, USE_UNSAFE, explain_unreadable, find_cut_secrets
+from .variable_sharing import SharedValues
+from .variable_table import MODEL_VARIABLES, PARSERS
 
 # The parser and the default of each variable.
 Readable = Mapping[str, tuple[Callable[[Any], Any], Any]]

@@ -15,7 +15,7 @@ from .._config import tiered_storage as tiered
 from .._config.listener import find_protocol
 from .._files.directories import is_within
 from .._model.model import Model, Node
-from .plugin_variables import DIRECTORIES, VARIABLE
+from .host_plugins import DIRECTORIES, VARIABLE
 
 PAGE = "docs/plugins.md"
 # What kafka.service may write to on every host. Its /tmp is a private, empty one.

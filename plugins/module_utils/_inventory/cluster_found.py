@@ -18,8 +18,8 @@ from .._config.listener import BOUND, CLIENT, CONTROLLER, read_listeners
 from .._config.listeners import list_for_clients
 from .._model.external import ExternalCluster
 from .._model.model import FOUND, Cluster, Model, Node
-from .external import CONNECTION, PREFIX, check_connection
-from .reader import HostReader
+from .cluster_external import CONNECTION, PREFIX, check_connection
+from .variable_reader import HostReader
 
 Readers = Mapping[str, HostReader]
 PROTOCOL, PORT = f"{PREFIX}protocol", f"{PREFIX}port"

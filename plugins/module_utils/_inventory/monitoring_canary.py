@@ -10,7 +10,7 @@ from .._base.canary import TOPIC, USER
 from .._base.mechanisms import SCRAM
 from .._base.problems import Findings
 from .._model.model import Model
-from .reader import HostReader
+from .variable_reader import HostReader
 
 VARIABLE = "kafka_canary_enabled"
 

@@ -21,7 +21,7 @@ from .._artifact.wheel import INSTALL_PIP, NO_PIP, is_obtainable
 from .._base import values
 from .._base.problems import Findings, Problem
 from .components import BROKERS, COMPONENTS, CONNECT, CONTROLLERS, EXTERNAL, KAFKA, MONITORING
-from .reader import HostReader
+from .variable_reader import HostReader
 
 SOURCE = "kafka_artifacts"
 IMPLEMENTATION = "kafka_exporter_implementation"

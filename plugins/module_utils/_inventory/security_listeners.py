@@ -19,7 +19,7 @@ from .._base.values import BadValueError
 from .._config.listener import EVERYWHERE
 from .._config.oauth import FOLDER
 from .._model.settings import ListenerSettings, OAuthSettings
-from .external_variables import parse_file
+from .cluster_external_variables import parse_file
 
 _NAME = re.compile("[a-z][a-z0-9_]*")
 _OWN_LISTENERS = ("client", "client_tls", "controller", "controller_tls", "internal")

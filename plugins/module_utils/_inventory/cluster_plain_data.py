@@ -14,11 +14,11 @@ from .._base.problems import Findings, format_finding, list_hosts, merge_finding
 from .._base.untag import UnreadableError, untag_value
 from .._base.values import BadValueError
 from .._results.inventory import PlainFindings
-from .fault_tolerance import list_answers
-from .parser_table import MODEL_VARIABLES
-from .placement import Placement, check_racks, check_replication, warn_combined
-from .quorum import QuorumSize, check_size, measure_quorum
-from .value_parsers import Parse
+from .cluster_fault_tolerance import list_answers
+from .cluster_placement import Placement, check_racks, check_replication, warn_combined
+from .cluster_quorum import QuorumSize, check_size, measure_quorum
+from .variable_parsers import Parse
+from .variable_table import MODEL_VARIABLES
 
 ROLES = ("controllers", "brokers")
 # Each of these options has the parser and the default of the variable kafka_<option>.

@@ -13,7 +13,7 @@ from .._base.versions import minor_of
 from .._logging.levels import ROOT, find_similar_loggers
 from .._model.model import Model
 from . import logger_names as data
-from .reader import HostReader
+from .variable_reader import HostReader
 
 OVERRIDE = "kafka_log_level_override"
 VARIABLES = (

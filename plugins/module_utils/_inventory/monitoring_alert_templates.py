@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from .._base.untag import words_behind
-from .shared_values import SharedValues
+from .variable_sharing import SharedValues
 
 _QUOTED = r""""(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`"""
 _BRACES = re.compile(rf"""\{{\{{((?:{_QUOTED}|[^"'`])*?)\}}\}}""", re.DOTALL)

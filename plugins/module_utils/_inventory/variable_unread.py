@@ -9,8 +9,8 @@ from collections.abc import Collection, Mapping
 
 from .._base.problems import Findings, list_hosts
 from .._config.property_types import newest_definition
-from .reader import HostReader
-from .reserved_properties import RESERVED
+from .property_rules import RESERVED
+from .variable_reader import HostReader
 from .variable_types import prefix_of
 
 # Our variables, each with the names that others use for the same thing. The names come from the defaults and documentation of

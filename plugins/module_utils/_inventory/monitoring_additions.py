@@ -11,7 +11,7 @@ from typing import Any
 from ansible.module_utils.common.yaml import yaml_load
 
 from .._monitoring.additions import JOBS, REMOTE_WRITE, RULE_FILES, RULES, Additions, RuleFile
-from .reader import HostReader
+from .variable_reader import HostReader
 
 OWN_RULES = os.path.normpath(os.path.join(__file__, "../../../../templates/rules"))
 

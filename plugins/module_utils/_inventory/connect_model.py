@@ -31,8 +31,8 @@ from .connect_variables import (
     read_state,
 )
 from .connect_workers import PLUGINS, PROPERTIES, read_worker
-from .reader import HostReader
-from .users import USERS
+from .security_users import USERS
+from .variable_reader import HostReader
 
 Readers = Mapping[str, HostReader]
 

@@ -8,9 +8,9 @@ from typing import NamedTuple, Optional
 
 from .._monitoring.consumer_policies import USUAL_PAUSE, Policy
 from .case import Case
-from .positions import DAY, MINUTE, TRAILING, is_idle
-from .state import Group, Position, Reading
-from .workers import is_copied
+from .case_state import Group, Position, Reading
+from .case_workers import is_copied
+from .judge_positions import DAY, MINUTE, TRAILING, is_idle
 
 ABANDONED, LOST, HELD, STALLED, STUCK, NEAR, LAGGING = (
     "abandoned",

@@ -9,11 +9,11 @@ from functools import cache
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor import read_host
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.ask_hosts import list_questions
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.bundle_files import collect_files, list_sources
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.questions import list_questions
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case_state import Group, Position, Reading
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.report import build_report, render_report
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Position, Reading
-from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.topology import build_model
+from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.cluster_topology import build_model
 from tests.unit.plugins.clock import HANG
 from tests.unit.plugins.module_utils._doctor.faults import call, deny, put
 from tests.unit.plugins.patient import BROKERS, CONTROLLERS, END, IDS, NOW, Patient

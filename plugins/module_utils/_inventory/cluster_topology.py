@@ -26,7 +26,7 @@ from .._host.java_options import select_options
 from .._model.external import ExternalNode
 from .._model.model import UNKNOWN_ID, WHOLE_RACK, Cluster, Model, MonitoringNode, Node
 from .._model.settings import ConsumerPolicy
-from . import conflicts, consumer_variables, external, firewall_variables, found_clusters, system_variables
+from . import cluster_conflicts, cluster_external, cluster_found, host_firewall, host_system, monitoring_consumers
 from .components import (
     BROKERS,
     COMPONENTS,
@@ -40,12 +40,12 @@ from .components import (
     find_services,
     select_workers,
 )
-from .exporter_ports import VARIABLE as EXPORTER_PORT
-from .exporter_ports import number_clusters
+from .host_plugins import place_plugins
+from .monitoring_exporter_ports import VARIABLE as EXPORTER_PORT
+from .monitoring_exporter_ports import number_clusters
 from .monitoring_tls import check_jmx_proxy, read_monitoring_tls
-from .plugin_variables import place_plugins
-from .reader import HostReader
-from .shared_values import SharedValues
+from .variable_reader import HostReader
+from .variable_sharing import SharedValues
 
 # Must be the same on all nodes of a cluster.
 CLUSTER_WIDE = (
@@ -92,11 +92,13 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
     _numeric_racks(readers, nodes, findings)
     _padded_ids(readers, nodes, findings)
     clusters, numbered = _clusters(nodes, readers, members, findings)
-    external_nodes = {host: external.read_node(readers[host]) for host in members[EXTERNAL] if host not in nodes}
+    external_nodes = {
+        host: cluster_external.read_node(readers[host]) for host in members[EXTERNAL] if host not in nodes
+    }
     agree = partial(_agreed, readers=readers, findings=findings)
-    external_clusters = external.read_clusters(external_nodes, readers, list(monitoring), agree)
+    external_clusters = cluster_external.read_clusters(external_nodes, readers, list(monitoring), agree)
     addresses = _addresses(clusters, nodes, members, readers)
-    exporters = found_clusters.read_exporters(clusters, nodes, readers, agree, findings)
+    exporters = cluster_found.read_exporters(clusters, nodes, readers, agree, findings)
     with_exporter = {name: item for name, item in clusters.items() if not item.is_found or name in exporters}
     services = find_services(
         members, {**external_clusters, **with_exporter}, addresses, _settings(readers, nodes, external_nodes)
@@ -120,8 +122,8 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
             external_nodes=external_nodes,
             found_exporters=exporters,
             numbered_exporters=numbered,
-            firewalls=_read_declared(readers, firewall_variables.VARIABLES),
-            systems=_read_declared(readers, system_variables.VARIABLES),
+            firewalls=_read_declared(readers, host_firewall.VARIABLES),
+            systems=_read_declared(readers, host_system.VARIABLES),
             consumer_policies=_read_policies(
                 [*nodes.values(), *external_nodes.values()], list(monitoring), readers, findings
             ),
@@ -129,12 +131,12 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
     )
     if members[CONNECT] or any(any(map(reader.has, CONNECT_ENTRIES)) for reader in readers.values()):
         # Here, so that an inventory without Connect does not load it.
-        from .connect import add_connect
+        from .connect_model import add_connect
 
         model = add_connect(model, members[CONNECT], readers, findings)
-    external.check_clusters(model, readers, findings)
-    found_clusters.check_clusters(model, readers, findings)
-    conflicts.find_conflicts(model, findings)
+    cluster_external.check_clusters(model, readers, findings)
+    cluster_found.check_clusters(model, readers, findings)
+    cluster_conflicts.find_conflicts(model, findings)
     return model, findings, readers
 
 
@@ -142,7 +144,7 @@ def _read_policies(
     nodes: Sequence[Node | ExternalNode], monitors: list[str], readers: Readers, findings: Findings
 ) -> dict[str, list[ConsumerPolicy]]:
     """Return the consumer policies of the clusters that have any: those of their nodes, then those of the monitoring hosts."""
-    variable = consumer_variables.VARIABLE
+    variable = monitoring_consumers.VARIABLE
     common: list[ConsumerPolicy] = []
     for host in monitors:
         common += readers[host].get(variable)
@@ -225,7 +227,7 @@ def _nodes(readers: Readers, members: dict[str, list[str]], findings: Findings) 
             roles.setdefault(host, []).append(role)
     ordered = [*members["kafka_controllers"], *members["kafka_brokers"]]
     nodes = {
-        host: found_clusters.complete_node(_node(readers[host], roles[host]), readers[host])
+        host: cluster_found.complete_node(_node(readers[host], roles[host]), readers[host])
         for host in dict.fromkeys(ordered)
     }
     named = {node.cluster for node in nodes.values() if node.cluster}
@@ -463,7 +465,7 @@ def _cluster(nodes: list[Node], readers: Readers, exporter_port: int, findings: 
         batch_size=common["kafka_roll_batch_size"],
         disk_brake=common["kafka_disk_brake"],
     )
-    return found_clusters.complete_cluster(cluster, nodes, readers)
+    return cluster_found.complete_cluster(cluster, nodes, readers)
 
 
 def _find_folder(cluster: str, reader: HostReader) -> str:

@@ -13,7 +13,7 @@ from .._config.certificate_owners import find_owners
 from .._config.listeners import target_step
 from .._files.lasting_folder import AWX_VARIABLES, find_obstacle
 from .._model.model import Model
-from .reader import HostReader
+from .variable_reader import HostReader
 
 CERTIFICATE = "ca.crt"
 

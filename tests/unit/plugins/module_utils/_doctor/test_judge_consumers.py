@@ -10,7 +10,8 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.commit_log i
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.groups import Share
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor import read_groups
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case import Limits
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.positions import (
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.case_state import Group, Position
+from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.judge_positions import (
     Marks,
     Pace,
     Progress,
@@ -18,7 +19,6 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.positions i
     sum_progress,
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.report import build_report
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.state import Group, Position
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.lag_filters import Filters
 from tests.unit.plugins.module_utils._doctor.faults import call, examine, hold, read, stand
 from tests.unit.plugins.patient import Patient

@@ -10,7 +10,7 @@ from typing import NamedTuple, Optional
 from .._admin.commit_log import CommitLog
 from .._admin.moves import Name
 from .._monitoring.consumer_policies import USUAL_PAUSE
-from .state import Position
+from .case_state import Position
 
 MINUTE, DAY = 60, 86400
 # As in the alerts, progress is counted in steps of this length.

@@ -12,7 +12,7 @@ from .._base.problems import Findings, list_hosts
 from .._model.external import ExternalCluster, ExternalNode
 from .._model.model import Model
 from .components import EXTERNAL
-from .reader import HostReader
+from .variable_reader import HostReader
 
 PREFIX, PORT, PASSWORD = "kafka_external_", "kafka_exporter_port", "kafka_external_password"
 # Must be the same on all brokers of a cluster.
