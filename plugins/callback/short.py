@@ -109,7 +109,10 @@ def find_turns(play: Any) -> list[str]:
     if not play.serial:
         return []
     groups = play.get_variable_manager().get_vars(play=play)["groups"]
-    hosts, roll = [str(host) for host in play.hosts], [str(host) for name in ROLL for host in groups.get(name, [])]
+    hosts = [str(host) for host in play.hosts]
+    roll: list[str] = []
+    for name in ROLL:
+        roll += map(str, groups.get(name, []))
     if set(hosts) <= set(roll):
         return roll
     return hosts if [str(size) for size in play.serial] == ["1"] else []

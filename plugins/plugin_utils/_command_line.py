@@ -50,17 +50,22 @@ class Invocation:
 
 def format_program(inventories: Iterable[str]) -> str:
     """Return the command of this run up to the playbook. Inline -e variables are left out, because they may be secrets."""
-    words = [word for source in inventories for word in ("-i", source)]
-    return shlex.join(["ansible-playbook", *words, *_list_options(context.CLIARGS)])
+    return shlex.join(["ansible-playbook", *_repeat_option("-i", inventories), *_list_options(context.CLIARGS)])
+
+
+def _repeat_option(option: str, values: Iterable[str]) -> Iterator[str]:
+    for value in values:
+        yield from (option, value)
 
 
 def _list_options(given: Mapping[str, Any]) -> Iterator[str]:
     yield from (option for name, option in SWITCHES.items() if given.get(name))
-    yield from (word for name, option in LISTS.items() for value in given.get(name) or () for word in (option, value))
+    for name, option in LISTS.items():
+        yield from _repeat_option(option, given.get(name) or ())
     for name, (option, setting) in VALUES.items():
         if given.get(name) and given[name] != getattr(constants, setting):
             yield from (option, given[name])
-    yield from (word for value in given.get("extra_vars") or () if value.startswith("@") for word in ("-e", value))
+    yield from _repeat_option("-e", (value for value in given.get("extra_vars") or () if value.startswith("@")))
 
 
 def format_command(step: NextStep, run: Invocation) -> str:
@@ -70,7 +75,7 @@ def format_command(step: NextStep, run: Invocation) -> str:
     limit = run.cluster_limit if step.limit == NO_LIMIT else step.limit or (run.limit if is_same else run.cluster_limit)
     words = [
         *(run.playbooks if step.playbook == AGAIN else [COLLECTION + step.playbook]),
-        *(word for name, value in variables.items() for word in ("-e", _format_variable(name, value))),
+        *_repeat_option("-e", (_format_variable(name, value) for name, value in variables.items())),
         *(["--limit", limit] if limit else []),
         *_list_tags(step, run if is_same else Invocation("")),
         *(["--check"] if is_same and run.check else []),

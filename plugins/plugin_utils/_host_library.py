@@ -16,7 +16,9 @@ _IMPORT = re.compile(r"^\s*from (?P<module>[.\w]+) import (?P<names>\([^)]*\)|[^
 
 def find_library(programs: Iterable[str]) -> dict[str, str]:
     """Return the text of every plugin file that the programs import, by its path below the folder of collections, sorted."""
-    waiting = [path for program in programs for path in _find_imports(Path(program))]
+    waiting: list[Path] = []
+    for program in programs:
+        waiting += _find_imports(Path(program))
     library: dict[Path, str] = {}
     while waiting:
         path = waiting.pop()

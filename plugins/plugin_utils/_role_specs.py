@@ -20,8 +20,15 @@ def read_role_specs() -> list[dict[str, Any]]:
     return [load_yaml(path.read_text(encoding="utf-8")) for path in files]
 
 
+def read_role_options() -> dict[str, Any]:
+    """Return the specification of every variable by its name, from all entry points of all roles."""
+    options: dict[str, Any] = {}
+    for spec in read_role_specs():
+        for entry in spec["argument_specs"].values():
+            options.update(entry["options"])
+    return options
+
+
 def read_role_defaults() -> dict[str, Any]:
     """Return the defaults of all variables; a test holds them and the roles' defaults/main.yml together."""
-    entries = [entry for spec in read_role_specs() for entry in spec["argument_specs"].values()]
-    options = {name: option for entry in entries for name, option in entry["options"].items()}
-    return {name: option["default"] for name, option in options.items() if "default" in option}
+    return {name: option["default"] for name, option in read_role_options().items() if "default" in option}

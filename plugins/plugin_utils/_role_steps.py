@@ -72,8 +72,11 @@ def load_steps(role: str) -> list[Any]:
 def load_variables(role: str) -> dict[str, Any]:
     """Return the defaults and variables of a role and of its dependencies."""
     roles = [*(name.rpartition(".")[2] for name in load_file(role, "meta/main.yml")["dependencies"]), role]
-    files = (load_file(other, f"{folder}/main.yml") for folder in ("defaults", "vars") for other in roles)
-    return {name: value for file in files for name, value in file.items()}
+    variables: dict[str, Any] = {}
+    for folder in ("defaults", "vars"):
+        for other in roles:
+            variables.update(load_file(other, f"{folder}/main.yml"))
+    return variables
 
 
 def keep_files(steps: list[Any], paths: Collection[str]) -> list[Any]:
@@ -96,8 +99,11 @@ def list_packages(roles: Sequence[str], loader: Any, templar: Any, variables: Va
     """Return the packages that the steps of some roles install on a host."""
     # Searching the text is much faster than loading a role.
     having = [role for role in roles if "packages:" in (ROLES / role / "steps.yml").read_text(encoding="utf-8")]
-    steps = (step for role in having for step in RoleSteps(role, loader, templar, variables).read(only="packages"))
-    return list(dict.fromkeys(name for step in steps for name in step.arguments["name"]))
+    names: list[str] = []
+    for role in having:
+        for step in RoleSteps(role, loader, templar, variables).read(only="packages"):
+            names.extend(step.arguments["name"])
+    return list(dict.fromkeys(names))
 
 
 class RoleSteps:
@@ -170,8 +176,11 @@ class RoleSteps:
     def _fill(self, value: Any, names: Variables) -> Any:
         """Return a value with its templates evaluated."""
         if isinstance(value, list):
-            filled = (self._fill(entry, own) for entry, own in self._select(value, names))
-            return [item for entry in filled for item in (entry if isinstance(entry, list) else [entry])]
+            items = []
+            for entry, own in self._select(value, names):
+                filled = self._fill(entry, own)
+                items.extend(filled if isinstance(filled, list) else [filled])
+            return items
         if not isinstance(value, dict):
             return self._evaluate(value, names)
         found = {key: self._fill(item, names) for key, item in value.items()}

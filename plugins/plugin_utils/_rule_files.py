@@ -97,11 +97,9 @@ def build_groups(sources: list[Source], model: Model, settings: Settings, findin
         for group in _expand_inline(source.groups, settings.used_records):
             if group.get("needs") == "workers" and not model.connect:
                 continue
-            rules = [
-                written
-                for rule in group.get("rules", [])
-                for written in _expand_rule(source, rule, model, settings, findings)
-            ]
+            rules: list[Any] = []
+            for rule in group.get("rules", []):
+                rules += _expand_rule(source, rule, model, settings, findings)
             if rules:
                 groups.append({**_scaled_group(group, settings), "rules": rules})
         if groups:

@@ -95,7 +95,8 @@ def _check_value(value: Any, options: Mapping[str, Any] | None, what: str) -> It
     elif isinstance(value, dict) and options:
         yield from _check_options(value, options, what)
     elif isinstance(value, dict):
-        yield from (mistake for key, item in value.items() for mistake in _check_value(item, None, f"{what}.{key}"))
+        for key, item in value.items():
+            yield from _check_value(item, None, f"{what}.{key}")
     for entry in value if isinstance(value, list) else []:
         rest = entry
         if isinstance(entry, dict):

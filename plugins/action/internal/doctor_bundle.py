@@ -20,7 +20,7 @@ from ...module_utils._inventory.secret_texts import list_secret_texts
 from ...module_utils._model.results import RunResults, read_results
 from ...module_utils._preflight.access import cause_of
 from ...plugin_utils._bundle_parts import read_part
-from ...plugin_utils._role_specs import read_role_specs
+from ...plugin_utils._role_specs import read_role_options
 
 
 class ActionModule(ActionBase):
@@ -35,12 +35,10 @@ class ActionModule(ActionBase):
         variables, report = task_vars or {}, self._task.args["report"]
         path = os.path.abspath(os.path.expanduser(str(self._task.args["path"])))
         results = read_results(variables["hostvars"], variables["ansible_play_hosts_all"])
-        names = {
-            name for spec in read_role_specs() for entry in spec["argument_specs"].values() for name in entry["options"]
-        }
-        hosts = [
-            host for group in ("kafka", "monitoring", "kafka_connect") for host in variables["groups"].get(group, [])
-        ]
+        names = set(read_role_options())
+        hosts: list[str] = []
+        for group in ("kafka", "monitoring", "kafka_connect"):
+            hosts.extend(variables["groups"].get(group, []))
         gaps = list(list_gaps(results))
         # Before 2.19, ansible-core parses an argument that looks like JSON.
         files = list_files(json.loads(report) if isinstance(report, str) else report, list(results), gaps)

@@ -30,15 +30,10 @@ class ActionModule(ActionBase):
         result: dict[str, Any] = super().run(tmp, task_vars)
         given = untag_value({key: value for key, value in self._task.args.items() if key != "model"})
         hosts, racks = split_items(given.get("lost_hosts")), split_items(given.get("lost_racks"))
-        problems = [
-            *check_question(from_plain(self._task.args["model"]), hosts, racks),
-            *(
-                problem
-                for name, path in given.get("files", {}).items()
-                if path
-                for problem in check_file(name, str(path))
-            ),
-        ]
+        problems = list(check_question(from_plain(self._task.args["model"]), hosts, racks))
+        for name, path in given.get("files", {}).items():
+            if path:
+                problems += check_file(name, str(path))
         if problems:
             lines = [format_finding(asdict(problem)) for problem in problems]
             return {**result, "failed": True, "msg": "\n".join([*lines, "No host was contacted."])}

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from itertools import chain
 from typing import Any
 
 from ansible import constants, context
@@ -38,9 +39,8 @@ def find_cluster_limit(variables: Mapping[str, Any]) -> str:
         for name, cluster in model.clusters.items()
     ]
     chosen = [members for members in clusters if set(members) & set(variables["ansible_play_hosts_all"])]
-    hosts = [host for members in chosen for host in members]
     monitors = [host for host in model.monitoring if host not in model.nodes]
-    return ",".join(dict.fromkeys(hosts + monitors)) if 0 < len(chosen) < len(clusters) else ""
+    return ",".join(dict.fromkeys(chain(*chosen, monitors))) if 0 < len(chosen) < len(clusters) else ""
 
 
 class ActionModule(ActionBase):

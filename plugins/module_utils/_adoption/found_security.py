@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import chain
 from typing import Optional
 
 from .._base.endpoint import AS_CONTROLLER
@@ -70,7 +71,8 @@ def ask_about_security(nodes: Sequence[FoundNode]) -> Iterator[str]:
         settings = [f"kafka_external_protocol: {listener.protocol}", f"kafka_external_port: {listener.bound.port}"]
         settings += [f"kafka_external_mechanism: {name}" for name in listener.mechanisms if name in WITH_PASSWORD][:1]
         yield f"lag exporter: stays off until it has a login of its own. Set {', '.join(settings)} and the login (docs/adopt.md)."
-    clear = {item.name for node in nodes for item in node.listeners if PLAIN in item.mechanisms and not item.has_tls}
+    listeners = chain.from_iterable(node.listeners for node in nodes)
+    clear = {item.name for item in listeners if PLAIN in item.mechanisms and not item.has_tls}
     if clear:
         yield f"{', '.join(sorted(clear))}: passwords cross the network unencrypted. The takeover does not change that."
     link = read_links(nodes[0].properties, nodes[0].is_broker).get(AS_CONTROLLER)

@@ -18,10 +18,10 @@ Question = tuple[str, str]
 
 def find_questions(name: str, nodes: Sequence[FoundNode], found: Mapping[str, SortedProperties]) -> list[str]:
     """Return the questions as lines; hosts with the same question share a line."""
-    about_hosts = [question for node in nodes for question in _ask_about(node, found[node.host])]
     hosts: dict[str, list[str]] = {}
-    for host, text in about_hosts:
-        hosts.setdefault(text, []).append(host)
+    for node in nodes:
+        for host, text in _ask_about(node, found[node.host]):
+            hosts.setdefault(text, []).append(host)
     named = f"kafka_cluster_name: set to {name}, the name of the folder. Change it now if you prefer another name."
     return [
         named,

@@ -137,7 +137,9 @@ def _check_versions(nodes: list[FoundNode]) -> list[Problem]:
 def _check_voters(nodes: list[FoundNode]) -> list[Problem]:
     """Report the quorum's voters that run on none of the hosts."""
     present = {node.node_id for node in nodes if node.is_controller}
-    voters = {voter for node in nodes for voter in (*node.process["voters"], *list_static_voters(node))}
+    voters: set[int] = set()
+    for node in nodes:
+        voters.update(node.process["voters"], list_static_voters(node))
     missing = sorted(voters - present)
     if not missing:
         return []

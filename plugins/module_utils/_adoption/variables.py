@@ -53,8 +53,8 @@ def describe_cluster(name: str, nodes: Sequence[FoundNode]) -> Variables:
 def _describe_listeners(nodes: Sequence[FoundNode]) -> Variables:
     """Return the names of the listeners, by which the nodes find each other."""
     first = {
-        "client": next((listener.name for node in nodes for listener in node.for_brokers), "CLIENT"),
-        "controller": next((listener.name for node in nodes for listener in node.for_controllers), "CONTROLLER"),
+        "client": next((node.for_brokers[0].name for node in nodes if node.for_brokers), "CLIENT"),
+        "controller": next((node.for_controllers[0].name for node in nodes if node.for_controllers), "CONTROLLER"),
     }
     names = {role: name for role, name in first.items() if name != role.upper()}
     return {"kafka_listener_names": names} if names else {}
@@ -132,7 +132,10 @@ def _describe_ports(node: FoundNode) -> Variables:
 
 def find_voters(nodes: Sequence[FoundNode]) -> dict[int, str]:
     """Return `host:port` of each voter of a static quorum by id; none if the quorum is dynamic."""
-    return {node_id: place for node in nodes for node_id, place in list_static_voters(node).items()}
+    voters: dict[int, str] = {}
+    for node in nodes:
+        voters.update(list_static_voters(node))
+    return voters
 
 
 def split_properties(nodes: Sequence[FoundNode], found: Mapping[str, SortedProperties]) -> dict[str, Variables]:

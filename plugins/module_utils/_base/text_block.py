@@ -15,8 +15,11 @@ def text_block(lines: Iterable[str], title: str = "", width: int = WIDTH) -> str
 
     A word, such as a path or a name, is never split, so that it can be copied and searched for.
     """
-    whole = [piece for line in lines for piece in (line.splitlines() or [""])]
-    return "\n".join(wrapped for line in ([title] if title else []) + whole for wrapped in _wrap(line, width))
+    wrapped = _wrap(title, width) if title else []
+    for line in lines:
+        for piece in line.splitlines() or [""]:
+            wrapped += _wrap(piece, width)
+    return "\n".join(wrapped)
 
 
 def _wrap(line: str, width: int) -> list[str]:

@@ -75,13 +75,14 @@ def is_secret(value: Any) -> bool:
 
 def template_words(value: Any) -> set[str]:
     """Return the words in the templates of a raw value. Skip vaulted values: their password may be missing here."""
-    if isinstance(value, Mapping):
-        return {word for item in value.values() for word in template_words(item)}
-    if isinstance(value, (list, tuple)):
-        return {word for item in value for word in template_words(item)}
-    if not isinstance(value, str):
-        return set()
-    return {word for template in TEMPLATE.findall(str(value)) for word in WORD.findall(template)}
+    words: set[str] = set()
+    if isinstance(value, (Mapping, list, tuple)):
+        for item in value.values() if isinstance(value, Mapping) else value:
+            words |= template_words(item)
+    elif isinstance(value, str):
+        for template in TEMPLATE.findall(str(value)):
+            words.update(WORD.findall(template))
+    return words
 
 
 def words_behind(name: str, raw: Mapping[str, Any]) -> set[str]:

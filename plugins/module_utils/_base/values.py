@@ -55,7 +55,10 @@ class BadElementsError(BadValueError):
 
     def parts(self, value: Any) -> list[tuple[Any, BadValueError]]:
         """Return the invalid elements with their reasons."""
-        return [part for element, bad in self._elements for part in bad.parts(element)]
+        parts = []
+        for element, bad in self._elements:
+            parts += bad.parts(element)
+        return parts
 
 
 _KAFKA_LISTENER = re.compile("[A-Za-z][A-Za-z0-9_-]*")

@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
 METADATA = "metadata.version"
@@ -42,7 +42,15 @@ LINES = {
     (4, 3): Line("4.3-IV0", 30, (17, 25), (1, 2), _OF_4_2),
     (4, 4): Line("4.4-IV2", 33, (17, 25), (0,), {**_OF_4_2, "share.version": 2}),
 }
-SUPPORTED = tuple(f"{major}.{minor}.{patch}" for (major, minor), line in LINES.items() for patch in line.patches)
+
+
+def _list_supported() -> Iterator[str]:
+    for (major, minor), line in LINES.items():
+        for patch in line.patches:
+            yield f"{major}.{minor}.{patch}"
+
+
+SUPPORTED = tuple(_list_supported())
 _VERSION = re.compile(r"(\d+)\.(\d+)\.\d+")
 
 # Versions that work but should be avoided: why, and what to use instead. Only a user's own catalogue can offer them.

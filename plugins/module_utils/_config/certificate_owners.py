@@ -41,7 +41,10 @@ class CertificateOwner:
 
 def find_owners(model: Model) -> list[CertificateOwner]:
     """Return all owners, cluster by cluster, nodes first."""
-    return [owner for cluster in model.clusters.values() for owner in _find_in_cluster(model, cluster)]
+    owners: list[CertificateOwner] = []
+    for cluster in model.clusters.values():
+        owners += _find_in_cluster(model, cluster)
+    return owners
 
 
 def _find_in_cluster(model: Model, cluster: Cluster) -> list[CertificateOwner]:

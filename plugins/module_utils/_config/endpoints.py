@@ -66,6 +66,15 @@ def _is_login_server(cluster: Cluster, listener: Listener) -> bool:
     return is_ordinary and SCRAM_512 in listener.mechanisms
 
 
+def _list_login_servers(cluster: Cluster, brokers: list[Node]) -> list[str]:
+    """Return the address of each broker's first listener on which every node can try a password."""
+    servers = []
+    for broker in brokers:
+        if usable := [item for item in list_for_clients(cluster, broker) if _is_login_server(cluster, item)]:
+            servers.append(str(Endpoint(broker.address, usable[0].bound.port)))
+    return servers
+
+
 def _list_local_logins(cluster: Cluster, node: Node) -> list[LocalLogin]:
     listeners = list_for_clients(cluster, node)
     covered = {SCRAM_512} if any(_is_login_server(cluster, listener) for listener in listeners) else set()
@@ -92,9 +101,5 @@ def _set_addresses(cluster: Cluster, nodes: list[Node], secured: bool) -> Cluste
         client_servers=[str(Endpoint(node.address, node.ports[CLIENT_TLS])) for node in brokers]
         if secured
         else for_tools,
-        login_servers=[
-            str(Endpoint(broker.address, listener.bound.port))
-            for broker in (brokers if secured else ())
-            for listener in [item for item in list_for_clients(cluster, broker) if _is_login_server(cluster, item)][:1]
-        ],
+        login_servers=_list_login_servers(cluster, brokers) if secured else [],
     )

@@ -72,8 +72,11 @@ def name_oauth_listeners(properties: Mapping[str, str]) -> list[str]:
 
 def add_validators(properties: Mapping[str, str], version: str) -> dict[str, str]:
     """Return the validator for each listener of a found cluster that relies on Kafka's default."""
-    missing = (name for name in name_oauth_listeners(properties) if not find_setting(properties, VALIDATOR_KEY, name))
-    return {key: value for name in missing for key, value in _choose_validator(name, version).items()}
+    validators: dict[str, str] = {}
+    for name in name_oauth_listeners(properties):
+        if not find_setting(properties, VALIDATOR_KEY, name):
+            validators.update(_choose_validator(name, version))
+    return validators
 
 
 def list_key_urls(properties: Mapping[str, str]) -> list[str]:

@@ -45,13 +45,17 @@ OTHER_DEFAULTS = {
     "min.insync.replicas": "1",
     "unclean.leader.election.enable": "false",
 }
-# The scheduler's interval is also a separate setting, and not a dynamic one.
-_HEAD_OF = {
-    key: head
-    for head, members in FAMILIES.items()
-    for key, _unit in members
-    if key != "log.flush.scheduler.interval.ms"
-}
+
+
+def _map_heads() -> dict[str, str]:
+    heads = {}
+    for head, members in FAMILIES.items():
+        # The scheduler's interval is also a separate setting, and not a dynamic one.
+        heads.update({key: head for key, _unit in members if key != "log.flush.scheduler.interval.ms"})
+    return heads
+
+
+_HEAD_OF = _map_heads()
 
 
 @dataclass(frozen=True)

@@ -65,7 +65,9 @@ def find_moves(nodes: Iterable[Node], logs: Iterable[Optional[MetadataLog]]) -> 
 
 def plan_return(moves: Sequence[Move], has_lost_logs: bool = False) -> NextStep:
     """Return the step that reconnects the controllers. If logs are lost, a recovery starts them, and site.yml cannot have changed them."""
-    settings = (f"{name}: {value} for {move.host}" for move in moves for name, value in move.recorded.items())
+    settings = []
+    for move in moves:
+        settings += [f"{name}: {value} for {move.host}" for name, value in move.recorded.items()]
     sentences = [*describe_detours(moves), f"In the inventory, set {', '.join(settings)}"]
     if not has_lost_logs:
         # Without a quorum, no gate lets them restart with the certificates and listeners that they had.

@@ -7,6 +7,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from itertools import chain
 from typing import Any, Optional
 
 from .._base.errors import InputError
@@ -71,7 +72,7 @@ def read_declared(params: Mapping[str, Any]) -> Declared:
         addresses,
         frozenset([*cluster, *(params["managed"] or ())]),
         frozenset(params["resend"] or ()),
-        frozenset(key for values in secrets.values() for key in values),
+        frozenset(chain.from_iterable(secrets.values())),
         params["foreign_overrides"] == "remove",
     )
 

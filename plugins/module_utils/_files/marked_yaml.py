@@ -74,8 +74,10 @@ def hide_marked(text: str) -> str:
 
 def hide_quoted(message: str, text: str) -> str:
     """Return a checker's message about a text without the marked values of that text."""
-    written = [value for line in _MARKED.finditer(text) for value in re.findall(rf"{_STRING}|[^\s,\[\]{{}}]+", line[2])]
-    secrets = {form for value in written for form in (value.strip('"'), _read_string(value)) if form}
+    secrets: set[str] = set()
+    for line in _MARKED.finditer(text):
+        for value in re.findall(rf"{_STRING}|[^\s,\[\]{{}}]+", line[2]):
+            secrets.update(form for form in (value.strip('"'), _read_string(value)) if form)
     # Go's YAML parser quotes the first seven characters of a long value.
     secrets |= {f"{secret[:7]}..." for secret in secrets}
     for secret in sorted(secrets, key=len, reverse=True):

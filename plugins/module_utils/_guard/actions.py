@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
+from itertools import chain
 from typing import NamedTuple, Optional, Union
 
 from .._base.text import shorten_names
@@ -64,6 +65,13 @@ class Known:
         """Return the replicas of a partition that could be elected."""
         return self.unfenced.intersection(partition.replicas).difference(partition.offline)
 
+    def find_absent(self, partitions: Iterable[Copies]) -> set[int]:
+        """Return the brokers that have a replica of any of the partitions, and do not serve it."""
+        absent: set[int] = set()
+        for partition in partitions:
+            absent |= set(partition.replicas) - self.serving(partition)
+        return absent
+
     def name(self, node_id: int) -> str:
         """Return the inventory name of a node, or its id."""
         return self.names.get(node_id, f"node {node_id}")
@@ -80,6 +88,11 @@ class Known:
     def why_unread(self) -> str:
         """The reason, to end a clause."""
         return f" ({self.reason})" if self.reason else ""
+
+
+def find_holders(partitions: Iterable[Copies]) -> frozenset[int]:
+    """Return the brokers that have a replica of any of the partitions."""
+    return frozenset(chain.from_iterable(partition.replicas for partition in partitions))
 
 
 def list_partitions(partitions: Iterable[Copies]) -> str:

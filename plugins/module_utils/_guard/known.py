@@ -11,7 +11,7 @@ from .._admin.snapshot import Replication, read_replication
 from .._admin.topics import BrokerNode
 from .._model.model import Node
 from .._results.starts import OfflineInfoResult, PartitionCopies
-from .actions import Copies, Known
+from .actions import Copies, Known, find_holders
 
 
 def read_known(node: BrokerNode, names: Mapping[int, str]) -> Known:
@@ -58,7 +58,7 @@ def describe_known(known: Known, chosen: Sequence[Copies]) -> OfflineInfoResult:
         "partitions": [_describe_copies(partition) for partition in chosen],
         "names": [partition.name for partition in chosen],
         "unfenced": sorted(known.unfenced),
-        "holders": sorted({node for partition in known.partitions or () for node in partition.replicas}),
+        "holders": sorted(find_holders(known.partitions or ())),
         "cluster_id": known.cluster_id,
         "reason": known.reason,
     }

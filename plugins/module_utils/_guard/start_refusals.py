@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from itertools import chain
 
 from .._base.next_step import AGAIN, NO_LIMIT, NO_TAGS, NextStep, Refusal
 from .actions import Copies, Copy, Known, Start, list_partitions
@@ -114,13 +115,17 @@ def _rank_damage(action: Start, loss: Loss) -> int:
     return 0 if own is None or own.left_in else 1 if own.is_cut else 2
 
 
+def _find_others(losses: list[Loss]) -> set[int]:
+    return set(chain.from_iterable(loss.others for loss in losses))
+
+
 def _explain(
     kind: Kind, action: Start, known: Known, losses: list[Loss], refused: Collection[int]
 ) -> Iterator[tuple[str, NextStep]]:
     name, partitions = known.name(action.broker), list_partitions(loss.partition for loss in losses)
-    ids = {node for loss in losses for node in loss.others}
+    ids = _find_others(losses)
     others, confirm = known.list_nodes(ids), advise_confirmation(name)
-    absent = {node for loss in losses for node in set(loss.partition.replicas) - known.serving(loss.partition)}
+    absent = known.find_absent(loss.partition for loss in losses)
     elect = advise_election(known, absent, action.confirmed & {loss.partition.topic for loss in losses})
     short = f"it has the last in-sync copy of {partitions}, but {_compare(action, known, losses[0])}"
     if kind == Kind.COUNTED:
@@ -174,7 +179,7 @@ def _compare(action: Start, known: Known, loss: Loss) -> str:
 
 
 def _explain_cuts(action: Start, known: Known, losses: list[Loss]) -> Iterator[Refusal]:
-    for node in sorted({node for loss in losses for node in loss.others}):
+    for node in sorted(_find_others(losses)):
         cut = (loss.partition for loss in losses if node in loss.others)
         yield explain_cut(known, node, {partition: find_copies(partition, action.disks) for partition in cut})
 

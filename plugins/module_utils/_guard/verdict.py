@@ -177,8 +177,7 @@ def _judge_election(action: ElectUnclean, known: Known) -> Iterator[Refusal]:
     if known.partitions is None:
         yield Refusal(f"no leader can be elected: no broker could be asked{known.why_unread}", START_NODES)
     chosen = [item for item in known.partitions or () if item.name in action.leaders and item.leader < 0]
-    absent = {node for item in chosen for node in set(item.replicas) - known.serving(item)}
-    for node in sorted(absent - action.confirmed):
+    for node in sorted(known.find_absent(chosen) - action.confirmed):
         partitions = list_partitions(item for item in chosen if node in item.replicas)
         text = f"Start Kafka there with kraftops.kafka.site. If that is not possible, add it to {WITHOUT}"
         reason = f"{known.name(node)} does not serve its copy of {partitions}, which may be better"

@@ -11,6 +11,7 @@ from __future__ import annotations
 import ssl
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
+from itertools import chain
 from typing import Any
 
 from .._admin.found_login import PARTIAL_CHAIN
@@ -135,7 +136,7 @@ def read_subject(certificate: str) -> str:
 
 
 def _format_name(name: Any) -> str:
-    parts = [f"{PARTS.get(kind, kind)}={value}" for relative in name for kind, value in relative]
+    parts = [f"{PARTS.get(kind, kind)}={value}" for kind, value in chain.from_iterable(name)]
     return ",".join(reversed(parts))
 
 

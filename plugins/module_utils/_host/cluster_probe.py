@@ -9,6 +9,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
+from itertools import chain
 from typing import Optional
 
 from .._admin.moves import FOLLOWER_RATE, LEADER_RATE
@@ -194,7 +195,7 @@ def _per_broker(view: View) -> list[Gauge]:
     leaders = Gauge("kafka_broker_leaders", "Partitions that a broker leads.")
     replicas = Gauge("kafka_broker_replicas", "Replicas assigned to a broker.")
     led = Counter(partition.leader for partition in view.partitions)
-    held = Counter(broker for partition in view.partitions for broker in partition.replicas)
+    held = Counter(chain.from_iterable(partition.replicas for partition in view.partitions))
     for broker in sorted(view.racks):
         leaders.add(led[broker], broker_id=str(broker))
         replicas.add(held[broker], broker_id=str(broker))

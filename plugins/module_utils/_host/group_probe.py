@@ -45,14 +45,16 @@ def group_metrics(answers: list[Offsets], filters: Filters) -> list[Gauge]:
     starts = Gauge("kafka_sharegroup_start_offset", "First offset that a share group has not finished.")
     lags = Gauge("kafka_sharegroup_lag", "Messages that a share group has not finished.")
     stable = Gauge("kafka_partition_last_stable_offset", "First offset of a partition's oldest open transaction.")
-    shares = {group: found for answer in answers for group, found in answer.shares.items()}
+    shares: dict[str, Mapping[Name, Share]] = {}
+    offsets: dict[Name, int] = {}
+    for answer in answers:
+        shares.update(answer.shares)
+        offsets.update(answer.stable)
     for group, found in sorted(shares.items()):
         for (topic, number), share in sorted(item for item in found.items() if filters.covers(group, item[0][0])):
             starts.add(share.start, consumergroup=group, topic=topic, partition=str(number))
             if share.lag is not None:
                 lags.add(share.lag, consumergroup=group, topic=topic, partition=str(number))
-    for (topic, number), offset in sorted(
-        {name: offset for answer in answers for name, offset in answer.stable.items()}.items()
-    ):
+    for (topic, number), offset in sorted(offsets.items()):
         stable.add(offset, topic=topic, partition=str(number))
     return [starts, lags, stable]

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import glob
 import os
+from itertools import chain
 
 from .._results.host_report import Hardening
 from .info import RUNTIME_UNITS, parse_assignments, read_text
@@ -40,7 +41,7 @@ def is_denied_by_fapolicyd(root: str = "") -> bool:
     if parse_assignments(read_text(f"{folder}/fapolicyd.conf")).get("permissive") == "1":
         return False
     files = [f"{folder}/fapolicyd.trust", *glob.glob(f"{folder}/rules.d/*"), *glob.glob(f"{folder}/trust.d/*")]
-    lines = (line for path in files for line in read_text(path).splitlines())
+    lines = chain.from_iterable(read_text(path).splitlines() for path in files)
     return not any(f"{OPT}/" in line and not line.lstrip().startswith(("#", "deny")) for line in lines)
 
 

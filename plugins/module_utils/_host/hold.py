@@ -45,8 +45,9 @@ def format_controller_only(unit: str, properties: Mapping[str, str]) -> str:
         "log.dirs": properties["metadata.log.dir"],
     }
     options = "".join(f" --override {systemd_argument(f'{key}={value}')}" for key, value in overrides.items())
+    writable = " ".join(WRITABLE.findall(unit)).split()
     # A new disk has no data directory yet, and systemd starts no unit with a missing path unless it has this sign.
-    paths = " ".join(f"-{path}" for line in WRITABLE.findall(unit) for path in line.split())
+    paths = " ".join(f"-{path}" for path in writable)
     return (
         f"{HEAD}[Service]\nExecStart=\n{COMMAND.findall(unit)[-1]}{options}\nReadWritePaths=\nReadWritePaths={paths}\n"
     )

@@ -94,17 +94,22 @@ def read_environment(pid: int) -> dict[str, str]:
     return {name: value for name, equals, value in entries if equals}
 
 
+def _expand_class_path(class_path: str, folder: str = "") -> list[str]:
+    """Return the files that a class path names; relative entries begin in `folder`."""
+    paths = []
+    for entry in class_path.split(":"):
+        paths += glob.glob(os.path.join(folder, entry))
+    return paths
+
+
 def find_library(class_path: str) -> str:
     """Return the version of Kafka's library in a class path, or an empty string."""
-    paths = [path for entry in class_path.split(":") for path in glob.glob(entry)]
-    return next((found.group(1) for found in map(JAR.search, paths) if found), "")
+    return next((found.group(1) for found in map(JAR.search, _expand_class_path(class_path)) if found), "")
 
 
 def find_homes(class_path: str, folder: str) -> list[str]:
     """Return the folder that Kafka was unpacked to, and then its name through a link, if it was started with one."""
-    jars = [
-        path for entry in class_path.split(":") for path in glob.glob(os.path.join(folder, entry)) if JAR.search(path)
-    ]
+    jars = [path for path in _expand_class_path(class_path, folder) if JAR.search(path)]
     home, name = os.path.split(os.path.dirname(os.path.normpath(jars[0]))) if jars else ("", "")
     return list(dict.fromkeys([os.path.realpath(home), home])) if name == "libs" else []
 
@@ -117,7 +122,9 @@ def find_class_path(options: Sequence[str], environment: Mapping[str, str]) -> s
 
 def expand_options(words: Sequence[str], environment: Mapping[str, str], folder: str) -> list[str]:
     """Return all JVM options, including those in variables and in argument files; `folder` is that of the process."""
-    options = [word for name in OPTION_VARIABLES for word in parse_options(environment.get(name, ""))]
+    options = []
+    for name in OPTION_VARIABLES:
+        options += parse_options(environment.get(name, ""))
     for word in words:
         options += parse_options(read_text(os.path.join(folder, word[1:]))) if word.startswith("@") else [word]
     return options

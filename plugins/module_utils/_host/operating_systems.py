@@ -68,7 +68,10 @@ class System:
 
     def name_packages(self, names: Iterable[str]) -> list[str]:
         """Return what this system calls some packages."""
-        return list(dict.fromkeys(own for name in names for own in self.packages.get(name, (name,))))
+        own: list[str] = []
+        for name in names:
+            own += self.packages.get(name, (name,))
+        return list(dict.fromkeys(own))
 
     def explain_lack(self, package: str) -> str:
         """Return why this system cannot have a package, or an empty string if it can."""
@@ -104,7 +107,6 @@ _EL9 = System(
     confines_services=True,
 )
 _EL10 = replace(_EL9, version="10", java_folder="java-21-openjdk", packages={**_RPMS, "zlib1g": ("zlib-ng-compat",)})
-_ENTERPRISE = {"rhel": "RHEL", "rocky": "Rocky Linux", "almalinux": "AlmaLinux"}
 
 SYSTEMS = (
     _describe_debian("Debian", "12", 17),
@@ -112,7 +114,12 @@ SYSTEMS = (
     _describe_debian("Ubuntu", "22.04", 17, lacks=OLD_RSYSLOG, mtail_has_limit=False),
     _describe_debian("Ubuntu", "24.04", 21),
     _describe_debian("Ubuntu", "26.04", 21, mtail_hides_profiler=True),
-    *(replace(release, id=name, title=title) for name, title in _ENTERPRISE.items() for release in (_EL9, _EL10)),
+    _EL9,
+    _EL10,
+    replace(_EL9, id="rocky", title="Rocky Linux"),
+    replace(_EL10, id="rocky", title="Rocky Linux"),
+    replace(_EL9, id="almalinux", title="AlmaLinux"),
+    replace(_EL10, id="almalinux", title="AlmaLinux"),
     replace(
         _EL9,
         id="amzn",

@@ -252,7 +252,10 @@ def unit_state(loaded: Optional[LoadedStart], displayed: dict[str, str], process
 def list_drop_ins(fragment: str) -> list[str]:
     """Return the drop-ins that kafka-loaded records at start, including those that systemd has not read."""
     folders = [f"{fragment}.d", f"/run/systemd/system/{os.path.basename(fragment)}.d"] if fragment else []
-    return [path for folder in folders for path in glob.glob(os.path.join(glob.escape(folder), "*.conf"))]
+    paths = []
+    for folder in folders:
+        paths += glob.glob(os.path.join(glob.escape(folder), "*.conf"))
+    return paths
 
 
 def find_pending(unit: UnitState) -> list[str]:

@@ -28,7 +28,10 @@ def read_recorded(directory: str) -> tuple[Position, tuple[Copies, ...]]:
     """Return the end of the copy in a metadata directory, and the partitions as they are there."""
     topics: Topics = {}
     end = replay_log(directory, partial(_apply_record, topics))
-    return end, tuple(partition for _name, partitions in topics.values() for partition in partitions.values())
+    recorded: list[Copies] = []
+    for _name, partitions in topics.values():
+        recorded += partitions.values()
+    return end, tuple(recorded)
 
 
 def read_broker_epochs(directory: str) -> dict[int, int]:

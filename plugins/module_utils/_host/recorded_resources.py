@@ -116,7 +116,9 @@ def read_connection_limits(directory: str, node_id: int) -> tuple[dict[str, str]
                 levels[name][key] = _read_nullable(value)
 
     replay_log(directory, apply)
-    limits = {key: text for level in levels.values() for key, text in level.items() if text is not None}
+    limits = {}
+    for level in levels.values():
+        limits.update({key: text for key, text in level.items() if text is not None})
     rate = "connection_creation_rate"
     return limits, {dict(entity)["ip"]: quota[rate] for entity, quota in state.quotas.items() if rate in quota}
 

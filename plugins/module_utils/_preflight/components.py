@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable
+from itertools import chain
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
@@ -61,7 +62,7 @@ def check_components(
         processes = results.installations.get("processes", [])
         for refused, warned in (check_process(node, processes), check_firewall(model, host, report)):
             problems, warnings = problems + refused, warnings + warned
-        for port in (port for service in services if service.component == AGENT for port in service.open_ports):
+        for port in chain.from_iterable(service.open_ports for service in services if service.component == AGENT):
             problems += check_agent_port(node, port, report, processes)
         services = [service for service in services if service.component != AGENT]
     return problems + check_ports(host, services, report), warnings

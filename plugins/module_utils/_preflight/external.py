@@ -58,8 +58,9 @@ def check_agent_port(
     node: ExternalNode, port: int, report: HostReport, processes: Sequence[Installation]
 ) -> list[Problem]:
     """Check that the port of the JMX exporter is free, or that Kafka serves it with the collection's rules."""
-    if any(option.endswith(f":{port}:{RULES}") for process in processes for option in process["jvm_options"]):
-        return []
+    for process in processes:
+        if any(option.endswith(f":{port}:{RULES}") for option in process["jvm_options"]):
+            return []
     holders = [
         "Kafka, with rules that are not this collection's"
         if item["pid"] in {process["pid"] for process in processes}

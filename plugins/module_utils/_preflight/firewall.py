@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import chain
 
 from .._base.next_step import NextStep
 from .._base.problems import Advice, Obstacle, Problem
@@ -58,8 +59,10 @@ class HostFirewall:
 
     def has_rule(self, opening: Opening) -> bool:
         """Return whether the administrator has opened a port to anyone."""
-        rules = (rule for zone in self.firewall.zones for rule in zone.rules if rule.allows and not rule.own)
-        return self.lets_in(opening, STRANGER) or any(rule.covers(opening.port, opening.protocol) for rule in rules)
+        if self.lets_in(opening, STRANGER):
+            return True
+        rules = chain.from_iterable(zone.rules for zone in self.firewall.zones)
+        return any(rule.allows and not rule.own and rule.covers(opening.port, opening.protocol) for rule in rules)
 
 
 def name_ports(openings: Sequence[Opening]) -> str:

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from itertools import chain
 
 from .._base.identity import FOUND_FOLDER
 from .._base.problems import Problem
@@ -67,7 +68,8 @@ def _check_origin(
         yield Problem(
             host, VARIABLE, FOUND, why, "Restore the previous value. Change its security with kraftops.kafka.security"
         )
-    has_data = any(item["meta"] for report in own.values() for item in report["directories"])
+    directories = chain.from_iterable(report["directories"] for report in own.values())
+    has_data = any(item["meta"] for item in directories)
     if len(own) == len(cluster.nodes) and not has_others and not has_data:
         why = "is for clusters that another installation has set up, but no node has any data"
         yield Problem(cluster.name, VARIABLE, FOUND, why, "For a new cluster, use tls+scram")

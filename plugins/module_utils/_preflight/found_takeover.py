@@ -52,9 +52,13 @@ def _check_files(security: Security, now: float) -> Iterator[tuple[str, str, str
 
 def _check_logins(security: Security, is_broker: bool) -> Iterator[tuple[str, str, str, str]]:
     properties, links = security["properties"], read_links(security["properties"], is_broker).values()
-    used = [(item.name, mechanism) for item in read_listeners(properties) for mechanism in item.mechanisms]
+    used = []
+    for listener in read_listeners(properties):
+        used += [(listener.name, mechanism) for mechanism in listener.mechanisms]
     used += [(link.listener, link.mechanism) for link in links if link.mechanism]
-    modules = (entry["module"] for place in used for entry in jaas.find_entries(security["jaas"], *place))
+    modules = []
+    for name, mechanism in used:
+        modules += [entry["module"] for entry in jaas.find_entries(security["jaas"], name, mechanism)]
     for module in (module for module in dict.fromkeys(modules) if module not in LOGIN_MODULES.values()):
         why = NO_KERBEROS if "Krb5" in module else "is not part of Apache Kafka, so the collection cannot take it over"
         yield "login module", module, why, f"Use Kafka's own module for SCRAM, PLAIN or OAUTHBEARER. {ONLY_MONITOR}"

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Iterable, Mapping
+from itertools import chain
 
 from .._base.problems import Problem, list_hosts
 from .._model.model import MonitoringNode, Node
@@ -59,7 +60,7 @@ def check_name(node: Node | MonitoringNode, reports: Mapping[str, HostReport]) -
 
 def check_own(own: ResolvedName | None, answers: Answers) -> list[tuple[str, str]]:
     """Check that a host does not resolve its own name to another host. Any of its own addresses is fine."""
-    elsewhere = {item for addresses in answers for item in addresses}
+    elsewhere = set(chain.from_iterable(answers))
     if not own or not elsewhere or not own["addresses"]:
         return []
     if any(is_loopback(item) or item in elsewhere for item in own["addresses"]):

@@ -52,7 +52,9 @@ def check_renamed(node: Node, report: HostReport, names: Mapping[str, str]) -> l
 
 
 def _check_ports(node: Node, opened: Mapping[str, int]) -> list[Problem]:
-    variables = {name: variable for role in node.roles for name, variable in PORTS[role].items()}
+    variables: dict[str, str] = {}
+    for role in node.roles:
+        variables.update(PORTS[role])
     problems = []
     for name, port in node.ports.items():
         if name in variables and opened.get(name, port) != port:

@@ -66,7 +66,9 @@ def check_monitor(model: Model, name: str, report: HostReport) -> tuple[list[Pro
         why = f"has {text}; {format_size(GOOD_MEMORY)} or more is recommended"
         fix = "Give the host more memory for production load"
         warnings.append(Advice(name, "hardware", "", why, fix, "monitoring_memory"))
-    variables = {path: variable for service in services for variable, path in service.directories.items()}
+    variables = {}
+    for service in services:
+        variables.update({path: variable for variable, path in service.directories.items()})
     for disk in report["directories"]:
         refused, warned = check_disk(model.monitoring_nodes[name], variables[disk["path"]], disk)
         problems += refused

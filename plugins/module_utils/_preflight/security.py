@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
+from itertools import chain
 
 from .._base.confirmations import split_items
 from .._base.next_step import AGAIN, NO_LIMIT, NextStep, advise_start
@@ -202,7 +203,7 @@ def _ask(cluster: Cluster, course: Course, after: int, reports: Mapping[str, Hos
     if after != ENCRYPTED:
         return []
     clients = {host: report["clients"] for host, report in reports.items() if report.get("clients")}
-    addresses = sorted({address for found in clients.values() for address in found})
+    addresses = sorted(set(chain.from_iterable(clients.values())))
     if not addresses:
         return []
     why = f"clients still connect to {list_hosts(clients)} without TLS, from {list_hosts(addresses)}"

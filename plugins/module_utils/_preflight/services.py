@@ -24,7 +24,11 @@ def find_installed(model: Model, host: str, monitoring: bool = False) -> list[Se
 
 def port_owners(services: Iterable[Service]) -> dict[int, Service]:
     """Return the service that may use each port."""
-    return {port: service for service in services for port in service.open_ports}
+    owners = {}
+    for service in services:
+        for port in service.open_ports:
+            owners[port] = service
+    return owners
 
 
 def check_ports(name: str, services: Iterable[Service], report: HostReport) -> list[Problem]:

@@ -30,9 +30,10 @@ def find_expired(names: Iterable[str], keep: int) -> list[str]:
         reason = name.partition("-")[2]
         kinds.setdefault(reason if reason in AUTOMATIC else "", []).append(name)
     firsts = {_find_first(backups) for reason, backups in kinds.items() if reason}
-    return sorted(
-        name for backups in kinds.values() for name in backups[: max(len(backups) - keep, 0)] if name not in firsts
-    )
+    older = []
+    for backups in kinds.values():
+        older += backups[: max(len(backups) - keep, 0)]
+    return sorted(name for name in older if name not in firsts)
 
 
 def _find_first(backups: list[str]) -> str:

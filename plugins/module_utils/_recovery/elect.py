@@ -16,7 +16,7 @@ from .._admin.node import AdminError
 from .._admin.topics import BrokerNode, Partition
 from .._base.text import shorten_changes
 from .._base.waiting import Wait
-from .._guard.actions import Copies, ElectUnclean, Known
+from .._guard.actions import Copies, ElectUnclean, Known, find_holders
 from .._guard.known import read_known
 from .._guard.verdict import require_safe
 
@@ -55,7 +55,7 @@ def elect_stopped(node: MovesNode, broker: int, names: list[str], renew: Callabl
     # Kafka passes over a broker that was killed during its controlled shutdown, and would elect a shorter copy instead.
     if not any(item.leader == broker for item in known.partitions or ()):
         raise AdminError(f"Kafka does not accept broker {broker} as a leader")
-    replicas = frozenset(replica for item in known.partitions or () for replica in item.replicas)
+    replicas = find_holders(known.partitions or ())
     elect_replicas(node, ElectUnclean(dict.fromkeys(names, broker), replicas), known, renew)
 
 

@@ -38,8 +38,11 @@ def choose_leaders(known: Known, disks: Mapping[int, Disks], held: Collection[in
     """Return the broker with the best copy for each partition that keeps a broker held back, if that one serves or is held too."""
     if not set(held) <= set(disks) or not are_whole(known, disks):
         return {}
+    endangered: set[Copies] = set()
+    for broker in held:
+        endangered.update(loss.partition for loss in find_losses(Start(broker, disks), known))
     leaders = {}
-    for partition in {loss.partition for node in held for loss in find_losses(Start(node, disks), known)}:
+    for partition in endangered:
         ranks, serving = rank_copies(partition, find_copies(partition, disks)), known.serving(partition)
         best = [node for node in (*sorted(serving), *held) if ranks.get(node) == max(ranks.values())]
         # The metadata log does not say who serves, and Kafka could elect a replica that is not held.

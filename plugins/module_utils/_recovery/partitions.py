@@ -13,7 +13,7 @@ from typing import NamedTuple, Optional
 
 from .._base.next_step import AGAIN, NO_LIMIT, NextStep, Refusal
 from .._base.text import count_things, shorten_names
-from .._guard.actions import Copies, Copy, Disks, ElectUnclean, Known, list_partitions
+from .._guard.actions import Copies, Copy, Disks, ElectUnclean, Known, find_holders, list_partitions
 from .._guard.ranking import find_copies, find_cut, has_spare_copy, is_short, rank_copies
 from .._guard.start_refusals import (
     CONFIRM,
@@ -100,9 +100,7 @@ def plan_election(
     problems = list(_find_unread(elected, known, disks))
     later = [refusal.step for refusal in others]
     if not given_up:
-        absent = {
-            node for choice in elected for node in set(choice.partition.replicas) - known.serving(choice.partition)
-        }
+        absent = known.find_absent(choice.partition for choice in elected)
         return Election(
             [*lines, *map(str, problems)], steps=[advise_election(known, absent), *later] if absent else later
         )
@@ -156,7 +154,7 @@ def _find_others(
     gone = [choice.partition for choice in choices if not choice.copies]
     if gone:
         text = "Bring a disk back, or make its host reachable. Otherwise, kraftops.kafka.site says how to give the partitions up"
-        holders = {node for partition in gone for node in partition.replicas}
+        holders = find_holders(gone)
         step = advise_confirmation(known.join_nodes(holders), START) if holders <= set(read) else NextStep(text, START)
         yield Refusal(f"no copy of {list_partitions(gone)} was found", step)
 
@@ -174,7 +172,9 @@ def _describe_loss(elected: list[Choice]) -> Iterator[str]:
 
 
 def _find_unread(elected: list[Choice], known: Known, disks: Mapping[int, Disks]) -> Iterator[Refusal]:
-    unread = {node for choice in elected for node in known.serving(choice.partition)} - disks.keys()
-    if unread:
+    serving: set[int] = set()
+    for choice in elected:
+        serving |= known.serving(choice.partition)
+    if unread := serving - disks.keys():
         step = NextStep("Make the host reachable, and run again without --limit", AGAIN, limit=NO_LIMIT)
         yield Refusal(f"{known.list_nodes(unread)} may have a better copy, but its disks were not read", step)

@@ -218,11 +218,12 @@ def plan_recovery(model: Model, results: RunResults, chosen: str) -> Recovery:
     found = [judge_quorum(read_quorum(model, name, results, chosen)) for name in names]
     if chosen:
         return found[0]
-    lines, problems = (
-        [line for item in found for line in item.lines],
-        [text for item in found for text in item.problems],
-    )
-    return Recovery(lines, problems, next_steps=[step for item in found for step in item.next_steps])
+    lines, problems, steps = [], [], []
+    for recovery in found:
+        lines += recovery.lines
+        problems += recovery.problems
+        steps += recovery.next_steps
+    return Recovery(lines, problems, next_steps=steps)
 
 
 def read_quorum(model: Model, name: str, results: RunResults, chosen: str) -> Quorum:

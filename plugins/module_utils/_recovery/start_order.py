@@ -44,8 +44,11 @@ def plan_round(
     """Plan one round."""
     read = {**dict.fromkeys(candidates, Disks()), **disks}
     starts = {node: Start(node, read, confirmed, item.runs) for node, item in sorted(candidates.items())}
+    refusals: list[Refusal] = []
     if known.partitions is None:
-        return Round(refusals=[refusal for start in starts.values() for refusal in judge_action(start, known)])
+        for start in starts.values():
+            refusals += judge_action(start, known)
+        return Round(refusals=refusals)
     losses = {node: find_losses(start, known) for node, start in starts.items()}
     stopped = {node for node, item in candidates.items() if not item.runs}
     startable = [node for node in starts if node in stopped and candidates[node].is_ready]
@@ -63,9 +66,8 @@ def plan_round(
     }
     blank = [node for node in starts if not candidates[node].is_ready and not losses[node]]
     named = own if blank or any(own.values()) else losses
-    refusals = [
-        refusal for node, found in named.items() for refusal in describe_losses(starts[node], known, found, blocked)
-    ]
+    for node, found in named.items():
+        refusals += describe_losses(starts[node], known, found, blocked)
     # People take the first step, so those that give up the least come first.
     refusals.sort(key=lambda refusal: (CONFIRM in refusal.step.variables, WITHOUT in refusal.step.variables))
     if blank and not refusals:

@@ -51,8 +51,8 @@ def request_certificate(module: AnsibleModule, path: str, subject: str, names: I
     key = find_new_key(path)
     # A power failure can leave the file empty, because openssl writes it in place.
     source = ("-key", key) if read_text(key) else (*NEW_KEY, "-keyout", key)
-    extensions = [f"subjectAltName={','.join(map(_format_name, names))}", "extendedKeyUsage=serverAuth,clientAuth"]
-    wanted = [word for extension in extensions for word in ("-addext", extension)] if names else []
+    alternatives = f"subjectAltName={','.join(map(_format_name, names))}"
+    wanted = ["-addext", alternatives, "-addext", "extendedKeyUsage=serverAuth,clientAuth"] if names else []
     command = [module.get_bin_path("openssl", required=True), "req", "-new", *source, "-subj", subject, *wanted]
     done = run_program(*command, umask=SECRET_UMASK)
     if done.code:

@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Generic, Literal, TypeVar
 
@@ -238,10 +238,16 @@ KINDS: dict[str, Kind[Any, Any]] = {
 KINDS["apt"] = KINDS["packages"]
 
 
+def _pair_with_kinds(steps: Iterable[Mapping[str, Any]]) -> Iterator[tuple[Mapping[str, Any], str]]:
+    """Yield each step with its kind, which is the key beside `register`."""
+    for step in steps:
+        yield from ((step, key) for key in step if key != "register")
+
+
 def compare_component(module: AnsibleModule, steps: Iterable[Mapping[str, Any]]) -> ComparedComponent:
     """Return how a component differs: `changed`, `lines` for people, and by kind the `steps` that differ or hold files back."""
     compared: ComparedComponent = {"changed": False, "lines": [], "steps": {}}
-    for step, name in ((entry, key) for entry in steps for key in entry if key != "register"):
+    for step, name in _pair_with_kinds(steps):
         try:
             arguments = complete_arguments(name, step[name])
             result = compare_step(module, name, arguments)

@@ -73,8 +73,11 @@ def reload_error(url: str, before: tuple[float, float], timeout: int) -> str:
 
 def is_read_by_agent(path: str) -> bool:
     """Return whether a running Kafka has an agent that was started with this file. No other agent would ever reload it."""
-    options = (option for pid, words in find_processes().items() for option in read_start(pid, words).options)
-    return any(option.startswith("-javaagent:") and option.endswith(f":{path}") for option in options)
+    for pid, words in find_processes().items():
+        options = read_start(pid, words).options
+        if any(option.startswith("-javaagent:") and option.endswith(f":{path}") for option in options):
+            return True
+    return False
 
 
 def write_text(module: AnsibleModule, content: str) -> None:

@@ -59,16 +59,20 @@ class RemovalResult(TaskResult, total=False):
     kept: list[str]
 
 
+def list_entries(folders: list[str]) -> list[str]:
+    """Return the paths of all that is directly in the folders."""
+    paths = []
+    for folder in folders:
+        paths += [os.path.join(folder, name) for name in list_names(folder)]
+    return paths
+
+
 def find_own(module: AnsibleModule) -> list[str]:
     """Return the entries that this collection has created in the directories."""
-    inside = [os.path.join(folder, name) for folder in module.params["directories"] for name in list_names(folder)]
+    inside = list_entries(module.params["directories"])
     programs = [path for path in inside if os.path.isfile(os.path.join(path, MARKER)) or path.endswith(f"/{BYTECODE}")]
-    return programs + [
-        os.path.join(folder, name)
-        for folder in module.params["certificates"]
-        for name in list_names(folder)
-        if CERTIFICATE.fullmatch(name)
-    ]
+    stored = list_entries(module.params["certificates"])
+    return programs + [path for path in stored if CERTIFICATE.fullmatch(os.path.basename(path))]
 
 
 def remove_installed(module: AnsibleModule) -> RemovalResult:
@@ -87,7 +91,7 @@ def remove_installed(module: AnsibleModule) -> RemovalResult:
     gone.sort(key=last.__contains__)
     kept, going = [], set(gone)
     for folder in sorted({*module.params["directories"], *module.params["certificates"]}, reverse=True):
-        left = [path for name in list_names(folder) if (path := os.path.join(folder, name)) not in going]
+        left = [path for path in list_entries([folder]) if path not in going]
         kept += left if not stays(folder) else []
         if os.path.isdir(folder) and not left and not stays(folder) and not os.path.islink(folder):
             gone.append(folder)

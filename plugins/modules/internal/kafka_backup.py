@@ -84,11 +84,13 @@ def is_saved(path: str) -> bool:
 
 def find_config_files(directories: list[str]) -> list[str]:
     """Return the files with the node's identity and configuration."""
-    found = filter(
-        is_saved, (os.path.join(folder, name) for folder, _folders, names in os.walk(CONFIG) for name in names)
-    )
-    metas = [os.path.join(directory, "meta.properties") for directory in directories]
-    return [*sorted(found), *(path for pattern in UNITS for path in sorted(glob.glob(pattern))), *metas]
+    found = []
+    for folder, _folders, names in os.walk(CONFIG):
+        found += [os.path.join(folder, name) for name in names]
+    files = sorted(filter(is_saved, found))
+    for pattern in UNITS:
+        files += sorted(glob.glob(pattern))
+    return files + [os.path.join(directory, "meta.properties") for directory in directories]
 
 
 def write_backup(module: AnsibleModule, folder: str) -> None:

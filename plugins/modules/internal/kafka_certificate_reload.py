@@ -209,12 +209,14 @@ def serve_certificates(module: KafkaModule) -> dict[str, Any]:
     for listener in list_secured(read_network(running=True)):
         files.setdefault(listener.certificate, []).append(listener)
     groups = [Listeners(module, path, listeners) for path, listeners in files.items()]
-    results = [serve_certificate(group) for group in groups]
-    served, before, after = (
-        {name: serial for result in results for name, serial in result[key].items()}
-        for key in ("served", "before", "after")
-    )
-    lines = [*(line for result in results for line in result["lines"]), *describe_restart()]
+    served, before, after, lines = {}, {}, {}, []
+    for group in groups:
+        result = serve_certificate(group)
+        served.update(result["served"])
+        before.update(result["before"])
+        after.update(result["after"])
+        lines += result["lines"]
+    lines += describe_restart()
     return {
         "changed": bool(after),
         "served": served,

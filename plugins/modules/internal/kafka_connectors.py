@@ -42,6 +42,8 @@ next_steps: {description: The way out of RV(problems)., returned: always, type: 
 """
 
 
+from itertools import chain
+
 from ansible.module_utils.basic import AnsibleModule
 
 from ...module_utils._base.next_step import AGAIN, CORRECT, DIAGNOSE, NO_LIMIT, NextStep, list_steps
@@ -83,10 +85,13 @@ def manage_connectors(module: AnsibleModule) -> ConnectorsResult:
         return {"changed": bool(names), "lines": shorten_lines(lines), "problems": [], "next_steps": []}
 
     changes, notes = plan_connectors(declared, live, module.params["marks"])
-    differences = [line for change in changes for line in describe_change(change)]
+    differences = list(chain.from_iterable(map(describe_change, changes)))
     configured = [change for change in changes if change.configures]
     lacks = find_lacks(configured, module.params["workers"], module.params["files"])
-    problems = [line for change in configured if change.name not in lacks for line in validate_change(rest, change)]
+    problems = []
+    for change in configured:
+        if change.name not in lacks:
+            problems += validate_change(rest, change)
     steps = [CORRECT] if problems else []
     unvalidated = [f"{name}: not validated, because {shorten_changes(reasons, 4)}" for name, reasons in lacks.items()]
     if module.check_mode:

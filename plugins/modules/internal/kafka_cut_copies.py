@@ -74,7 +74,10 @@ def read_leaders(module: KafkaModule, names: Collection[str]) -> dict[Partition,
 
     leaders = {item.leader for item in led} - {broker}
     answers, _silent = ask_all({key: place for key, place in metadata.endpoints.items() if key in leaders}, ask)
-    return {item: start for answer in answers.values() for item, start in answer.items()}
+    starts: dict[Partition, int] = {}
+    for answer in answers.values():
+        starts.update(answer)
+    return starts
 
 
 class CutCopiesResult(TypedDict):

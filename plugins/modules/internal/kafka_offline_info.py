@@ -100,7 +100,9 @@ def read_offline(module: KafkaModule) -> OfflineInfoResult:
         # Waiting does not help if the metadata log is empty or damaged.
         if (known.is_recorded and known.reason) or is_noticed(known, starting):
             break
-    exposed = {item for node in (*starting, *restarting) for item in select_exposed(known, node, node in restarting)}
+    exposed = set()
+    for node in (*starting, *restarting):
+        exposed.update(select_exposed(known, node, node in restarting))
     chosen = [
         item for item in known.partitions or () if (item in exposed if starting or restarting else item.leader < 0)
     ]
