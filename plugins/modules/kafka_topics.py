@@ -127,7 +127,7 @@ from ..module_utils._base.next_step import DIAGNOSE, list_steps
 from ..module_utils._base.text import shorten_names
 from ..module_utils._results.topics import CountChange, TopicConfigChange, TopicsResult
 from ..module_utils._topics.apply import add_sizes, apply_plan, find_objections, read_topics
-from ..module_utils._topics.declared import Seen, parse_topics
+from ..module_utils._topics.declared import Declared, Seen, parse_topics
 from ..module_utils._topics.plan import INTERNAL, Permissions, TopicPlan, find_next_step, plan_topics, show_value
 from ..module_utils._topics.readiness import wait_for_leaders, wait_for_replicas
 from ..module_utils._topics.summary import UNDECLARED, summarize_messages
@@ -215,6 +215,19 @@ def shorten_messages(module: KafkaModule, messages: list[str], seen: Seen) -> li
     return messages if module._diff else summarize_messages(messages, seen.bytes)
 
 
+def plan_creation(missing: list[Declared], seen: Seen, allowed: Permissions, whole: TopicPlan) -> TopicPlan:
+    """Plan only the missing topics, and warn about each topic that the `whole` plan would change."""
+    differing = sorted({*whole.grow, *whole.configs, *whole.delete, *whole.factors})
+    if len(differing) > LISTED:
+        differing = list(dict.fromkeys([*whole.delete, *differing]))
+    plan = replace(plan_topics(missing, seen, allowed), undeclared=whole.undeclared)
+    plan.warnings += [
+        f"topic {name} differs from kafka_topics and was left unchanged; run kraftops.kafka.topics"
+        for name in differing
+    ]
+    return plan
+
+
 def keep_topics(module: KafkaModule) -> TopicsResult:
     """Apply the declaration and return the module's result."""
     params = module.params
@@ -228,15 +241,8 @@ def keep_topics(module: KafkaModule) -> TopicsResult:
         undeclared = seen.names - {topic.name for topic in topics}
         others = sorted(name for name in undeclared if not name.startswith(INTERNAL))
         if params["create_only"]:
-            differing = sorted({*plan.grow, *plan.configs, *plan.delete, *plan.factors})
-            if len(differing) > LISTED:
-                differing = list(dict.fromkeys([*plan.delete, *differing]))
             topics = [topic for topic in topics if topic.name not in seen.names]
-            plan = replace(plan_topics(topics, seen, allowed), undeclared=plan.undeclared)
-            plan.warnings += [
-                f"topic {name} differs from kafka_topics and was left unchanged; run kraftops.kafka.topics"
-                for name in differing
-            ]
+            plan = plan_creation(topics, seen, allowed, plan)
         if plan.problems or plan.delete:
             # The sizes of topics matter only now.
             seen = add_sizes(node, topics, seen)

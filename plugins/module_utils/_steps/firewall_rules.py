@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any, TypedDict
+from typing import Any, NamedTuple, TypedDict
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -32,6 +32,8 @@ POSTPONED = (
     "{kind}: did not {line}, because the inventory has other rules for that port, which this run does not add. "
     "Run kraftops.kafka.site with --tags firewall,monitoring"
 )
+# Rules by the options that select where a firewall keeps them, such as firewalld's --permanent.
+Stores = dict[tuple[str, ...], set[Entry]]
 
 
 class PortEntry(TypedDict):
@@ -61,6 +63,17 @@ class FirewallResult(ActionsResult, total=False):
     """The result of firewall_rules."""
 
     held: list[str]
+
+
+class RuleChanges(NamedTuple):
+    """The rules to add to each store, and those to remove from all."""
+
+    missing: Stores
+    closing: set[Entry]
+    waiting: set[Entry]
+    """Those to remove, now or once no service listens on their port."""
+    postponed: set[Entry]
+    """Those that stay until a run adds their replacements."""
 
 
 def describe_entries(verb: str, entries: Iterable[Entry], names: Mapping[str, str]) -> list[str]:
@@ -93,16 +106,13 @@ def list_wanted(firewall: Firewall, ports: list[PortEntry], networks: Mapping[st
     return wanted
 
 
-def settle_firewall(kind: Any, params: FirewallOptions, check_mode: bool) -> tuple[list[str], list[str], list[str]]:
-    """Return what was done in one firewall, what is left to close, and warnings."""
-    sources = resolve_sources(set().union(*(item["sources"] for item in params["ports"])))
-    firewall = kind.read_rules()
-    wanted = list_wanted(firewall, params["ports"], sources)
-    stores = {store: list_own(kind.read_rules(store) if store else firewall) for store in kind.STORES}
+def plan_rules(
+    params: FirewallOptions, wanted: set[Entry], stores: Stores, used: set[int], unsure: bool
+) -> RuleChanges:
+    """Compare our rules in each store with the wanted ones; `unsure` says that a source could not be resolved."""
     missing = {store: wanted - own if params["open"] else set() for store, own in stores.items()}
     stale = set().union(*stores.values()) - wanted
     # Any rule for a single address may be that of a name that cannot be resolved just now.
-    unsure, used = not all(sources.values()), find_used(params)
     kept = {entry for entry in stale if entry.port in used or (unsure and "/" not in show_network(entry.source))}
     # Until its replacement is added, an outdated rule is what lets the intended hosts in.
     lacking: set[int] = set()
@@ -110,6 +120,18 @@ def settle_firewall(kind: Any, params: FirewallOptions, check_mode: bool) -> tup
         lacking.update(entry.port for entry in wanted - own - missing[store])
     postponed = {entry for entry in stale - kept if params["needs_successors"] and entry.port in lacking}
     closing = stale - kept - postponed if params["close"] else set()
+    waiting = {entry for entry in stale if entry in closing or entry.port in used}
+    return RuleChanges(missing, closing, waiting, postponed)
+
+
+def settle_firewall(kind: Any, params: FirewallOptions, check_mode: bool) -> tuple[list[str], list[str], list[str]]:
+    """Return what was done in one firewall, what is left to close, and warnings."""
+    sources = resolve_sources(set().union(*(item["sources"] for item in params["ports"])))
+    firewall = kind.read_rules()
+    wanted = list_wanted(firewall, params["ports"], sources)
+    stores = {store: list_own(kind.read_rules(store) if store else firewall) for store in kind.STORES}
+    unsure = not all(sources.values())
+    missing, closing, waiting, postponed = plan_rules(params, wanted, stores, find_used(params), unsure)
     if not check_mode:
         for store, entries in missing.items():
             kind.change_rules(store, entries, True)
@@ -119,7 +141,6 @@ def settle_firewall(kind: Any, params: FirewallOptions, check_mode: bool) -> tup
     for source, networks in sorted(sources.items()):
         names |= dict.fromkeys(networks, source)
     done = describe_entries("open", set().union(*missing.values()), names) + describe_entries("close", closing, names)
-    waiting = {entry for entry in stale if entry in closing or entry.port in used}
     warnings = [POSTPONED.format(kind=kind.NAME, line=line) for line in describe_entries("close", postponed, names)]
     return [f"{kind.NAME}: {line}" for line in done], describe_entries("close", waiting, names), warnings
 

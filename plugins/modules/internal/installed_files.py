@@ -75,8 +75,8 @@ def find_own(module: AnsibleModule) -> list[str]:
     return programs + [path for path in stored if CERTIFICATE.fullmatch(os.path.basename(path))]
 
 
-def remove_installed(module: AnsibleModule) -> RemovalResult:
-    """Delete what is ours, then the empty directories, the deepest first."""
+def plan_removal(module: AnsibleModule) -> tuple[list[str], list[str]]:
+    """Return the paths to delete, in order, and those that stay. Ours go first, then the empty directories, the deepest first."""
     protected = {*map(os.path.realpath, module.params["keep"]), *read_mounts()}
 
     def stays(path: str) -> bool:
@@ -96,8 +96,15 @@ def remove_installed(module: AnsibleModule) -> RemovalResult:
         if os.path.isdir(folder) and not left and not stays(folder) and not os.path.islink(folder):
             gone.append(folder)
             going.add(folder)
-    for path in [] if module.check_mode else gone:
-        remove_entry(path)
+    return gone, kept
+
+
+def remove_installed(module: AnsibleModule) -> RemovalResult:
+    """Delete what is ours, and the directories that this leaves empty."""
+    gone, kept = plan_removal(module)
+    if not module.check_mode:
+        for path in gone:
+            remove_entry(path)
     return {"changed": bool(gone), "kept": sorted(kept)}
 
 
