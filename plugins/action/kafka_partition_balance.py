@@ -123,7 +123,7 @@ class ActionModule(ActionBase):
         report = self._step("look")
         if report["under_way"]["moves"] or report["under_way"]["disk_moves"]:
             self._say("resuming the moves of an earlier run")
-            self._carry_out({**report["under_way"], "adopted": True}, "earlier moves", report["throttle"])
+            self._carry_out({**report["under_way"], "adopted": True}, "earlier moves")
         elif report["throttled"]:
             self._say("removing the throttles of an earlier run")
             self._finish()
@@ -137,9 +137,9 @@ class ActionModule(ActionBase):
                 return
             parts = list(plan_batches(report["plan"], max(int(self._task.args.get("batch", 20)), 1)))
             for number, work in enumerate(parts, 1):
-                self._carry_out(work, f"batch {number} of {len(parts)}", report["throttle"])
+                self._carry_out(work, f"batch {number} of {len(parts)}")
 
-    def _carry_out(self, work: PlainBatch, what: str, throttle: int) -> None:
+    def _carry_out(self, work: PlainBatch, what: str) -> None:
         """Start one batch and watch it until it is done; remove its throttles in any case."""
         copies = bool(work["disk_moves"]) or any(set(move["after"]) - set(move["before"]) for move in work["moves"])
         # A step that fails midway may have set throttles; one that refuses has not.

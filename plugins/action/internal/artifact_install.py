@@ -12,19 +12,12 @@ from ansible.plugins.action import ActionBase
 
 from ...module_utils._artifact.catalogue import ArtifactError
 from ...module_utils._artifact.wheel import get_wheel
-from ...module_utils._steps.artifact_install import InstallOptions, InstallResult
+from ...module_utils._steps.artifact_install import ARGUMENTS, InstallOptions, InstallResult
 from ...plugin_utils._artifact_plan import plan_artifact
 
 MODULE = "kraftops.kafka.artifact_install"
-ARGUMENTS = {
-    "component": {"type": "str", "required": True},
-    "version": {"type": "str", "required": True},
-    "source": {"type": "str", "default": "official"},
-    "catalogue": {"type": "dict", "default": {}},
-    "optional": {"type": "bool", "default": False},
-    "root": {"type": "path", "default": "/opt"},
-    "proxy": {"type": "str", "no_log": True},
-}
+# This action adds the other two options of the module itself.
+TASK_ARGUMENTS = {name: option for name, option in ARGUMENTS.items() if name not in ("plan", "upload")}
 
 
 class ActionModule(ActionBase):
@@ -33,7 +26,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> InstallResult:
         """Return the module's result."""
         super().run(tmp, task_vars)
-        _result, given = self.validate_argument_spec(argument_spec=ARGUMENTS)
+        _result, given = self.validate_argument_spec(argument_spec=TASK_ARGUMENTS)
         # Plain copies, because templated values may be lazy or tagged.
         arguments: InstallOptions = json.loads(json.dumps(given, default=str))
         proxy = arguments.pop("proxy") or (task_vars or {}).get("host_download_proxy")

@@ -99,15 +99,13 @@ class WebAddress:
         return f"{self.scheme}://{place if self.port else place[:-2]}{self.path}"
 
 
-def parse_web_address(text: str, schemes: tuple[str, ...] = ("http", "https")) -> WebAddress:
+def parse_web_address(text: str) -> WebAddress:
     """Return the web address that a text names; raise AddressError."""
     found = _split(text)
     if "@" in found.netloc:
         raise AddressError("an address that contains a name or password", "Use an address without them", secret=True)
-    if found.scheme not in schemes or not found.netloc:
-        raise AddressError(
-            "not a web address", f"Start it with {' or '.join(f'{scheme}://' for scheme in schemes)} and a host"
-        )
+    if found.scheme not in ("http", "https") or not found.netloc:
+        raise AddressError("not a web address", "Start it with http:// or https:// and a host")
     if found.query or found.fragment or text.endswith(("?", "#")):
         raise AddressError("a web address with a query or fragment", "Remove everything from the ? or # on")
     if not URL_PATH.fullmatch(found.path):

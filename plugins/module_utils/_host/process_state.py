@@ -132,18 +132,18 @@ def kafka_version(running: bool, folder: str = FOLDER, config_folder: str = CONF
     return words.get("kafka_version") or (match.group(1) if match else "")
 
 
-def read_network(running: bool, folder: str = FOLDER, config_folder: str = CONFIG_FOLDER) -> dict[str, str]:
+def read_network(running: bool) -> dict[str, str]:
     """Return the properties that name a node's listeners and controllers: as its process has loaded them, or as its next start would."""
-    loaded = parse_properties(read_text(os.path.join(folder, PROPERTIES))) if running else {}
-    properties = loaded or parse_properties(read_text(os.path.join(config_folder, PROPERTIES)))
+    loaded = parse_properties(read_text(os.path.join(FOLDER, PROPERTIES))) if running else {}
+    properties = loaded or parse_properties(read_text(os.path.join(CONFIG_FOLDER, PROPERTIES)))
     keys = [*NETWORK, *(OF_FOUND_NODES if MARK in properties else ())]
     keys += [key for key, value in properties.items() if value.startswith(LISTENER_FILES)]
     return {key: properties[key] for key in keys if key in properties}
 
 
-def read_super_users(folder: str = FOLDER) -> list[str]:
+def read_super_users() -> list[str]:
     """Return the super users of the running process, each with its type."""
-    loaded = parse_properties(read_text(os.path.join(folder, PROPERTIES)))
+    loaded = parse_properties(read_text(os.path.join(FOLDER, PROPERTIES)))
     return [name for name in loaded.get("super.users", "").split(";") if name]
 
 

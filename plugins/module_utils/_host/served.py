@@ -59,11 +59,11 @@ def _ask(place: tuple[str, int], host: str, context: ssl.SSLContext, binary: boo
     return certificate
 
 
-def read_loaded_expiry(path: str, folder: str = FOLDER) -> Optional[float]:
+def read_loaded_expiry(path: str) -> Optional[float]:
     """Return when the certificate expires that a file had at the start of Kafka, in seconds since 1970; None if that is unknown.
 
     The node fetches the metadata log with that one until it restarts (KAFKA-20025).
     """
-    words, _files = parse_state(read_text(os.path.join(folder, STATE)))
+    words, _files = parse_state(read_text(os.path.join(FOLDER, STATE)))
     ends = words.get(f"expires:{path}")
     return ssl.cert_time_to_seconds(ends) if ends else None
