@@ -56,14 +56,19 @@ def _logical_lines(text: str) -> Iterator[str]:
         yield whole
 
 
-def _unescaped(text: str) -> str:
+def replace_escapes(text: str) -> str:
+    """Return a text with each backslash escape replaced by its character."""
+
     def plain(match: re.Match[str]) -> str:
         word = match.group(1)
         return chr(int(word[1:], 16)) if len(word) > 1 else _PLAIN.get(word, word)
 
-    found = _ESCAPE.sub(plain, text)
+    return _ESCAPE.sub(plain, text)
+
+
+def _unescaped(text: str) -> str:
     # Join surrogate pairs into one character; a lone half remains unchanged.
-    return found.encode("utf-16", "surrogatepass").decode("utf-16", "surrogatepass")
+    return replace_escapes(text).encode("utf-16", "surrogatepass").decode("utf-16", "surrogatepass")
 
 
 def _name(text: str) -> str:

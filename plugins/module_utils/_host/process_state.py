@@ -20,7 +20,7 @@ from .._config.found import MARK
 from .._config.links import MECHANISM_KEYS
 from .._config.listener import ADVERTISED, BETWEEN_BROKERS, BROKERS_PROTOCOL
 from .._config.secret_values import is_secret
-from .._files.java_properties import parse_properties
+from .._files.java_properties import parse_properties, replace_escapes
 from .._results.process_info import LoadedJava, LoadedKafka, LoadedLogConfig, StartSettings, UnitState
 from .info import read_text
 
@@ -44,8 +44,6 @@ PLACEHOLDER = "@digest@"
 _CARRIED = re.compile(rf"\b{UNIT_DIGEST}=([0-9a-f]{{64}})")
 
 _CLASS_PATH_VERSION = re.compile(r"/kafka-(\d+\.\d+\.\d+)/libs/")
-_ESCAPE = re.compile(r"\\(u[0-9a-fA-F]{4}|.)", re.DOTALL)
-_ESCAPED = {"t": "\t", "n": "\n", "r": "\r", "f": "\f"}
 _WORD = re.compile(r"""\#[^\n]*|(?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[^\s"'#])+""")
 
 
@@ -64,14 +62,6 @@ class LoadedStart(_LoadedStart, total=False):
     unit_digest: str
 
 
-def _unescape(text: str) -> str:
-    def plain(match: re.Match[str]) -> str:
-        word = match.group(1)
-        return chr(int(word[1:], 16)) if len(word) > 1 else _ESCAPED.get(word, word)
-
-    return _ESCAPE.sub(plain, text)
-
-
 def parse_options(text: str) -> list[str]:
     """Parse an argument file of the `java` launcher: words, quoted if they contain whitespace, and comments."""
     # A hash starts a comment even inside a word, and the launcher drops the part before it.
@@ -81,7 +71,7 @@ def parse_options(text: str) -> list[str]:
 
 def _unquoted(match: re.Match[str]) -> str:
     inside = match.group(1) if match.group(1) is not None else match.group(2)
-    return _unescape(inside)
+    return replace_escapes(inside)
 
 
 def appenders_digest(file: str, text: str) -> str:
