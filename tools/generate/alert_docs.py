@@ -23,7 +23,7 @@ alerts need a release newer than 3.9: {late}.
 
 `python -m tools.generate.alert_docs` generates this page from `templates/rules`. To add an alert to the collection, see
 [Add an alert](../CONTRIBUTING.md#add-an-alert). To add one to your own installation, see
-[Add rules, jobs and remote write](monitoring.md#add-rules-jobs-and-remote-write).
+[Add rules, jobs and remote write](monitoring_additions.md#add-rules-jobs-and-remote-write).
 
 ## Consumer groups
 
@@ -32,7 +32,7 @@ it. A stalled group pages about 20 minutes after its last commit. For a group th
 pending.
 
 If a group looks abandoned, its critical alerts are only warnings. A group looks abandoned if its offsets advanced in fewer than three
-five-minute intervals of the last day, or in none if it has members. Use [`kafka_consumer_policies`](monitoring.md#consumer-groups) to tell
+five-minute intervals of the last day, or in none if it has members. Use [`kafka_consumer_policies`](alerting.md#consumer-groups) to tell
 the alerts how a group is meant to behave. The first policy that matches a group and a topic applies:
 
 | key | effect on the alerts |
