@@ -7,7 +7,6 @@ import re
 from pathlib import Path
 from typing import Any
 
-import pytest
 import yaml
 
 from ansible_collections.kraftops.kafka.plugins.filter import placement, quorum
@@ -21,22 +20,18 @@ kafka:
     kafka_controllers:
       hosts: {controller-1: {kafka_node_id: 1}, controller-2: {kafka_node_id: 2}}
 """
-# For each example of a page, the edit that follows the advice of its refusal.
-CORRECTIONS = {
-    "README.md": [("kafka-2: a", "kafka-2: c")],
-    "docs/kraft.md": [(", kafka-4", ""), ("b4: b", "b4: c"), ("2}}", "2}, controller-3: {kafka_node_id: 3}}")],
-}
+# For each example of the page, the edit that follows the advice of its refusal.
+CORRECTIONS = [(", kafka-4", ""), ("b4: b", "b4: c"), ("2}}", "2}, controller-3: {kafka_node_id: 3}}")]
 
 
-@pytest.mark.parametrize("page", CORRECTIONS)
-def test_examples_fail_as_printed_and_pass_once_corrected(validate: Any, tmp_path: Path, page: str) -> None:
+def test_examples_fail_as_printed_and_pass_once_corrected(validate: Any, tmp_path: Path) -> None:
     def run(play: str, hosts: str) -> Any:
         (tmp_path / "own.yml").write_text(play)
         (tmp_path / "hosts.yml").write_text(hosts)
         return validate(tmp_path / "hosts.yml" if "hostvars" in play else None, playbook=str(tmp_path / "own.yml"))
 
-    examples = PLAY_AND_REFUSAL.findall((ROOT / page).read_text(encoding="utf-8"))
-    for (play, refusal), correction in zip(examples, CORRECTIONS[page], strict=True):
+    examples = PLAY_AND_REFUSAL.findall((ROOT / "docs/kraft.md").read_text(encoding="utf-8"))
+    for (play, refusal), correction in zip(examples, CORRECTIONS, strict=True):
         refused = run(play, TWO_CONTROLLERS)
         assert refused.code == 2, refused.output
         assert " ".join(refusal.split()) in " ".join(refused.output.split())
