@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -20,17 +21,33 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.componen
     Component,
 )
 
+CLIENTS, WORKERS, NODES = "clients", "Connect workers", "Kafka nodes"
+FIRST_MONITOR, MONITORS, PEOPLE = "the first monitoring host", "monitoring hosts", "people"
 # Who connects to the listeners of Kafka and Connect, as in _firewall/openings.py. For other ports, that follows from the component's row.
 LISTENERS = {
-    "kafka_tls_port": "clients, Connect workers, Kafka nodes, the first monitoring host",
-    "kafka_internal_port": "Kafka nodes, the first monitoring host",
-    "kafka_controller_tls_port": "Kafka nodes",
-    "kafka_port": "clients, Connect workers, Kafka nodes, the first monitoring host",
-    "kafka_controller_port": "Kafka nodes",
-    "kafka_connect_port": "other workers of the same Connect cluster",
+    "kafka_tls_port": (CLIENTS, WORKERS, NODES, FIRST_MONITOR),
+    "kafka_internal_port": (NODES, FIRST_MONITOR),
+    "kafka_controller_tls_port": (NODES,),
+    "kafka_port": (CLIENTS, WORKERS, NODES, FIRST_MONITOR),
+    "kafka_controller_port": (NODES,),
+    "kafka_connect_port": (WORKERS,),
 }
-ONLY = {(): "", WITH_TLS: "; only with TLS", ("plaintext",): "; only without TLS"}
+# The listener of Connect is the only one that does not depend on kafka_security.
+ONLY = {(): "only those of the same Connect cluster", WITH_TLS: "only with TLS", ("plaintext",): "only without TLS"}
 PROMISE = "Every name that a release has offered keeps working, including the internal ones"
+
+
+@dataclass(frozen=True)
+class Port:
+    """A port that the collection opens: a row of the table, and of the diagram."""
+
+    variable: str
+    default: int
+    protocol: str
+    owner: Component
+    sources: tuple[str, ...]
+    """Who connects to it."""
+    remark: str
 
 
 def write_versions() -> list[str]:
@@ -40,33 +57,54 @@ def write_versions() -> list[str]:
     ]
 
 
+def list_ports(options: Mapping[str, Any]) -> list[Port]:
+    """Return all ports, with Kafka's listeners first. `options` are the variables of all roles."""
+    owners: dict[str, Component] = {}
+    for component in COMPONENTS:
+        owners |= dict.fromkeys(component.all_ports, component)
+    ports = []
+    for name in dict.fromkeys([*LISTENERS, *owners]):
+        owner = owners[name]
+        protocol = "TCP and UDP" if name == owner.peer_port else "TCP"
+        sources, remark = _list_sources(name, owner), _write_remark(name, owner)
+        ports.append(Port(name, options[name]["default"], protocol, owner, sources, remark))
+    return ports
+
+
+def _list_sources(port: str, owner: Component) -> tuple[str, ...]:
+    if port in LISTENERS:
+        return LISTENERS[port]
+    if port == owner.peer_port:
+        return (MONITORS,)
+    return tuple(name for name, connects in ((PEOPLE, owner.pages), (MONITORS, owner.job)) if connects)
+
+
+def _write_remark(port: str, owner: Component) -> str:
+    if port in LISTENERS:
+        return ONLY[owner.security]
+    if port == owner.peer_port:
+        return "only if there are several"
+    if behind := [other.ports[0] for other in COMPONENTS if other.proxy and other.proxy == owner.switch]:
+        return f"only with `{owner.switch}`, instead of `{behind[0]}`"
+    return "one port for each cluster, on the first monitoring host" if owner.each_cluster else ""
+
+
 def write_ports(options: Mapping[str, Any]) -> list[str]:
-    """Return the section on ports, with Kafka's listeners first."""
-    owners = {name: owner for owner in COMPONENTS for name in owner.all_ports}
+    """Return the section on ports."""
     lines = [
         "The control node needs only SSH access to the hosts. Each entry of `kafka_listeners` adds a TCP port for clients.",
         "The first monitoring host connects to the brokers because it runs the lag exporter and the canary.",
         "",
+        "![The hosts with their listeners and ports, and who connects to each port, as in the table below](pictures/ports.svg)",
+        "",
         "| default port | protocol | variable | opened on | who connects |",
         "| --- | --- | --- | --- | --- |",
     ]
-    for name in dict.fromkeys([*LISTENERS, *owners]):
-        owner = owners[name]
-        protocol = "TCP and UDP" if name == owner.peer_port else "TCP"
-        cells = (options[name]["default"], protocol, f"`{name}`", _list_names(owner.groups), _name_clients(name, owner))
-        lines.append(f"| {' | '.join(map(str, cells))} |")
+    for port in list_ports(options):
+        who = ", ".join(port.sources) + (f"; {port.remark}" if port.remark else "")
+        cells = (str(port.default), port.protocol, f"`{port.variable}`", _list_names(port.owner.groups), who)
+        lines.append(f"| {' | '.join(cells)} |")
     return lines
-
-
-def _name_clients(port: str, owner: Component) -> str:
-    if port in LISTENERS:
-        return LISTENERS[port] + ONLY[owner.security]
-    if port == owner.peer_port:
-        return "other monitoring hosts; only if there are several"
-    clients = ", ".join(name for name, does in (("people", owner.pages), ("monitoring hosts", owner.job)) if does)
-    if behind := [other.ports[0] for other in COMPONENTS if other.proxy and other.proxy == owner.switch]:
-        return f"{clients}, instead of `{behind[0]}`; only with `{owner.switch}`"
-    return clients + ("; one port for each cluster, on the first monitoring host" if owner.each_cluster else "")
 
 
 def write_confirmations() -> list[str]:

@@ -8,7 +8,7 @@ import pytest
 
 from tests.lab.pages import GETTING_STARTED, ROOT, read_blocks
 from tests.unit.plugins.files import FOLDERS, find_plugins
-from tools.generate import role_docs
+from tools.generate import port_diagram, role_docs
 
 README = ROOT / "README.md"
 GUIDES = sorted(ROOT.glob("docs/*.md"))
@@ -87,6 +87,15 @@ def test_links_lead_somewhere(name):
 def test_the_readme_lists_every_page():
     table = read("README.md").partition("## Documentation")[2]
     assert [path.name for path in GUIDES if f"(docs/{path.name})" not in table] == []
+
+
+def test_the_readme_has_at_most_120_lines():
+    assert len(read("README.md").splitlines()) <= 120
+
+
+def test_the_diagram_of_the_ports_is_up_to_date():
+    picture = port_diagram.PICTURE.read_text(encoding="utf-8")
+    assert picture == port_diagram.draw_diagram(), "python -m tools.generate.port_diagram"
 
 
 def test_the_index_of_the_tools_lists_each_of_them():
