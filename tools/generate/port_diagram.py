@@ -40,6 +40,7 @@ HOSTS = {
     "kafka_connect": WORKERS,
     "monitoring": MONITORS,
 }
+ALL_HOSTS = {"kafka", "kafka_external", "kafka_connect", "monitoring"}
 # What listens on a port, if that is not simply the program that its role is named after.
 LABELS = {
     "kafka_tls_port": "listener CLIENT_TLS",
@@ -104,11 +105,11 @@ def draw_port(port: Port, middle: int) -> list[str]:
 def draw_hosts(groups: tuple[str, ...], rows: int, top: int) -> list[str]:
     """Return the box of the hosts in some inventory groups, with room for the rows of their ports."""
     width = WIDTH - HOST_LEFT - 1
-    title = ", ".join(HOSTS[group] for group in groups)
+    title = "all hosts" if set(groups) == ALL_HOSTS else ", ".join(HOSTS[group] for group in groups)
     return [
         draw_box(HOST_LEFT, top, width, (rows + 1) * ROW, PAPER),
         draw_box(HOST_LEFT, top, width, ROW, HEADER),
-        draw_text(HOST_LEFT + 12, top + ROW // 2, title, f'fill="{INK}" font-size="13" font-weight="bold"'),
+        draw_text(HOST_LEFT + 12, top + ROW // 2, title, f'fill="{INK}" font-weight="bold"'),
     ]
 
 

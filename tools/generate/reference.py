@@ -94,6 +94,7 @@ def write_ports(options: Mapping[str, Any]) -> list[str]:
     lines = [
         "The control node needs only SSH access to the hosts. Each entry of `kafka_listeners` adds a TCP port for clients.",
         "The first monitoring host connects to the brokers because it runs the lag exporter and the canary.",
+        "In the diagram, the dots on an arrow show who connects to that port.",
         "",
         "![The hosts with their listeners and ports, and who connects to each port, as in the table below](pictures/ports.svg)",
         "",
