@@ -126,20 +126,16 @@ class AccessNode(AdminNode):
             return set()
         self._check(answer.error_code, answer.error_message)
         kinds, patterns, operations, permissions = map(_reversed, (RESOURCES, PATTERNS, OPERATIONS, PERMISSIONS))
-        return {
-            AclEntry(
-                acl.principal,
-                kinds[resource.resource_type],
-                patterns[resource.pattern_type],
-                resource.resource_name,
-                operations[acl.operation],
-                permissions[acl.permission_type],
-                acl.host,
-            )
-            for resource in answer.resources
-            for acl in resource.acls
-            if resource.resource_type in kinds and acl.operation in operations
-        }
+        found = set()
+        for resource in answer.resources:
+            for acl in resource.acls:
+                if resource.resource_type in kinds and acl.operation in operations:
+                    kind, pattern = kinds[resource.resource_type], patterns[resource.pattern_type]
+                    operation, permission = operations[acl.operation], permissions[acl.permission_type]
+                    found.add(
+                        AclEntry(acl.principal, kind, pattern, resource.resource_name, operation, permission, acl.host)
+                    )
+        return found
 
     def create_acls(self, acls: Iterable[AclEntry]) -> None:
         """Create ACLs; those that exist already are left unchanged."""

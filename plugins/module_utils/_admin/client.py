@@ -15,6 +15,7 @@ import ssl
 import time
 from collections.abc import Mapping
 from functools import lru_cache
+from itertools import chain
 from typing import Any, NamedTuple, Optional
 
 from .._base.endpoint import Endpoint
@@ -141,7 +142,8 @@ class ClientConnection:
         _check(answer.error_code)
         result = answer.responses[0].partitions[0]
         _check(result.error_code)
-        return {record.offset: record.value for batch in MemoryRecords(result.records or b"") for record in batch}
+        records = chain.from_iterable(MemoryRecords(result.records or b""))
+        return {record.offset: record.value for record in records}
 
     def commit(self, group: str, topic: str, offsets: Mapping[int, int]) -> None:
         """Commit offsets by partition, for a group without members."""

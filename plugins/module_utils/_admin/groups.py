@@ -10,7 +10,7 @@ from typing import Any, NamedTuple, Optional
 from .messages import message_classes
 from .moves import MovesNode, Name
 from .resources import split_batches
-from .topics import LATEST
+from .topics import LATEST, group_by_topic, walk_partitions
 
 # Times of ListOffsets, beside LATEST; and the replica id of a client.
 EARLIEST, CLIENT = -2, -1
@@ -63,8 +63,7 @@ class GroupsNode(MovesNode):
                 if not group.error_code:
                     found[group.group_id] = {
                         (topic.name, item.partition_index): item.committed_offset
-                        for topic in group.topics
-                        for item in topic.partitions
+                        for topic, item in walk_partitions(group.topics)
                         if item.committed_offset >= 0
                     }
         return found
@@ -75,17 +74,12 @@ class GroupsNode(MovesNode):
         # Kafka 4.0 has share groups as an experiment, but not this request.
         if groups and request.API_KEY not in {item.api_key for item in self._versions(3).api_keys}:
             return {}
-        return {
-            group.group_id: {
-                (topic.topic_name, item.partition_index): Share(item.start_offset, item.lag if item.lag >= 0 else None)
-                for topic in group.topics
-                for item in topic.partitions
-                if not item.error_code and item.start_offset >= 0
-            }
-            for batch in split_batches(groups, GROUPS_AT_ONCE)
-            for group in self._ask(request(groups=[(name, None) for name in batch])).groups
-            if not group.error_code
-        }
+        found = {}
+        for batch in split_batches(groups, GROUPS_AT_ONCE):
+            for group in self._ask(request(groups=[(name, None) for name in batch])).groups:
+                if not group.error_code:
+                    found[group.group_id] = _read_positions(group)
+        return found
 
     def find_members(self, groups: Mapping[str, Listed]) -> dict[str, list[Member]]:
         """Return the members of those groups that use the classic or the consumer protocol."""
@@ -110,19 +104,14 @@ class GroupsNode(MovesNode):
         """
         from kafka.protocol.consumer import ListOffsetsRequest
 
-        topics: dict[str, list[tuple[int, int, int]]] = {}
-        for (topic, number), moment in times.items():
-            topics.setdefault(topic, []).append((number, -1, moment))
+        topics = group_by_topic((topic, (number, -1, moment)) for (topic, number), moment in times.items())
         if not topics:
             return {}
         # Later versions have a time limit for tiered storage, without a default.
-        request = ListOffsetsRequest(
-            replica_id=CLIENT, isolation_level=int(committed), topics=list(topics.items()), max_version=7
-        )
+        request = ListOffsetsRequest(replica_id=CLIENT, isolation_level=int(committed), topics=topics, max_version=7)
         return {
             (topic.name, item.partition_index): item.offset
-            for topic in self._ask(request).topics
-            for item in topic.partitions
+            for topic, item in walk_partitions(self._ask(request).topics)
             if not item.error_code
         }
 
@@ -130,6 +119,14 @@ class GroupsNode(MovesNode):
         """Return the last stable offset of the partitions in which an open transaction began before the given end."""
         stable = self.find_offsets(dict.fromkeys(ends, LATEST), committed=True)
         return {name: offset for name, offset in stable.items() if 0 <= offset < ends[name]}
+
+
+def _read_positions(share_group: Any) -> dict[Name, Share]:
+    return {
+        (topic.topic_name, item.partition_index): Share(item.start_offset, item.lag if item.lag >= 0 else None)
+        for topic, item in walk_partitions(share_group.topics)
+        if not item.error_code and item.start_offset >= 0
+    }
 
 
 def _read_member(member: Any) -> Member:

@@ -10,7 +10,7 @@ from typing import NamedTuple, Optional
 from .._base.endpoint import Endpoint
 from .node import ask_all
 from .resources import ResourcesNode
-from .topics import BROKER, Metadata
+from .topics import BROKER, Metadata, group_by_topic, walk_partitions
 
 Name = tuple[str, int]
 # DescribeConfigsResponse.ConfigSource: set dynamically on one broker.
@@ -42,15 +42,14 @@ class MovesNode(ResourcesNode):
         """Return the replicas on the disks of the connected broker, all or only some partitions."""
         from kafka.protocol.admin import DescribeLogDirsRequest
 
-        topics = None if wanted is None else list(_by_topic(wanted).items())
+        topics = None if wanted is None else group_by_topic(wanted)
         answer = self._ask(DescribeLogDirsRequest(topics=topics))
         self._check(answer.error_code or 0, None)
         found = []
         for result in answer.results:
             here: tuple[dict[Name, int], dict[Name, int]] = ({}, {})
-            for topic in result.topics:
-                for item in topic.partitions:
-                    here[bool(item.is_future_key)][topic.name, item.partition_index] = item.partition_size
+            for topic, item in walk_partitions(result.topics):
+                here[bool(item.is_future_key)][topic.name, item.partition_index] = item.partition_size
             if not result.error_code:
                 found.append(Stored(result.log_dir, result.total_bytes, result.usable_bytes, *here))
         return found
@@ -60,15 +59,15 @@ class MovesNode(ResourcesNode):
         from kafka.errors import for_code
         from kafka.protocol.admin import AlterPartitionReassignmentsRequest
 
-        topics: dict[str, list[tuple[int, Optional[list[int]]]]] = {}
-        for (topic, number), replicas in sorted(wanted.items(), key=lambda item: item[0]):
-            topics.setdefault(topic, []).append((number, None if replicas is None else list(replicas)))
-        answer = self._ask(AlterPartitionReassignmentsRequest(timeout_ms=self.timeout_ms, topics=list(topics.items())))
+        topics = group_by_topic(
+            (topic, (number, None if replicas is None else list(replicas)))
+            for (topic, number), replicas in sorted(wanted.items(), key=lambda item: item[0])
+        )
+        answer = self._ask(AlterPartitionReassignmentsRequest(timeout_ms=self.timeout_ms, topics=topics))
         self._check(answer.error_code, answer.error_message)
         return {
             (topic.name, item.partition_index): item.error_message or for_code(item.error_code).__name__
-            for topic in answer.responses
-            for item in topic.partitions
+            for topic, item in walk_partitions(answer.responses)
             if item.error_code
         }
 
@@ -77,12 +76,11 @@ class MovesNode(ResourcesNode):
         from kafka.errors import for_code
         from kafka.protocol.admin import AlterReplicaLogDirsRequest
 
-        directories = [(path, list(_by_topic(names).items())) for path, names in sorted(wanted.items())]
+        directories = [(path, group_by_topic(names)) for path, names in sorted(wanted.items())]
         answer = self._ask(AlterReplicaLogDirsRequest(dirs=directories))
         return {
             (topic.topic_name, item.partition_index): for_code(item.error_code).__name__
-            for topic in answer.results
-            for item in topic.partitions
+            for topic, item in walk_partitions(answer.results)
             if item.error_code not in (0, REPLICA_NOT_AVAILABLE)
         }
 
@@ -110,8 +108,9 @@ def own_rates(node_id: int, endpoint: Endpoint) -> dict[str, str]:
         return own.rates(node_id)
 
 
-def _by_topic(names: Iterable[Name]) -> dict[str, list[int]]:
-    topics: dict[str, list[int]] = {}
-    for topic, number in names:
-        topics.setdefault(topic, []).append(number)
-    return topics
+def collect_sizes(directories: Iterable[Stored]) -> dict[Name, int]:
+    """Return the size of each replica in the directories of one broker."""
+    sizes: dict[Name, int] = {}
+    for directory in directories:
+        sizes.update(directory.replicas)
+    return sizes

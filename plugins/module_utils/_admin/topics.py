@@ -4,9 +4,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from typing import Any, NamedTuple, Optional
+from typing import Any, NamedTuple, Optional, TypeVar
 
 from .._base.endpoint import Endpoint
 from .node import AdminError, AdminNode, Registration
@@ -41,6 +41,7 @@ PREFERRED, UNCLEAN = 0, 1
 UNKNOWN_TOPIC, ELECTION_NOT_NEEDED = 3, 84
 # ListOffsets as neither a consumer nor a follower: any replica answers, with the end of its own log (ReplicaManager.fetchOffset).
 DEBUGGING_REPLICA, LATEST = -2, -1
+Entry = TypeVar("Entry")
 
 
 class TopicEntry(NamedTuple):
@@ -112,7 +113,10 @@ class BrokerNode(AdminNode):
 
         answer = self._ask(MetadataRequest(topics=None, allow_auto_topic_creation=False))
         brokers = {item.node_id: self._registration(item.node_id, item) for item in answer.brokers}
-        offline = {node for topic in answer.topics for item in topic.partitions for node in item.offline_replicas or ()}
+        offline: set[int] = set()
+        for _topic, item in walk_partitions(answer.topics):
+            if item.offline_replicas:
+                offline.update(item.offline_replicas)
         ids = tuple((topic.name, str(topic.topic_id or "")) for topic in answer.topics)
         return Metadata(answer.cluster_id, brokers, read_partitions(answer), frozenset(offline & brokers.keys()), ids)
 
@@ -160,8 +164,7 @@ class BrokerNode(AdminNode):
             (topic.name, item.partition_index): Reassignment(
                 tuple(item.replicas), tuple(item.adding_replicas), tuple(item.removing_replicas)
             )
-            for topic in answer.topics
-            for item in topic.partitions
+            for topic, item in walk_partitions(answer.topics)
         }
 
     def reassignments(self) -> dict[str, tuple[int, ...]]:
@@ -175,10 +178,9 @@ class BrokerNode(AdminNode):
         wanted, cursor, found = [Request.TopicRequest(name=name) for name in sorted(set(topics))], None, {}
         while wanted:
             answer = self._ask(Request(topics=wanted, cursor=cursor))
-            for topic in answer.topics:
-                for item in topic.partitions:
-                    lists = item.eligible_leader_replicas, item.last_known_elr, item.offline_replicas
-                    found[topic.name, item.partition_index] = tuple(tuple(ids or ()) for ids in lists)
+            for topic, item in walk_partitions(answer.topics):
+                lists = item.eligible_leader_replicas, item.last_known_elr, item.offline_replicas
+                found[topic.name, item.partition_index] = tuple(tuple(ids or ()) for ids in lists)
             if answer.next_cursor is None:
                 break
             cursor = Request.Cursor(
@@ -219,16 +221,11 @@ class BrokerNode(AdminNode):
         """Return the log end offsets of partitions on the connected broker, by name; skip those that it does not have."""
         from kafka.protocol.consumer import ListOffsetsRequest
 
-        topics: dict[str, list[tuple[int, int, int]]] = {}
-        for partition in wanted:
-            topics.setdefault(partition.topic, []).append((partition.number, -1, LATEST))
-        answer = self._ask(
-            ListOffsetsRequest(replica_id=DEBUGGING_REPLICA, isolation_level=0, topics=list(topics.items()))
-        )
+        topics = group_by_topic((partition.topic, (partition.number, -1, LATEST)) for partition in wanted)
+        answer = self._ask(ListOffsetsRequest(replica_id=DEBUGGING_REPLICA, isolation_level=0, topics=topics))
         return {
             f"{topic.name}-{item.partition_index}": item.offset
-            for topic in answer.topics
-            for item in topic.partitions
+            for topic, item in walk_partitions(answer.topics)
             if not item.error_code
         }
 
@@ -244,21 +241,18 @@ class BrokerNode(AdminNode):
         from kafka.errors import for_code
         from kafka.protocol.admin import ElectLeadersRequest
 
-        topics: dict[str, list[int]] = {}
-        for partition in wanted:
-            topics.setdefault(partition.topic, []).append(partition.number)
+        topics = group_by_topic((partition.topic, partition.number) for partition in wanted)
         if not topics:
             return {}
-        answer = self._ask(
-            ElectLeadersRequest(election_type=kind, topic_partitions=list(topics.items()), timeout_ms=timeout_ms)
-        )
+        answer = self._ask(ElectLeadersRequest(election_type=kind, topic_partitions=topics, timeout_ms=timeout_ms))
         self._check(answer.error_code, None)
-        return {
-            f"{topic.topic}-{item.partition_id}": item.error_message or for_code(item.error_code).__name__
-            for topic in answer.replica_election_results
-            for item in topic.partition_result
-            if item.error_code not in (0, ELECTION_NOT_NEEDED)
-        }
+        errors = {}
+        for topic in answer.replica_election_results:
+            for item in topic.partition_result:
+                if item.error_code not in (0, ELECTION_NOT_NEEDED):
+                    reason = item.error_message or for_code(item.error_code).__name__
+                    errors[f"{topic.topic}-{item.partition_id}"] = reason
+        return errors
 
     def features(self) -> dict[str, int]:
         """Return the finalized features of the cluster, such as metadata.version and kraft.version, with their levels."""
@@ -271,14 +265,30 @@ class BrokerNode(AdminNode):
         return {item.name: item.max_version for item in answer.supported_features or []}
 
 
+def group_by_topic(entries: Iterable[tuple[str, Entry]]) -> list[tuple[str, list[Entry]]]:
+    """Return each topic with the entries of its partitions, as requests list them."""
+    topics: dict[str, list[Entry]] = {}
+    for topic, entry in entries:
+        topics.setdefault(topic, []).append(entry)
+    return list(topics.items())
+
+
+def walk_partitions(topics: Iterable[Any]) -> Iterator[tuple[Any, Any]]:
+    """Yield each partition in the topics of an answer, together with its topic."""
+    for topic in topics:
+        for partition in topic.partitions:
+            yield topic, partition
+
+
 def read_partitions(answer: Any) -> tuple[Partition, ...]:
     """Convert the topics of a Metadata response; skip those that are being deleted, which have an error."""
-    return tuple(
-        Partition(topic.name, item.partition_index, item.leader_id, tuple(item.replica_nodes), tuple(item.isr_nodes))
-        for topic in answer.topics
-        if not topic.error_code
-        for item in topic.partitions
-    )
+    partitions = []
+    for topic in answer.topics:
+        if not topic.error_code:
+            for item in topic.partitions:
+                replicas, isr = tuple(item.replica_nodes), tuple(item.isr_nodes)
+                partitions.append(Partition(topic.name, item.partition_index, item.leader_id, replicas, isr))
+    return tuple(partitions)
 
 
 def measure_lag(target: BrokerNode, reference: BrokerNode, wanted: list[Partition]) -> Optional[int]:

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from .groups import GroupsNode
 from .moves import Name
+from .topics import group_by_topic, walk_partitions
 
 
 class Writer(NamedTuple):
@@ -35,19 +36,18 @@ class TransactionsNode(GroupsNode):
         """Return the writer of each of these partitions that has an open transaction."""
         from kafka.protocol.admin import DescribeProducersRequest
 
-        topics: dict[str, list[int]] = {}
-        for topic, number in partitions:
-            topics.setdefault(topic, []).append(number)
+        topics = group_by_topic(partitions)
+        if not topics:
+            return {}
         found = {}
-        for topic in self._ask(DescribeProducersRequest(topics=list(topics.items()))).topics if topics else ():
-            for partition in topic.partitions:
-                writers = [
-                    Writer(producer.producer_id, producer.current_txn_start_offset, producer.last_timestamp)
-                    for producer in partition.active_producers
-                    if producer.current_txn_start_offset >= 0
-                ]
-                if writers:
-                    found[topic.name, partition.partition_index] = min(writers, key=lambda writer: writer.offset)
+        for topic, partition in walk_partitions(self._ask(DescribeProducersRequest(topics=topics)).topics):
+            writers = [
+                Writer(producer.producer_id, producer.current_txn_start_offset, producer.last_timestamp)
+                for producer in partition.active_producers
+                if producer.current_txn_start_offset >= 0
+            ]
+            if writers:
+                found[topic.name, partition.partition_index] = min(writers, key=lambda writer: writer.offset)
         return found
 
     def describe_transactions(self, producer_ids: Collection[int]) -> dict[int, Coordinated]:
@@ -57,15 +57,15 @@ class TransactionsNode(GroupsNode):
         answer = self._ask(ListTransactionsRequest(producer_id_filters=sorted(producer_ids), max_version=0))
         self._check(answer.error_code, None)
         names = [item.transactional_id for item in answer.transaction_states]
+        if not names:
+            return {}
         return {
             item.producer_id: Coordinated(
                 item.transactional_id,
                 item.transaction_start_time_ms,
                 item.transaction_timeout_ms,
-                frozenset((topic.topic, number) for topic in item.topics for number in topic.partitions),
+                frozenset((topic.topic, number) for topic, number in walk_partitions(item.topics)),
             )
-            for item in (
-                self._ask(DescribeTransactionsRequest(transactional_ids=names)).transaction_states if names else ()
-            )
+            for item in self._ask(DescribeTransactionsRequest(transactional_ids=names)).transaction_states
             if not item.error_code
         }

@@ -12,7 +12,7 @@ import time
 from collections.abc import Collection, Mapping
 from typing import Optional
 
-from .._admin.moves import MovesNode
+from .._admin.moves import MovesNode, collect_sizes
 from .._admin.snapshot import Snapshot, format_ids, is_caught_up
 from .._base.endpoint import Endpoint
 from .._base.internal_topics import INTERNAL_TOPICS
@@ -60,9 +60,9 @@ def survey_broker(brokers: Mapping[int, Endpoint], node_id: int, jmx_port: int) 
     led = [(partition.topic, partition.number) for partition in snapshot.partitions if partition.leader == node_id]
     with MovesNode(own) as node:
         sent_before = _read_bytes_out(own, jmx_port)
-        before, started = _read_sizes(node, led), time.monotonic()
+        before, started = collect_sizes(node.stored(led)), time.monotonic()
         time.sleep(SAMPLE_SECONDS)
-        growth, seconds = measure_growth(before, _read_sizes(node, led)), time.monotonic() - started
+        growth, seconds = measure_growth(before, collect_sizes(node.stored(led))), time.monotonic() - started
         sent_after = _read_bytes_out(own, jmx_port)
         directories = node.log_dirs()
     failed = [f"{directory.path} of broker {node_id} has failed" for directory in directories if directory.error]
@@ -74,10 +74,6 @@ def survey_broker(brokers: Mapping[int, Endpoint], node_id: int, jmx_port: int) 
         "read_rate": 0 if sent_before is None or sent_after is None else (sent_after - sent_before) / seconds,
         "busy_topics": sorted(growth),
     }
-
-
-def _read_sizes(node: MovesNode, partitions: list[tuple[str, int]]) -> Sizes:
-    return {name: size for directory in node.stored(partitions) for name, size in directory.replicas.items()}
 
 
 def _read_bytes_out(broker: Endpoint, jmx_port: int) -> Optional[float]:
