@@ -45,7 +45,10 @@ def list_secret_values(properties: Mapping[str, str], options: Iterable[str], na
     values = {value for key, value in properties.items() if key in names or is_secret(key, (value,), None)}
     values |= {option.partition("=")[2] for option in options if SECRET_NAME.search(option)}
     # A JAAS configuration has its passwords inside.
-    return values | {"".join(parts) for value in values for parts in _QUOTED.findall(value)}
+    quoted: set[str] = set()
+    for value in values:
+        quoted.update("".join(parts) for parts in _QUOTED.findall(value))
+    return values | quoted
 
 
 def hide_values(text: str, secrets: Iterable[str]) -> str:
@@ -58,10 +61,13 @@ def hide_values(text: str, secrets: Iterable[str]) -> str:
 @lru_cache(maxsize=1)
 def _list_forms(secrets: frozenset[str]) -> list[str]:
     """Return the longest first, since one may contain another."""
-    parts = {part for secret in secrets for part in (secret, *secret.splitlines()) if len(part.strip()) >= SHORTEST}
-    encoded = {base64.b64encode(part.encode()).decode().rstrip("=") for part in parts}
-    forms = {form for part in parts for form in (part, json.dumps(part)[1:-1], quote(part, safe=""))}
-    return sorted(forms | encoded, key=len, reverse=True)
+    forms = set()
+    for secret in secrets:
+        for part in {secret, *secret.splitlines()}:
+            if len(part.strip()) >= SHORTEST:
+                encoded = base64.b64encode(part.encode()).decode().rstrip("=")
+                forms |= {part, json.dumps(part)[1:-1], quote(part, safe=""), encoded}
+    return sorted(forms, key=len, reverse=True)
 
 
 def redact_text(text: str, secrets: Iterable[str]) -> str:

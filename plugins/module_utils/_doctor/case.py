@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields, replace
 from functools import cached_property
+from itertools import chain
 from typing import Any, Optional
 
 from .._base.monitoring_tls import FOLDER as MONITORING_FOLDER
@@ -267,6 +268,12 @@ class Case:
         return [view for view in [*views, self.state.quorum if self.state else None] if view]
 
     @cached_property
+    def caught_up_voters(self) -> set[int]:
+        """The ids of the voters that are caught up in any of those views."""
+        voters = chain.from_iterable(view["voters"] for view in self.quorums)
+        return {voter["node_id"] for voter in voters if voter["caught_up"]}
+
+    @cached_property
     def moves(self) -> list[Move]:
         """The controllers that the metadata log has at other addresses, if that explains why there is no quorum."""
         logs = [log for host in self.hosts.values() if (log := host.symptoms.get("metadata_log"))]
@@ -275,12 +282,9 @@ class Case:
     @cached_property
     def lagging(self) -> frozenset[int]:
         """The brokers that are missing in some ISR."""
-        state = self.state
-        return (
-            frozenset(replica for item in state.partitions for replica in state.find_missing(item))
-            if state
-            else frozenset()
-        )
+        if self.state is None:
+            return frozenset()
+        return frozenset(chain.from_iterable(map(self.state.find_missing, self.state.partitions)))
 
     def list_peers(self, host: Host) -> list[Host]:
         """Return the hosts to compare one with: the other brokers, or the other nodes that are only controllers."""

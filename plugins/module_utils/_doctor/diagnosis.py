@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from functools import cached_property
+from itertools import chain
 
 from .._base.problems import list_hosts
 from .._base.text import shorten_names
@@ -60,9 +61,8 @@ FILES = (
     rules_consumers,
     rules_connect,
 )
-RULES = sorted(
-    (rule for file in FILES for rule in vars(file).values() if isinstance(rule, Rule)), key=lambda rule: rule.stage
-)
+_DEFINITIONS = chain.from_iterable(vars(file).values() for file in FILES)
+RULES = sorted((rule for rule in _DEFINITIONS if isinstance(rule, Rule)), key=lambda rule: rule.stage)
 # What keeps Connect from using a cluster.
 OUTAGES = (
     rules_cluster.find_quorum_lost,
@@ -184,7 +184,7 @@ def merge_findings(findings: Iterable[Finding]) -> Iterator[Finding]:
     for finding in findings:
         same.setdefault(finding.what, []).append(finding)
     for group in same.values():
-        hosts = list(dict.fromkeys(host for finding in group for host in finding.hosts))
+        hosts = list(dict.fromkeys(chain.from_iterable(finding.hosts for finding in group)))
         owners: dict[str, dict[str, None]] = {}
         for finding in group:
             for text in finding.evidence:
@@ -192,8 +192,8 @@ def merge_findings(findings: Iterable[Finding]) -> Iterator[Finding]:
         evidence = [
             text if len(names) == len(hosts) else f"{list_hosts(names)}: {text}" for text, names in owners.items()
         ]
-        about = frozenset(subject for finding in group for subject in finding.about)
-        explains = frozenset(subject for finding in group for subject in finding.explains)
+        about = frozenset(chain.from_iterable(finding.about for finding in group))
+        explains = frozenset(chain.from_iterable(finding.explains for finding in group))
         is_minor = all(finding.is_minor for finding in group)
         weight = sum(finding.weight for finding in group)
         yield group[0]._replace(

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from itertools import chain
 from typing import NamedTuple
 
 TOO_LARGE, LARGER_THAN_SEGMENT, INVALID = "MESSAGE_TOO_LARGE", "RECORD_LIST_TOO_LARGE", "INVALID_RECORD"
@@ -106,7 +107,8 @@ REASONS = {
     "INVALID_TXN_STATE": _FENCED._replace(text="the transaction is not open", logged="InvalidTxnStateException"),
     **dict.fromkeys(DENIED, Reason("the ACLs do not allow them", "Grant the permission in kafka_users")),
 }
-TOPIC_KEYS = sorted({key for reason in REASONS.values() for key in reason.keys} - {*_UNKNOWN.keys})
+_ALL_KEYS = set(chain.from_iterable(reason.keys for reason in REASONS.values()))
+TOPIC_KEYS = sorted(_ALL_KEYS - {*_UNKNOWN.keys})
 
 
 def explain_error(code: str) -> Reason:

@@ -7,11 +7,12 @@ from __future__ import annotations
 import time
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from itertools import chain
 from typing import Any, NamedTuple, Optional
 
 from .._admin.commit_log import OFFSETS_TOPIC, CommitLogNode
 from .._admin.groups import EARLIEST, SHARE, GroupsNode, Listed
-from .._admin.moves import THROTTLED, Name
+from .._admin.moves import THROTTLED, Name, collect_sizes
 from .._admin.node import AdminError, ask_all
 from .._admin.snapshot import Snapshot
 from .._admin.topics import LATEST, TopicEntry
@@ -131,8 +132,8 @@ def _ask_brokers(
     owns, silent = ask_all(brokers, lambda node_id, broker: _read_own(node_id, broker, led.get(node_id, [])))
     firsts, gone = ask_all(owns, lambda node_id, own: _read_first(brokers[node_id], own))
     watch = Wait(read_groups.LONGEST_WATCH, pause=1)
-    offsets = {group: found for first in firsts.values() for group, found in first.offsets.items()}
-    read = {name for found in offsets.values() for name in found}
+    offsets = _join(first.offsets for first in firsts.values())
+    read = set(chain.from_iterable(offsets.values()))
     time.sleep(SHORTEST_WATCH)
     later, lost = ask_all(
         firsts, lambda node_id, first: _read_later(brokers[node_id], owns[node_id], first, read, retention, pace)
@@ -147,7 +148,9 @@ def _ask_brokers(
     )
     activity = Activity(*(_join(answer[part] for answer in watched.values()) for part in range(len(Activity._fields))))
     # A group that was not watched would seem to stand still.
-    unknown = {group for node_id in unwatched for group in owns[node_id].groups}
+    unknown = _join(owns[node_id].groups for node_id in unwatched)
+    listed = chain.from_iterable(owns[node_id].groups for node_id in firsts)
+    rates = _join(answer.rates for answer in later.values())
     sizes: dict[str, int] = {}
     for own in owns.values():
         for (topic, number), size in own.sizes.items():
@@ -158,21 +161,22 @@ def _ask_brokers(
         throttle_rates={node_id: own.throttles for node_id, own in owns.items() if own.throttles},
         failed_directories={node_id: own.failed for node_id, own in owns.items() if own.failed},
         sizes=sizes,
-        rates={f"{name[0]}-{name[1]}": rate for answer in later.values() for name, rate in answer.rates.items()},
+        rates={f"{topic}-{number}": rate for (topic, number), rate in rates.items()},
         groups=_describe_groups(_join(own.groups for own in owns.values()), activity),
         readings=tuple(
             item for item in read_groups.sum_readings(places, offsets, activity) if item.group not in unknown
         ),
-        unread_groups=tuple(
-            sorted(group for node_id in firsts for group in owns[node_id].groups if group not in offsets)
-        ),
+        unread_groups=tuple(sorted(group for group in listed if group not in offsets)),
         transactions=name_transactions(_join(answer.writers for answer in later.values()), brokers),
         silent={**silent, **gone, **lost, **unwatched},
     )
 
 
 def _join(parts: Iterable[Mapping[Any, Any]]) -> dict[Any, Any]:
-    return {key: value for part in parts for key, value in part.items()}
+    joined: dict[Any, Any] = {}
+    for part in parts:
+        joined.update(part)
+    return joined
 
 
 def _describe_groups(groups: Mapping[str, Listed], activity: Activity) -> dict[str, Group]:
@@ -186,7 +190,7 @@ def _describe_groups(groups: Mapping[str, Listed], activity: Activity) -> dict[s
 
 def _read_own(node_id: int, broker: Broker, led: list[Name]) -> Own:
     with broker.connect(GroupsNode) as node:
-        sizes = {name: size for directory in node.stored() for name, size in directory.replicas.items()}
+        sizes = collect_sizes(node.stored())
         failed = [directory.path for directory in node.log_dirs() if directory.error]
         throttles = {key: int(rate) for key, rate in node.rates(node_id).items()}
         return Own(sizes, failed, throttles, node.list_groups(), node.find_offsets(dict.fromkeys(led, EARLIEST)))

@@ -105,13 +105,13 @@ def list_waiting(
     places: Mapping[Pair, list[Position]], progress: Mapping[Pair, Progress], pause: int
 ) -> list[tuple[str, Name]]:
     """Return the groups and partitions that seem to stand still. Old messages may have just been written, so only a watch tells."""
-    return [
-        (group, (topic, position.number))
-        for (group, topic), behind in places.items()
-        for position in behind
-        # One offset may be the marker of a transaction, which the group never commits.
-        if position.find_wait(1) >= pause and is_idle(_find_idle(progress.get((group, topic)), position), pause)
-    ]
+    waiting = []
+    for (group, topic), behind in places.items():
+        for position in behind:
+            # One offset may be the marker of a transaction, which the group never commits.
+            if position.find_wait(1) >= pause and is_idle(_find_idle(progress.get((group, topic)), position), pause):
+                waiting.append((group, (topic, position.number)))
+    return waiting
 
 
 def watch_groups(
@@ -133,12 +133,9 @@ def _has_moved(before: Offsets, after: Offsets, group: str, name: Name) -> bool:
 
 def sum_readings(places: Mapping[Pair, list[Position]], before: Offsets, activity: Activity) -> Iterator[Reading]:
     """Yield the position of each group in each topic, with what its history and the watch have shown."""
-    moving = {
-        (group, name)
-        for group, shares in before.items()
-        for name in shares
-        if _has_moved(before, activity.offsets, group, name)
-    }
+    moving = set()
+    for group, shares in before.items():
+        moving |= {(group, name) for name in shares if _has_moved(before, activity.offsets, group, name)}
     active = {(group, name[0]) for group, name in moving}
     for (group, topic), behind in sorted(places.items()):
         progress = activity.progress.get((group, topic))

@@ -23,7 +23,9 @@ def name_transactions(writers: Mapping[Name, Writer], brokers: Mapping[int, Brok
             return node.describe_transactions(producers)
 
     answers, silent = ask_all(brokers if producers else {}, describe)
-    known = {producer: found for answer in answers.values() for producer, found in answer.items()}
+    known: dict[int, Coordinated] = {}
+    for answer in answers.values():
+        known.update(answer)
     now = int(time.time() * 1000)
     transactions = []
     for name, writer in sorted(writers.items()):

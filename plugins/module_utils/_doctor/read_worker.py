@@ -51,7 +51,8 @@ def watch_worker(options: ReadOptions) -> WorkerMetrics:
     before = scrape_agent(worker["jmx_port"], addresses, options["timeout"])
     time.sleep(seconds)
     pair = ScrapePair(before, scrape_agent(worker["jmx_port"], addresses, options["timeout"]), seconds)
-    states = [value for text in (pair.before, pair.after) for _labels, value in list_series(text, REBALANCING)]
+    series = [*list_series(pair.before, REBALANCING), *list_series(pair.after, REBALANCING)]
+    states = [value for _labels, value in series]
     if not states:
         raise ValueError("the worker's JMX exporter has no series for them")
     skipped: dict[str, tuple[int, int]] = {}

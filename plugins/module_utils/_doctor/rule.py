@@ -78,7 +78,9 @@ class Rule:
 
 def format_step(step: NextStep) -> str:
     """Return a step that names its playbook as the command of a finding."""
-    variables = (word for name, value in step.variables.items() for word in ("-e", f"{name}={value}"))
+    variables = []
+    for name, value in step.variables.items():
+        variables += ["-e", f"{name}={value}"]
     limit = [] if step.limit in ("", NO_LIMIT) else ["--limit", step.limit]
     return PLAYBOOK + shlex.join([step.playbook, *variables, *limit])
 

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterator
+from itertools import chain
 
 from .._admin.snapshot import format_ids
 from .._admin.topics import Partition
@@ -81,7 +82,7 @@ def find_voter_behind(case: Case) -> Iterator[Finding]:
     """Find controllers that no view of the quorum counts."""
     if not case.quorums:
         return
-    good = {voter["node_id"] for view in case.quorums for voter in view["voters"] if voter["caught_up"]}
+    good = case.caught_up_voters
     voters = {voter["node_id"]: voter for voter in case.quorums[-1]["voters"]}
     spare = f"{len(good)} of {len(voters)} voters are caught up, and the quorum needs {count_majority(len(voters))}"
     for node_id in voters.keys() - good:
@@ -113,19 +114,19 @@ def describe_partitions(
     state = case.state
     found = [partition for partition in state.partitions if applies(state, partition)] if state else []
     if state and found:
-        missing = {
-            replica for item in found for replica in (item.replicas if item.leader < 0 else state.find_missing(item))
-        }
+        missing: set[int] = set()
+        about: set[Subject] = set()
+        for item in found:
+            out_of_sync = state.find_missing(item)
+            missing.update(item.replicas if item.leader < 0 else out_of_sync)
+            about.update(Subject("replica", f"{item.name}:{replica}") for replica in out_of_sync)
         first = found[0]
         evidence = [
             f"topics: {shorten_names(sorted({item.topic for item in found}))}",
             f"{first.name} has the replicas {format_ids(first.replicas)}; in sync: {format_ids(first.isr)}",
         ]
         what = f"{count_things(len(found), 'partition')} {'is' if len(found) == 1 else 'are'} {words}"
-        about = frozenset(
-            Subject("replica", f"{item.name}:{replica}") for item in found for replica in state.find_missing(item)
-        )
-        yield Finding(case.name_nodes(missing), what, evidence, advice, PLAYBOOK + playbook, about)
+        yield Finding(case.name_nodes(missing), what, evidence, advice, PLAYBOOK + playbook, frozenset(about))
 
 
 @make_rule(Stage.PARTITION, "KafkaOfflinePartitions")
@@ -162,7 +163,7 @@ def find_partitions_under_replicated(case: Case) -> Iterator[Finding]:
 def find_partitions_moving(case: Case) -> Iterator[Finding]:
     """Find reassignments."""
     if case.state and case.state.adding:
-        hosts = case.name_nodes(replica for adding in case.state.adding.values() for replica in adding)
+        hosts = case.name_nodes(chain.from_iterable(case.state.adding.values()))
         evidence = [shorten_names(sorted(case.state.adding))]
         yield Finding(
             hosts, "partitions are being moved", evidence, "Check that they make progress", f"{PLAYBOOK}balance"
@@ -192,7 +193,7 @@ def find_no_spare_replica(case: Case) -> Iterator[Finding]:
             for topic, (count, least) in topics.items()
         ]
         if weak:
-            hosts = case.name_nodes(replica for item in weak for replica in item.replicas)
+            hosts = case.name_nodes(chain.from_iterable(item.replicas for item in weak))
             what = f"{count_things(len(topics), noun)} cannot spare a replica: the loss of one broker stops writes with acks=all"
             yield Finding(hosts, what, evidence, advice, PLAYBOOK + playbook)
 
@@ -208,16 +209,13 @@ def find_racks_crowded(case: Case) -> Iterator[Finding]:
     settled = (item for item in case.state.partitions if item.name not in case.state.adding)
     crowded = {item: found for item in settled if (found := crowded_racks(layout, Placed(*item[:4]), rule))}
     if crowded:
-        hosts = case.name_nodes(
-            replica for item, found in crowded.items() for replica in item.replicas if racks.get(replica) in found
-        )
-        evidence = [
-            f"{item.name}: {count} of {len(item.replicas)} replicas in rack {rack}"
-            for item, found in crowded.items()
-            for rack, count in found.items()
-        ]
+        brokers, evidence = [], []
+        for item, counts in crowded.items():
+            brokers += [replica for replica in item.replicas if racks.get(replica) in counts]
+            for rack, count in counts.items():
+                evidence.append(f"{item.name}: {count} of {len(item.replicas)} replicas in rack {rack}")
         what = f"{count_things(len(crowded), 'partition')} in fewer racks than possible"
-        yield Finding(hosts, what, evidence, "Plan the moves", f"{PLAYBOOK}balance")
+        yield Finding(case.name_nodes(brokers), what, evidence, "Plan the moves", f"{PLAYBOOK}balance")
 
 
 @make_rule(Stage.RISK, "KafkaLeaderSkew")
@@ -228,7 +226,7 @@ def find_skew(case: Case) -> Iterator[Finding]:
         return
     counts = {
         "leaders": Counter(item.leader for item in state.partitions),
-        "replicas": Counter(replica for item in state.partitions for replica in item.replicas),
+        "replicas": Counter(chain.from_iterable(item.replicas for item in state.partitions)),
     }
     for name, count in counts.items():
         mean = sum(count[node_id] for node_id in state.serving) / len(state.serving)
@@ -250,10 +248,9 @@ def find_skew(case: Case) -> Iterator[Finding]:
 @make_rule(Stage.RISK, "KafkaNodeNotInInventory")
 def find_node_unknown(case: Case) -> Iterator[Finding]:
     """Find brokers and voters that are not in the inventory."""
-    members = {
-        *(case.state.racks if case.state else ()),
-        *(voter["node_id"] for view in case.quorums for voter in view["voters"]),
-    }
+    members = set(case.state.racks if case.state else ())
+    for view in case.quorums:
+        members.update(voter["node_id"] for voter in view["voters"])
     for node_id in sorted(members - {node.node_id for _host, node in case.nodes}):
         advice = f"Add it to the inventory, or remove it with kraftops.kafka.remove and -e kafka_remove={node_id}"
         yield Finding(

@@ -28,7 +28,9 @@ SOCKETS = "sudo ss -tn"
 def is_address_of(hosts: Iterable[Host], address: str, observer: Host) -> bool:
     """Return whether an address belongs to one of some hosts, as an observer resolves their names."""
     resolved = observer.report.get("names", {}) if observer.report else {}
-    names = {service.address for host in hosts for service in host.services}
+    names: set[str] = set()
+    for host in hosts:
+        names.update(service.address for service in host.services)
     return address in names or any(address in resolved[name]["addresses"] for name in names & resolved.keys())
 
 

@@ -54,12 +54,10 @@ AUTHORITIES = {
 
 def count_reached(case: Case, host: Host) -> tuple[int, int]:
     """Return how many connections of other nodes to a host have worked, and how many were tried."""
-    tried = [
-        other.symptoms.get("connections", {}).get(route.target)
-        for other in case.hosts.values()
-        for route in other.routes
-        if route.host == host.name
-    ]
+    tried = []
+    for other in case.hosts.values():
+        connections = other.symptoms.get("connections", {})
+        tried += [connections.get(route.target) for route in other.routes if route.host == host.name]
     return tried.count(""), sum(reason is not None for reason in tried)
 
 
@@ -67,9 +65,8 @@ def is_gone(case: Case, host: Host) -> bool:
     """Return whether a host that Ansible cannot read is of no use to the cluster either."""
     if not host.is_silent or not host.node:
         return False
-    voters = {voter["node_id"] for view in case.quorums for voter in view["voters"] if voter["caught_up"]}
     if host.node.is_controller and case.quorums:
-        return host.node.node_id not in voters
+        return host.node.node_id not in case.caught_up_voters
     if host.node.is_broker and case.state and not case.state.stale:
         return host.node.node_id not in case.state.serving
     return not case.quorums or not count_reached(case, host)[0]

@@ -7,6 +7,7 @@ from __future__ import annotations
 import shlex
 from collections import Counter
 from collections.abc import Iterator
+from itertools import chain
 from typing import NamedTuple
 
 from .._base.problems import list_hosts
@@ -37,7 +38,7 @@ def find_wrong_names(case: Case, target: Host, address: str) -> tuple[dict[str, 
     good = {
         name: found["addresses"] for name, found in answers.items() if not any(map(is_loopback, found["addresses"]))
     }
-    votes = Counter(item for addresses in good.values() for item in addresses)
+    votes = Counter(chain.from_iterable(good.values()))
     most = {item for item, count in votes.items() if count == max(votes.values())}
     right = most & set(good.get(target.name, ())) or most
     wrong = {name: found for name, found in answers.items() if not right & set(found["addresses"])}
@@ -65,20 +66,30 @@ def find_name_wrong(case: Case) -> Iterator[Finding]:
 
 def list_attempts(case: Case, *kinds: str) -> list[Attempt]:
     """Return the connections that should have worked: the name was right, and the port open on its host."""
-    misled = {(name, host.name) for host, node in case.nodes for name in find_wrong_names(case, host, node.address)[0]}
-    return [
-        Attempt(host.name, route, reason)
-        for host in case.hosts.values()
-        for route in host.routes
-        if (route.kind in kinds if kinds else route.kind not in (CLIENTS, METRICS))
-        and (reason := host.symptoms.get("connections", {}).get(route.target)) is not None
-        and (host.name, route.host) not in misled
-        and (target := case.others[route.host]).is_listening(route.port)
+    misled = set()
+    for host, node in case.nodes:
+        wrong, _right = find_wrong_names(case, host, node.address)
+        misled |= {(name, host.name) for name in wrong}
+    attempts = []
+    for host in case.hosts.values():
+        for route in host.routes:
+            is_wanted = route.kind in kinds if kinds else route.kind not in (CLIENTS, METRICS)
+            if not is_wanted or (host.name, route.host) in misled:
+                continue
+            reason = host.symptoms.get("connections", {}).get(route.target)
+            if reason is not None and _should_accept(case.others[route.host], route.port):
+                attempts.append(Attempt(host.name, route, reason))
+    return attempts
+
+
+def _should_accept(target: Host, port: int) -> bool:
+    return (
+        target.is_listening(port)
         # A frozen process accepts connections only until its backlog is full.
         and not target.process.get("suspended")
         # The ports of a process that keeps crashing open and close between the two readings.
         and not (target.last_end and target.last_end["seconds"] < START_SECONDS)
-    ]
+    )
 
 
 def describe_blocks(attempts: list[Attempt], hosts: list[str], what: str) -> Finding:

@@ -49,12 +49,9 @@ def find_slowed_groups(case: Case, delayed: DelayedClient) -> set[str]:
     }
     # A permission for all groups says nothing about any of them.
     rights = [right for right in delayed["rights"] if right[1] != "*"]
-    allowed = {
-        group
-        for group in waiting
-        for pattern, name in rights
-        if (group.startswith(name) if pattern == "prefixed" else group == name)
-    }
+    allowed = set()
+    for pattern, name in rights:
+        allowed |= {group for group in waiting if (group.startswith(name) if pattern == "prefixed" else group == name)}
     if not delayed["client"]:
         return {name for name in allowed if waiting[name].has_members}
     is_limited = bool(rights) and len(rights) == len(delayed["rights"])
@@ -132,7 +129,9 @@ def find_brake_on(case: Case) -> Iterator[Finding]:
 @make_rule(Stage.CLIENT, "KafkaClientsThrottled")
 def find_quota_reached(case: Case) -> Iterator[Finding]:
     """Find clients that a quota delays, the longest delay first."""
-    delays = [(host, item) for host, _node in case.nodes for item in host.metrics.get("delayed") or []]
+    delays = []
+    for host, _node in case.nodes:
+        delays += [(host, item) for item in host.metrics.get("delayed") or []]
     for host, delayed in sorted(delays, key=lambda pair: -pair[1]["ms"]):
         yield from describe_delay(case, host, delayed) if delayed["quota"] in list_own_quotas(case) else ()
     for host, _node in case.nodes:

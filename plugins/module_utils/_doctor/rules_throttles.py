@@ -58,14 +58,15 @@ def list_held_replicas(case: Case) -> list[tuple[Partition, int, Throttle]]:
     state = case.state
     if state is None or state.stale:
         return []
-    return [
-        (partition, follower, throttle)
-        for partition in state.partitions
-        if partition.leader >= 0 and partition.topic in state.throttled_topics
-        for follower in state.find_missing(partition)
-        for throttle in list_throttles(state, partition, follower)
-        if can_fetch(case, state, follower, partition.leader)
-    ]
+    held = []
+    for partition in state.partitions:
+        if partition.leader < 0 or partition.topic not in state.throttled_topics:
+            continue
+        for follower in state.find_missing(partition):
+            for throttle in list_throttles(state, partition, follower):
+                if can_fetch(case, state, follower, partition.leader):
+                    held.append((partition, follower, throttle))
+    return held
 
 
 def format_removal(case: Case) -> str:
