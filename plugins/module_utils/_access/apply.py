@@ -8,6 +8,7 @@ import ssl
 from collections.abc import Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import astuple
+from itertools import chain
 
 from .._admin.access import AccessNode, AclEntry
 from .._admin.found_login import read_logins
@@ -94,7 +95,9 @@ def read_plain_users() -> dict[str, set[str]]:
     }
     found = {}
     for path, lists in sections.items():
-        options = (option for entries in lists for entry in entries for option in entry["options"])
+        options: list[str] = []
+        for entry in chain.from_iterable(lists):
+            options += entry["options"]
         found[path] = {option.removeprefix("user_") for option in options if option.startswith("user_")}
     return found
 

@@ -262,8 +262,11 @@ def find_problems(users: Any, acls: Any, quotas: Iterable[Any] = ()) -> list[str
         return ["kafka_users: must be a mapping. Use user names as keys"]
     if not isinstance(acls, list):
         return ["kafka_acls: must be a list. Start each ACL with a hyphen"]
-    found = [f"{_show_name(str(name))}: {why}" for name, item in users.items() for why in _check_user(str(name), item)]
-    found += [f"kafka_acls[{number}]: {why}" for number, acl in enumerate(acls, 1) for why in _check_acl(acl)]
+    found = []
+    for name, item in users.items():
+        found += [f"{_show_name(str(name))}: {why}" for why in _check_user(str(name), item)]
+    for number, acl in enumerate(acls, 1):
+        found += [f"kafka_acls[{number}]: {why}" for why in _check_acl(acl)]
     taken: set[QuotaEntity] = set()
     for name in map(str, users):
         entity = QuotaEntity(_spell_if_valid(name))

@@ -73,7 +73,10 @@ class ClusterClient:
 
     def list_partitions(self, topics: Iterable[str]) -> list[Name]:
         """Return the partitions of those topics that exist."""
-        return [(topic, number) for topic in topics for number in range(self.topics.get(topic, 0))]
+        partitions = []
+        for topic in topics:
+            partitions += [(topic, number) for number in range(self.topics.get(topic, 0))]
+        return partitions
 
     def find_hidden(self, topics: Iterable[str]) -> list[str]:
         """Return the topics that the login may not see. A prefix, such as `orders-*`, counts only if no visible topic has it."""
@@ -144,8 +147,10 @@ class ClusterClient:
 
     def list_groups(self, *kinds: str) -> list[str]:
         """Return the groups of some protocol types."""
-        nodes = map(self._connect, self._brokers.values())
-        return sorted(name for node in nodes for name in node.list_consumers(kinds))
+        names: list[str] = []
+        for endpoint in self._brokers.values():
+            names += self._connect(endpoint).list_consumers(kinds)
+        return sorted(names)
 
     def find_coordinator(self, group: str) -> MirrorNode:
         """Return the broker that keeps the offsets of a group."""

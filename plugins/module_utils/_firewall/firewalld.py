@@ -60,23 +60,28 @@ def read_service(name: str, seen: tuple[str, ...] = ()) -> Ports:
         dict(re.findall(r"""(\w+)=["']([^"']*)""", item)) for item in re.findall(r"<(?:port|include)\s[^>]*", text)
     ]
     included = [item["service"] for item in elements if item.get("service", name) not in (*seen, name)]
-    own = [found for item in elements for found in parse_ports(item.get("port", ""), item.get("protocol", ""))]
-    return own + [found for other in included for found in read_service(other, (*seen, name))]
+    ports = []
+    for item in elements:
+        ports += parse_ports(item.get("port", ""), item.get("protocol", ""))
+    for other in included:
+        ports += read_service(other, (*seen, name))
+    return ports
 
 
 def parse_zones(text: str, find_service: Callable[[str], Ports]) -> Iterator[Zone]:
     """Yield the zones that --list-all-zones prints."""
     for block in re.findall(r"^\S.*\n(?:[ \t].*\n?)+", text, re.MULTILINE):
         words = {key: value.split() for key, value in re.findall(r"^  ([a-z-]+):(.*)$", block, re.MULTILINE)}
-        ports = [found for item in words.get("ports", ()) for found in parse_ports(*item.partition("/")[::2])]
-        ports += [found for name in words.get("services", ()) for found in find_service(name)]
+        ports = []
+        for item in words.get("ports", ()):
+            numbers, _slash, protocol = item.partition("/")
+            ports += parse_ports(numbers, protocol)
+        for name in words.get("services", ()):
+            ports += find_service(name)
         ports += [(1, LAST_PORT, protocol) for protocol in words.get("protocols", ())]
         rules = [Rule(True, *found) for found in ports]
-        rules += [
-            found
-            for line in re.findall(r"^\s+(rule .*)", block, re.MULTILINE)
-            for found in parse_rich(line, find_service)
-        ]
+        for line in re.findall(r"^\s+(rule .*)", block, re.MULTILINE):
+            rules += parse_rich(line, find_service)
         sources = [parse_network(item) for item in words.get("sources", ())]
         yield Zone(
             block.split()[0],

@@ -112,12 +112,17 @@ def _open_service(
     networks = networks + (declared.get(VIEWERS, []) if service.pages else [])
     public = VIEWERS if service.pages and not service.job else ""
     yield Opening(first, "tcp", monitors if scraped else [], networks, public, bool(networks))
-    yield from (Opening(port, protocol, monitors, []) for port in for_peers for protocol in ("tcp", "udp"))
+    for port in for_peers:
+        yield Opening(port, "tcp", monitors, [])
+        yield Opening(port, "udp", monitors, [])
 
 
 def list_sources(model: Model, host: str) -> list[str]:
     """Return all addresses and networks that connect to a host."""
-    return list(dict.fromkeys(source for opening in find_openings(model, host) for source in opening.sources))
+    sources = []
+    for opening in find_openings(model, host):
+        sources += opening.sources
+    return list(dict.fromkeys(sources))
 
 
 def explain_strangers(model: Model, host: str, summary: ClusterSummary, leaving: Collection[str] = ()) -> str:

@@ -177,12 +177,10 @@ def place_rule(firewall: Firewall, routes: Routes, port: int, protocol: str, sou
 
 def list_own(firewall: Firewall) -> set[Entry]:
     """Return the rules of the collection."""
-    return {
-        Entry(zone.name, rule.first, rule.protocol, rule.source)
-        for zone in firewall.zones
-        for rule in zone.rules
-        if rule.own
-    }
+    own: set[Entry] = set()
+    for zone in firewall.zones:
+        own.update(Entry(zone.name, rule.first, rule.protocol, rule.source) for rule in zone.rules if rule.own)
+    return own
 
 
 def with_own(firewall: Firewall, entries: Iterable[Entry]) -> Firewall:

@@ -106,9 +106,12 @@ def inventory_check(
     _loggers.warn_unknown(model, readers, log_levels["override"], run)
     quorum, placement = check_quorum(model)[1], _placement.check_placement(model, refused)
     model = replace(model, acknowledged=_read_acknowledged([*readers.values(), *ignored]), clock_tolerance=tolerance)
-    checks = topology, quorum, placement, properties, run, other
-    problems = merge_findings(asdict(problem) for check in checks for problem in check.problems)
-    warnings, acknowledged = model.sift_warnings(warning for check in checks for warning in check.warnings)
+    found = Findings()
+    for check in (topology, quorum, placement, properties, run, other):
+        found.problems += check.problems
+        found.warnings += check.warnings
+    problems = merge_findings(map(asdict, found.problems))
+    warnings, acknowledged = model.sift_warnings(found.warnings)
     notes = {name: describe_tolerance(model, name) + describe_log_limits(model, name) for name in model.clusters}
     if not problems:
         model = replace(model, declared_partitions=_topics_input.count_partitions(model, readers))

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from itertools import zip_longest
+from itertools import chain, zip_longest
 
 from .._base.next_step import AGAIN, CORRECT, DIAGNOSE, NextStep, Refusal, list_steps
 from .._base.text import count_things, shorten_names
@@ -25,7 +25,7 @@ QUIET_READS = 10_000
 def plan_test(model: Model, results: RunResults) -> LoadPlan:
     """Return the jobs for all clusters that have a host in `results`, or none if any cluster is refused."""
     clusters = [cluster for cluster in model.clusters.values() if results.keys() & set(cluster.nodes)]
-    whole = ",".join(host for cluster in clusters for host in cluster.nodes)
+    whole = ",".join(chain.from_iterable(cluster.nodes for cluster in clusters))
     refusals: list[Refusal] = []
     jobs: dict[str, LoadJob] = {}
     lines = []
@@ -113,7 +113,7 @@ def _check_space(clusters: list[Cluster], results: RunResults) -> Iterator[Refus
 
 def _check_traffic(cluster: Cluster, results: RunResults) -> Iterator[Refusal]:
     surveys = [results[host].load_survey["survey"] for host in cluster.brokers]
-    topics = sorted({topic for survey in surveys for topic in survey["busy_topics"]})
+    topics = sorted(set(chain.from_iterable(survey["busy_topics"] for survey in surveys)))
     writes = sum(survey["write_rate"] for survey in surveys)
     reads = sum(survey["read_rate"] for survey in surveys if survey["read_rate"] > QUIET_READS)
     traffic = [f"write {format_size(writes)}/s to {shorten_names(topics)}"] if topics else []
@@ -131,7 +131,10 @@ def _alternate_racks(brokers: list[Node]) -> list[Node]:
     racks: dict[str, list[Node]] = {}
     for broker in brokers:
         racks.setdefault(broker.rack or "", []).append(broker)
-    return [broker for row in zip_longest(*racks.values()) for broker in row if broker]
+    ordered = []
+    for one_of_each_rack in zip_longest(*racks.values()):
+        ordered += [broker for broker in one_of_each_rack if broker]
+    return ordered
 
 
 def _assign_jobs(model: Model, cluster: Cluster, results: RunResults) -> dict[str, LoadJob]:

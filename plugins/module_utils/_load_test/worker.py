@@ -114,7 +114,10 @@ def _quote(output: str) -> str:
 
 
 def _read_threads(producers: list[Producer]) -> dict[str, float]:
-    return {name: seconds for producer in producers for name, seconds in producer.read_threads().items()}
+    threads: dict[str, float] = {}
+    for producer in producers:
+        threads.update(producer.read_threads())
+    return threads
 
 
 def _measure(order: unit.Order, planned: Round, producers: list[Producer], watch: Watch) -> Measurement:

@@ -40,9 +40,9 @@ DEPARTURES = (
     GROUP + r" (?:Streams m|M)ember (?P<member>.*?) fenced from the group because (?P<reason>.*?)\.?$",
 )
 KINDS = [
-    (kind, re.compile(pattern))
-    for kind, patterns in (("rebalance", REBALANCES), ("join", JOINS), ("departure", DEPARTURES))
-    for pattern in patterns
+    *(("rebalance", re.compile(pattern)) for pattern in REBALANCES),
+    *(("join", re.compile(pattern)) for pattern in JOINS),
+    *(("departure", re.compile(pattern)) for pattern in DEPARTURES),
 ]
 POLL_TIMEOUT = "poll timeout has expired"
 

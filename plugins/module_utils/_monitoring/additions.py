@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import posixpath
 from dataclasses import dataclass, field
+from itertools import chain
 from typing import Any, TypedDict
 
 from .._base.monitoring_tls import HOST_FILE, TRUST_FILE
@@ -61,7 +62,8 @@ class Additions:
     @property
     def files(self) -> list[RuleFile]:
         """Each rule file once, however many patterns match it."""
-        return list({file.path: file for files in self.matches.values() for file in files}.values())
+        by_path = {file.path: file for file in chain.from_iterable(self.matches.values())}
+        return list(by_path.values())
 
 
 def render_additions(added: Additions) -> RenderedAdditions:

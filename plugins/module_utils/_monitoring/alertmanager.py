@@ -8,6 +8,7 @@ import difflib
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
+from itertools import chain
 from typing import Any, TypedDict
 
 from .._base.problems import Findings
@@ -117,17 +118,18 @@ def _targets(name: str, receiver: Mapping[str, Any], secrets: Secrets) -> dict[s
 
 def _routes(receivers: list[dict[str, Any]], timings: dict[str, dict[str, str]]) -> dict[str, Any]:
     """Return routes to every receiver of a severity; alerts without a receiver are still visible in Alertmanager."""
-    wanted = [
-        {
-            "matchers": [f'severity="{severity}"', *receiver.get("matchers", [])],
-            "receiver": receiver["name"],
-            "continue": True,
-            **timings.get(severity, {}),
-        }
-        for severity in SEVERITIES
-        for receiver in receivers
-        if severity in receiver.get("severities", USUAL)
-    ]
+    wanted = []
+    for severity in SEVERITIES:
+        wanted += [
+            {
+                "matchers": [f'severity="{severity}"', *receiver.get("matchers", [])],
+                "receiver": receiver["name"],
+                "continue": True,
+                **timings.get(severity, {}),
+            }
+            for receiver in receivers
+            if severity in receiver.get("severities", USUAL)
+        ]
     heart = {"matchers": ['alertname="Watchdog"'], "receiver": WATCHDOG, **timings.get(WATCHDOG, {})}
     return {"receiver": NOBODY, "group_by": ["cluster", "alertname"], "routes": [heart, *wanted]}
 
@@ -182,7 +184,8 @@ def _faults(receiver: dict[str, Any], wishes: Wishes) -> Iterator[str]:
         elif not receiver[key]:
             yield f"{key} is empty, so it would notify no one"
         else:
-            yield from dict.fromkeys(fault for item in receiver[key] for fault in _item_faults(key, item))
+            faults = chain.from_iterable(_item_faults(key, item) for item in receiver[key])
+            yield from dict.fromkeys(faults)
     matchers = receiver.get("matchers", [])
     if not isinstance(matchers, list) or not all(_is_matcher(item) for item in matchers):
         yield "matchers must be a list of strings such as 'topic=\"orders\"'"
@@ -202,10 +205,12 @@ def _mail_faults(smtp: Mapping[str, Any]) -> Iterator[str]:
 
 def _item_faults(kind: str, item: Mapping[str, Any]) -> Iterator[str]:
     """Return what Alertmanager would reject, and what would reach no one: it does not check addresses, as it reads them from files."""
-    for names in (need.split("|") for need in NEEDED.get(kind, ())):
+    needed = []
+    for need in NEEDED.get(kind, ()):
+        names = need.split("|")
+        needed += names
         if not any(item.get(name) or item.get(f"{name}_file") for name in names):
             yield f"{kind} needs {' or '.join(names)}"
-    needed = {name for need in NEEDED.get(kind, ()) for name in need.split("|")}
     for name in ADDRESSES:
         if name in needed and item.get(name) and not re.match(r"https?://[^/\s]", str(item[name])):
             yield f"the {name} of {kind} must start with http:// or https:// and a host"

@@ -44,12 +44,11 @@ def is_secret(keys: tuple[str, ...], value: Any) -> bool:
 
 def is_secret_in(entries: list[dict[str, Any]]) -> IsSecret:
     """Return `is_secret` for some entries. It also knows the values that their relabeling puts into secret parameters."""
-    replacements = [
-        rule.get("replacement")
-        for entry in entries
-        for rule in (entry["relabel_configs"] if isinstance(entry.get("relabel_configs"), list) else [])
-        if isinstance(rule, dict) and _SECRET_KEY.search(str(rule.get("target_label")))
-    ]
+    rules = []
+    for entry in entries:
+        if isinstance(entry.get("relabel_configs"), list):
+            rules += [rule for rule in entry["relabel_configs"] if isinstance(rule, dict)]
+    replacements = [rule.get("replacement") for rule in rules if _SECRET_KEY.search(str(rule.get("target_label")))]
     return lambda keys, value: is_secret(keys, value) or (keys[-1] == "replacement" and value in replacements)
 
 

@@ -44,11 +44,10 @@ Fault = tuple[str, str]
 
 def find_faults(entries: Sequence[Entry]) -> Iterator[tuple[str, Fault]]:
     """Yield what Grafana would refuse or ignore, each with the name of its entry, or else its position."""
-    taken = {
-        (MAIN_ORGANIZATION, key, getattr(source, key)): "the collection's data source"
-        for source in OURS
-        for key in ("name", "uid")
-    }
+    taken = {}
+    for source in OURS:
+        for key, value in (("name", source.name), ("uid", source.uid)):
+            taken[MAIN_ORGANIZATION, key, value] = "the collection's data source"
     for position, entry in enumerate(entries, 1):
         label = str(entry["name"]) if isinstance(entry.get("name"), str) and entry["name"] else f"entry {position}"
         faults = list(_check_entry(entry))

@@ -21,7 +21,10 @@ Policies = list[tuple[str, Policy]]
 
 def collect_policies(model: Model) -> Policies:
     """Return the policies of all monitored clusters in their order, each with its cluster."""
-    return [(name, policy) for name in model.monitored_clusters for policy in list_policies(model, name)]
+    policies = []
+    for name in model.monitored_clusters:
+        policies += [(name, policy) for policy in list_policies(model, name)]
+    return policies
 
 
 def write_declared(policies: Policies) -> dict[str, str]:

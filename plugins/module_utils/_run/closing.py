@@ -130,9 +130,12 @@ def describe_unused_keys(model: Model, cluster: Cluster, results: RunResults) ->
 
 def find_set_up(hosts: list[str], results: RunResults) -> list[str]:
     """Return the components that differed on some of the hosts, and so were set up."""
-    known = (results[host] for host in hosts if host in results)
-    compared = (item for result in known for item in result.compared.get("components", {}).items())
-    return list(dict.fromkeys(name for name, component in compared if component["changed"]))
+    changed = []
+    for host in hosts:
+        if host in results:
+            components = results[host].compared.get("components", {})
+            changed += [name for name, component in components.items() if component["changed"]]
+    return list(dict.fromkeys(changed))
 
 
 def describe_monitoring(model: Model, results: RunResults, check: bool) -> list[str]:

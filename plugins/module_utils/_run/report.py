@@ -84,27 +84,30 @@ def alone_lines(left_alone: dict[str, str]) -> list[str]:
 
 def beside_lines(results: RunResults) -> list[str]:
     """Return a line for each failure outside Kafka that did not end the run."""
-    return [
-        f"{host}: {what}: {why}"
-        for host, result in results.items()
-        for stage, what in BESIDE.items()
-        if (why := result.failure(stage))
-    ]
+    lines = []
+    for host, result in results.items():
+        for stage, what in BESIDE.items():
+            if why := result.failure(stage):
+                lines.append(f"{host}: {what}: {why}")
+    return lines
 
 
 def find_worker_steps(results: RunResults) -> list[NextStep]:
     """Return the ways out of the workers' failures."""
-    return [NextStep(**step) for result in results.values() for step in result.read_part("connect_steps") or ()]
+    steps = []
+    for result in results.values():
+        steps += [NextStep(**step) for step in result.read_part("connect_steps") or ()]
+    return steps
 
 
 def unsettled_lines(results: RunResults) -> list[str]:
     """Return a line for each component that still differs although the run has set it up."""
-    return [
-        f"{host}: {name} still differs from the inventory: {'; '.join(component['lines'])}"
-        for host, result in results.items()
-        for name, component in read_result(result.compared_again).get("components", {}).items()
-        if component["changed"]
-    ]
+    lines = []
+    for host, result in results.items():
+        for name, component in read_result(result.compared_again).get("components", {}).items():
+            if component["changed"]:
+                lines.append(f"{host}: {name} still differs from the inventory: {'; '.join(component['lines'])}")
+    return lines
 
 
 def lost_lines(hosts: Iterable[str], nodes: Collection[str]) -> list[str]:

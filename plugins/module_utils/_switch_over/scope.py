@@ -17,7 +17,9 @@ OPTION = "kafka_switch_over_mirror"
 
 def find_scope(model: Model, wanted: str, hosts: Collection[str]) -> SwitchScope:
     """Return the scope of a run on `hosts`. `wanted` is a mirror's name, `<target>:<name>`, or empty for the only mirror."""
-    declared = [(target, name) for target, connect in model.connect.items() for name in connect.mirrors]
+    declared = []
+    for target, connect in model.connect.items():
+        declared += [(target, name) for name in connect.mirrors]
     present = [(target, name) for target, name in declared if model.connect[target].mirrors[name].state != ABSENT]
     chosen = [(target, name) for target, name in present if wanted in ("", name, f"{target}:{name}")]
     # The denial outlasts its mirror, and a cancellation lifts it.

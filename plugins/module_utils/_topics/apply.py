@@ -119,4 +119,7 @@ def apply_plan(node: ResourcesNode, plan: TopicPlan) -> list[str]:
         ("changed", node.alter(TOPIC, _after(plan, set()))),
         ("deleted", node.delete(plan.delete)),
     )
-    return [f"{name} was not {what}: {why}" for what, refused in steps for name, why in sorted(refused.items())]
+    errors = []
+    for what, refused in steps:
+        errors += [f"{name} was not {what}: {why}" for name, why in sorted(refused.items())]
+    return errors
