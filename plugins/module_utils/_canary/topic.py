@@ -4,10 +4,13 @@
 
 from __future__ import annotations
 
-from .._admin.moves import MovesNode
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from .._admin.moves import MovesNode, Name
 from .._admin.node import POLL_SECONDS, AdminError
 from .._admin.resources import NewTopic
-from .._admin.topics import Metadata, Partition
+from .._admin.topics import Metadata, Partition, Reassignment
 from .._base.canary import TOPIC
 from .._base.text import shorten_names
 from .._base.waiting import Wait
@@ -23,33 +26,43 @@ CONFIGS = {
 SETTLE_SECONDS = 60.0
 
 
+class TopicPlan(NamedTuple):
+    """The replicas of the partitions that the topic keeps, and of all that it should have."""
+
+    starts_anew: bool
+    present: list[Replicas]
+    placed: list[Replicas]
+
+
 def keep_topic(node: MovesNode, factor: int, check_mode: bool) -> tuple[list[str], list[str]]:
     """Give each broker that serves a partition to lead, with `factor` replicas; return the changes and the notes, or raise AdminError."""
-    metadata, moving = node.metadata(), node.moving()
+    starts_anew, present, placed = _plan_topic(node.metadata(), node.moving(), factor)
+    deleted = delete_topic(node, check_mode) if starts_anew else []
+    changed = {number: replicas for number, replicas in enumerate(placed) if [replicas] != present[number : number + 1]}
+    if changed and not check_mode:
+        _place(node, len(present), changed)
+    lines = [f"{line}, which has too few replicas and a partition without a leader" for line in deleted]
+    return lines + _describe_changes(present, changed), _describe_shortage(placed, factor)
+
+
+def _plan_topic(metadata: Metadata, moving: Mapping[Name, Reassignment], factor: int) -> TopicPlan:
+    """Decide where the partitions belong; raise AdminError if too few brokers serve."""
     partitions = _find_partitions(metadata)
+    racks = {node_id: broker.rack or "" for node_id, broker in metadata.brokers.items()}
+    # Kafka can neither copy nor move such a partition, so its broker could never be removed. No one needs the messages.
+    if len(racks) >= factor and any(item.leader < 0 and len(item.replicas) < factor for item in partitions):
+        return TopicPlan(starts_anew=True, present=[], placed=place_partitions([], racks, factor))
     present = [
         moving[item.topic, item.number].after if (item.topic, item.number) in moving else item.replicas
         for item in partitions
     ]
-    racks = {node_id: broker.rack or "" for node_id, broker in metadata.brokers.items()}
-    lines = []
-    # Kafka can neither copy nor move such a partition, so its broker could never be removed. No one needs the messages.
-    if len(racks) >= factor and any(item.leader < 0 and len(item.replicas) < factor for item in partitions):
-        lines = [
-            f"{line}, which has too few replicas and a partition without a leader"
-            for line in delete_topic(node, check_mode)
-        ]
-        present = []
     placed = place_partitions(present, racks, factor)
-    changed = {number: replicas for number, replicas in enumerate(placed) if [replicas] != present[number : number + 1]}
     needed = len(placed[0]) if present else factor
     if len(placed) > len(present) and len(racks) < needed:
         raise AdminError(
             f"{TOPIC} needs {needed} brokers, but only {len(racks)} are serving. Start the others, and run again"
         )
-    if changed and not check_mode:
-        _place(node, len(present), changed)
-    return lines + _describe_changes(present, changed), _describe_shortage(placed, factor)
+    return TopicPlan(starts_anew=False, present=present, placed=placed)
 
 
 def _describe_changes(present: list[Replicas], changed: dict[int, Replicas]) -> list[str]:

@@ -129,7 +129,7 @@ class MirrorReview:
                     positions = recall_positions(storage, self._mirror)
             with open_audit(self._mirror, ledger, positions) as audit:
                 audit.compare(ALL, self._is_copying and not stops, has_failed)
-                self._repair(audit)
+                self._write_offsets(self._plan_repairs(audit))
                 self._judge(audit, state)
             self._save(ledger)
         finally:
@@ -137,7 +137,8 @@ class MirrorReview:
                 with suppress(RestError):
                     Rest.local().call("PUT", f"{self._path}/resume")
 
-    def _repair(self, audit: Audit) -> None:
+    def _plan_repairs(self, audit: Audit) -> dict[Name, Optional[int]]:
+        """Note the confirmed repairs in the audit, and return the offsets that they need; None copies from the start."""
         offsets: dict[Name, Optional[int]] = {}
         for fault in audit.list_faults():
             if fault.is_named(self._gaps) and fault.finding.kind != UNCHECKED:
@@ -155,6 +156,9 @@ class MirrorReview:
             self._review.changes.append(f"copy again from the start: {name_partitions(again)}")
         if whole := sorted(self._again - {topic for topic, _number in again}):
             self._review.notes.append(f"not copied again, because nothing was found missing: {shorten_names(whole)}")
+        return offsets
+
+    def _write_offsets(self, offsets: Mapping[Name, Optional[int]]) -> None:
         if offsets and not self._is_plan:
             changes = []
             for (topic, number), offset in offsets.items():

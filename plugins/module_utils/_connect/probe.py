@@ -75,10 +75,12 @@ def _is_active(connector: LiveConnector) -> bool:
     return connector.status.state != STOPPED and layout.SWITCHED_OVER not in connector.config
 
 
-def restart_failed(rest: Rest, connectors: Connectors, earlier: Mapping[str, Restarts]) -> dict[str, Restarts]:
-    """Restart what has waited long enough. A connector's pause doubles, until it has not failed for the longest pause."""
-    now, deadline = time.time(), time.monotonic() + RESTART_SECONDS
+def _plan_restarts(
+    rest: Rest, connectors: Connectors, earlier: Mapping[str, Restarts], now: float
+) -> tuple[dict[str, Restarts], dict[str, list[str]]]:
+    """Return the records of the failures, and for each connector the failed parts that have waited long enough."""
     restarts = {name: item.copy() for name, item in earlier.items() if 0 <= now - item["failed"] < LONGEST_PAUSE}
+    due = {}
     for name, connector in connectors.items():
         parts = {"": connector.status, **{f"/tasks/{number}": task for number, task in connector.tasks.items()}}
         failed = [part for part, status in parts.items() if status.state == FAILED and _is_own(rest, status)]
@@ -87,8 +89,17 @@ def restart_failed(rest: Rest, connectors: Connectors, earlier: Mapping[str, Res
         # The first restart waits too, so that a run that has just changed the connector sees it fail.
         record = restarts.setdefault(name, Restarts(count=0, since=now, failed=now, cause=""))
         record["failed"], record["cause"] = now, Status(FAILED, "", hide_secrets(parts[failed[0]].trace)).cause
-        if now - record["since"] < min(FIRST_PAUSE * 2 ** record["count"], LONGEST_PAUSE):
-            continue
+        if now - record["since"] >= min(FIRST_PAUSE * 2 ** record["count"], LONGEST_PAUSE):
+            due[name] = failed
+    return restarts, due
+
+
+def restart_failed(rest: Rest, connectors: Connectors, earlier: Mapping[str, Restarts]) -> dict[str, Restarts]:
+    """Restart what has waited long enough. A connector's pause doubles, until it has not failed for the longest pause."""
+    now, deadline = time.time(), time.monotonic() + RESTART_SECONDS
+    restarts, due = _plan_restarts(rest, connectors, earlier, now)
+    for name, failed in due.items():
+        record = restarts[name]
         attempt = record["count"] + 1
         for part in failed:
             if time.monotonic() >= deadline:
