@@ -126,13 +126,15 @@ class QuorumView:
         observer, voter = self.observers.get(node_id), self.voters.get(node_id)
         return observer is not None and (voter is None or observer.last_fetch_ms > voter.last_fetch_ms)
 
-    def is_followed(self, limit_ms: int = FETCH_TIMEOUT_MS) -> bool:
+    def is_followed(self) -> bool:
         """Return whether a majority of the voters has recently fetched from the leader; if not, there may be a new leader."""
         leader = self.voters.get(self.leader_id)
         if leader is None:
             return False
         others = (voter.last_fetch_ms for voter in self.voters.values() if voter.node_id != self.leader_id)
-        following = 1 + sum(fetched >= 0 and leader.last_caught_up_ms - fetched < limit_ms for fetched in others)
+        following = 1 + sum(
+            fetched >= 0 and leader.last_caught_up_ms - fetched < FETCH_TIMEOUT_MS for fetched in others
+        )
         return following >= count_majority(len(self.voters))
 
 

@@ -35,6 +35,7 @@ OF_TOPIC = 1
 TopicSettings = dict[str, dict[str, tuple[str, bool]]]
 MIN_ISR = "min.insync.replicas"
 BATCH = 1000
+ELECTION_MS = 30000
 # ElectionType
 PREFERRED, UNCLEAN = 0, 1
 # Kafka's error codes
@@ -229,22 +230,22 @@ class BrokerNode(AdminNode):
             if not item.error_code
         }
 
-    def elect_preferred(self, wanted: Iterable[Partition], timeout_ms: int = 30000) -> dict[str, str]:
+    def elect_preferred(self, wanted: Iterable[Partition]) -> dict[str, str]:
         """Elect the preferred leaders of partitions; return the errors by partition, except where no election was needed."""
-        return self._elect(PREFERRED, wanted, timeout_ms)
+        return self._elect(PREFERRED, wanted)
 
-    def elect_unclean(self, wanted: Iterable[Partition], timeout_ms: int = 30000) -> dict[str, str]:
+    def elect_unclean(self, wanted: Iterable[Partition]) -> dict[str, str]:
         """Let the first replica that runs lead partitions without a leader, even if it is not in sync; return the errors."""
-        return self._elect(UNCLEAN, wanted, timeout_ms)
+        return self._elect(UNCLEAN, wanted)
 
-    def _elect(self, kind: int, wanted: Iterable[Partition], timeout_ms: int) -> dict[str, str]:
+    def _elect(self, kind: int, wanted: Iterable[Partition]) -> dict[str, str]:
         from kafka.errors import for_code
         from kafka.protocol.admin import ElectLeadersRequest
 
         topics = group_by_topic((partition.topic, partition.number) for partition in wanted)
         if not topics:
             return {}
-        answer = self._ask(ElectLeadersRequest(election_type=kind, topic_partitions=topics, timeout_ms=timeout_ms))
+        answer = self._ask(ElectLeadersRequest(election_type=kind, topic_partitions=topics, timeout_ms=ELECTION_MS))
         self._check(answer.error_code, None)
         errors = {}
         for topic in answer.replica_election_results:

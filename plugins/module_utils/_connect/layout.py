@@ -8,7 +8,7 @@ from typing import TypedDict
 
 from .._base.internal_topics import CONNECT_TOPICS
 
-ACCOUNT, UNIT = "kafka_connect", "kafka_connect.service"
+UNIT = "kafka_connect.service"
 FOLDER, HOME, STATE, LOGS = (
     "/etc/kafka_connect",
     "/opt/kafka_connect",

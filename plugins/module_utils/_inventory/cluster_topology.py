@@ -86,7 +86,7 @@ def build_model(groups: Any, hostvars: Mapping[str, Any], defaults: Any) -> tupl
             hosts.update(dict.fromkeys(members[group]))
     shared = SharedValues()
     readers = {host: HostReader(host, hostvars[host], defaults, findings, shared) for host in hosts}
-    nodes = _nodes(readers, members, findings)
+    nodes = _nodes(readers, members)
     _check_ip_stack(readers, nodes, findings)
     monitoring = {host: _monitoring_node(readers[host]) for host in sorted(members["monitoring"])}
     _numeric_racks(readers, nodes, findings)
@@ -220,7 +220,7 @@ def _check_groups(members: dict[str, list[str]], findings: Findings) -> None:
             findings.problem((host, "groups"), None, why, "Make both groups children of kafka")
 
 
-def _nodes(readers: Readers, members: dict[str, list[str]], findings: Findings) -> dict[str, Node]:
+def _nodes(readers: Readers, members: dict[str, list[str]]) -> dict[str, Node]:
     roles: dict[str, list[str]] = {}
     for role, group in (("broker", "kafka_brokers"), ("controller", "kafka_controllers")):
         for host in members[group]:

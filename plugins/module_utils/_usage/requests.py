@@ -10,7 +10,7 @@ from typing import Optional
 from .._results.usage import Requests, RequestTimes
 from .series import ScrapePair, list_series
 
-PRODUCE, CONSUME, FOLLOW = "Produce", "FetchConsumer", "FetchFollower"
+PRODUCE, FOLLOW = "Produce", "FetchFollower"
 REMOTE, SEND = "remote", "response send"
 PHASES = ("request queue", "local", REMOTE, "response queue", SEND)
 TIMES, TOPICS = "kafka_network_requestmetrics_", "kafka_server_brokertopicmetrics_"
