@@ -61,4 +61,4 @@ soak: ## random operations and accidents on a real cluster; SEED=7 STEPS=12 repl
 clean: ## remove caches in the checkout and all containers of the tests; the cache outside stays
 	@rm -rf .ansible .mypy_cache .pytest_cache .ruff_cache ./*.tar.gz
 	@find . -name __pycache__ -prune -exec rm -rf {} +
-	@for name in molecule $$(ls molecule/*/molecule.yml | cut -d/ -f2 | tr _ -); do tools/containers down --name $$name; done
+	@for name in molecule $$(ls molecule/*/molecule.yml | cut -d/ -f2); do tools/containers down --name $$name; done

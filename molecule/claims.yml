@@ -392,7 +392,7 @@ claims:
     fresh: true
     affected_by: &stored [tools/record/releases.py, tests/lab/releases.py, plugins/module_utils/_steps/*, plugins/module_utils/_planning/*, roles/kafka/*]
     shows: >-
-      today's `site.yml` on a cluster of the first release (66ae3f4), while messages flow: none is lost, only what the plan names restarts, and a
+      today's `site.yml` on a cluster that the development build 66ae3f4 has set up, while messages flow: none is lost, only what the plan names restarts, and a
       second run changes nothing; the inventory relies on the old defaults, so the cluster stays without TLS and gets the newer patch of Kafka
   second_release:
     cluster: K31
@@ -400,7 +400,7 @@ claims:
     fresh: true
     affected_by: *stored
     shows: >-
-      the same upgrade from the second release (99717142), whose certificate authority and logins stay valid; a switch to the built-in lag
+      the same upgrade from the development build 99717142, whose certificate authority and logins stay valid; a switch to the built-in lag
       exporter and back interrupts no graph for more than a minute, and fires no alert
   release_0_2:
     cluster: K38

@@ -34,6 +34,13 @@ def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("filterwarnings", "ignore::DeprecationWarning")
 
 
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Run the tests backwards on request, to show that none relies on an earlier one."""
+    if os.environ.get("KRAFTOPS_REVERSE"):
+        items.reverse()
+
+
 def pytest_terminal_summary(terminalreporter: Any) -> None:
     """Print what was measured."""
     for line in FIGURES:

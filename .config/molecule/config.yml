@@ -5,15 +5,17 @@ driver:
 dependency:
   enabled: false
 prerun: false
-shared_state: true
 ansible:
   executor:
     backend: ansible-playbook
     args:
       ansible_playbook:
-        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/example
-        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml
+        - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/inventory
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${MOLECULE_SCENARIO_NAME}/connection.yml
         - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
+  playbooks:
+    create: ../shared/create.yml
+    destroy: ../shared/destroy.yml
   env:
     # The collection refuses to create a CA in a CI job, which would lose it. Test clusters may.
     CI: ""
@@ -22,12 +24,10 @@ ansible:
     TF_BUILD: ""
     ANSIBLE_CONFIG: ${MOLECULE_PROJECT_DIRECTORY}/ansible.cfg
     ANSIBLE_STDOUT_CALLBACK: ansible.builtin.default # Molecule reads its recap to check idempotence
-    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/example,\
-      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml"
+    ANSIBLE_INVENTORY: "${MOLECULE_SCENARIO_DIRECTORY}/inventory,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${MOLECULE_SCENARIO_NAME}/connection.yml"
 scenario:
-  test_sequence:
-    - converge
-    - verify
+  test_sequence: [create, converge, verify, destroy]
 verifier:
   name: testinfra
   options:

@@ -1,6 +1,5 @@
 ---
 # A cluster that this collection has not set up.
-shared_state: false
 ansible:
   executor:
     args:
@@ -11,9 +10,3 @@ ansible:
   env:
     ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/adopt/old,\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/adopt/connection.yml"
-scenario:
-  test_sequence:
-    - create
-    - converge
-    - verify
-    - destroy

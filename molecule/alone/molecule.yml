@@ -1,6 +1,5 @@
 ---
 # A Kafka that this collection has not set up, a monitoring host, and a bare host for single roles.
-shared_state: false
 ansible:
   executor:
     args:
@@ -11,9 +10,4 @@ ansible:
   env:
     ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/alone/hosts,\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/alone/connection.yml"
-scenario:
-  test_sequence:
-    - create
-    - converge
-    - verify
-    - destroy
+    KRAFTOPS_CONTAINERS: --hardened

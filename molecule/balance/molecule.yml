@@ -1,5 +1,6 @@
 ---
 # The shared cluster, which gets a fourth broker here. Last on it: the partitions lie elsewhere afterwards.
+shared_state: true
 ansible:
   executor:
     args:
@@ -9,5 +10,8 @@ ansible:
         - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml
         - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
-    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/example,${MOLECULE_PROJECT_DIRECTORY}/molecule/balance/inventory/broker-4.yml,\
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/example,\
+      ${MOLECULE_PROJECT_DIRECTORY}/molecule/balance/inventory/broker-4.yml,\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml"
+scenario:
+  test_sequence: [converge, verify]

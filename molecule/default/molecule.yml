@@ -1,9 +1,16 @@
 ---
 # What `molecule test` runs. It also owns the containers of inventories/example, which every other scenario on them shares.
+shared_state: true
+ansible:
+  executor:
+    args:
+      ansible_playbook:
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/example
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
+  env:
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/example,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml"
+    KRAFTOPS_CONTAINERS: --hardened
 scenario:
-  test_sequence:
-    - create
-    - converge
-    - idempotence
-    - verify
-    - destroy
+  test_sequence: [create, converge, idempotence, verify, destroy]

@@ -1,6 +1,5 @@
 ---
 # A cluster of its own, because it loses disks and hosts, and its nodes change their roles. KRAFTOPS_KAFKA=3.9.2 chooses another Kafka.
-shared_state: false
 ansible:
   executor:
     args:
@@ -13,9 +12,3 @@ ansible:
     ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/disks/inventory,\
       ${MOLECULE_PROJECT_DIRECTORY}/molecule/disks/combined/hosts.yml,\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/disks/connection.yml"
-scenario:
-  test_sequence:
-    - create
-    - converge
-    - verify
-    - destroy

@@ -1,6 +1,5 @@
 ---
 # A cluster of its own, because it loses disks, certificates and its quorum.
-shared_state: false
 ansible:
   executor:
     args:
@@ -13,9 +12,3 @@ ansible:
     ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/example,\
       ${MOLECULE_PROJECT_DIRECTORY}/tools/demo_parts/inventory.yml,\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/doctor/connection.yml"
-scenario:
-  test_sequence:
-    - create
-    - converge
-    - verify
-    - destroy

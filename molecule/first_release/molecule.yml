@@ -1,20 +1,5 @@
 ---
-# A cluster of its own, because the first release sets it up: three controllers and three brokers without TLS, and a monitoring host.
-shared_state: false
+# A cluster of its own, because the build 66ae3f4 sets it up: three controllers and three brokers without TLS, and a monitoring host.
 ansible:
-  executor:
-    args:
-      ansible_playbook:
-        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/first_release/inventory
-        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/first-release/connection.yml
-        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
     KRAFTOPS_OLD_EXPORTER: "yes"
-    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/first_release/inventory,\
-      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/first-release/connection.yml"
-scenario:
-  test_sequence:
-    - create
-    - converge
-    - verify
-    - destroy

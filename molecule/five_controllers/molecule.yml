@@ -1,19 +1,12 @@
 ---
 # A cluster of its own: five controllers, of which one may be dead while another restarts.
-shared_state: false
 ansible:
   executor:
     args:
       ansible_playbook:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/inventories/five_controllers
-        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/five-controllers/connection.yml
+        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/five_controllers/connection.yml
         - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
     ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/five_controllers,\
-      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/five-controllers/connection.yml"
-scenario:
-  test_sequence:
-    - create
-    - converge
-    - verify
-    - destroy
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/five_controllers/connection.yml"

@@ -1,6 +1,5 @@
 ---
 # Secured clusters that this collection has not set up.
-shared_state: false
 ansible:
   executor:
     args:
@@ -11,9 +10,3 @@ ansible:
   env:
     ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/found/old,\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/found/connection.yml"
-scenario:
-  test_sequence:
-    - create
-    - converge
-    - verify
-    - destroy

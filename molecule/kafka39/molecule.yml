@@ -1,6 +1,5 @@
 ---
 # A cluster of its own: the oldest Kafka on the oldest Debian, one controller and one broker, no monitoring host.
-shared_state: false
 ansible:
   executor:
     args:
@@ -11,9 +10,4 @@ ansible:
   env:
     ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/kafka39,\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/kafka39/connection.yml"
-scenario:
-  test_sequence:
-    - create
-    - converge
-    - verify
-    - destroy
+    KRAFTOPS_CONTAINERS: --debian=12

@@ -1,6 +1,5 @@
 ---
 # A cluster of its own, which grows, loses disks, and shrinks again.
-shared_state: false
 ansible:
   executor:
     args:
@@ -11,9 +10,4 @@ ansible:
   env:
     ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/lifecycle/cluster,\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/lifecycle/connection.yml"
-scenario:
-  test_sequence:
-    - create
-    - converge
-    - verify
-    - destroy
+    KRAFTOPS_CONTAINERS: --inventory=molecule/lifecycle/more

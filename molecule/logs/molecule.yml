@@ -1,5 +1,6 @@
 ---
 # The shared cluster, and a search server beside it.
+shared_state: true
 ansible:
   executor:
     args:
@@ -9,5 +10,8 @@ ansible:
         - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml
         - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
-    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/example,${MOLECULE_PROJECT_DIRECTORY}/molecule/logs/inventory/search.yml,\
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/example,\
+      ${MOLECULE_PROJECT_DIRECTORY}/molecule/logs/inventory/search.yml,\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml"
+scenario:
+  test_sequence: [converge, verify]

@@ -1,7 +1,7 @@
 ---
 # A cluster of its own, on the oldest supported Kafka: three combined nodes without TLS, and a monitoring host. For another one:
-#   KRAFTOPS_INVENTORY=five_controllers KRAFTOPS_KAFKA=4.3.2 tools/molecule test -s migrate
-shared_state: false
+#   KRAFTOPS_INVENTORY=five_controllers KRAFTOPS_KAFKA=4.3.2 KRAFTOPS_IMAGE=13 tools/molecule test -s migrate
+# Kafka 4 needs Debian 13, because the librdkafka of Debian 12 cannot log in to it.
 ansible:
   executor:
     args:
@@ -13,9 +13,4 @@ ansible:
   env:
     ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/${KRAFTOPS_INVENTORY:-secured},\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/migrate/connection.yml"
-scenario:
-  test_sequence:
-    - create
-    - converge
-    - verify
-    - destroy
+    KRAFTOPS_CONTAINERS: --debian=12

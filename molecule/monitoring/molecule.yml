@@ -1,5 +1,6 @@
 ---
 # The shared cluster, with everything twenty times as fast (tests/lab/quick.yml); the tests set it back at their end.
+shared_state: true
 ansible:
   executor:
     args:
@@ -8,3 +9,8 @@ ansible:
         - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml
         - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
         - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/tests/lab/quick.yml
+  env:
+    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/example,\
+      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/${KRAFTOPS_CLUSTER:-molecule}/connection.yml"
+scenario:
+  test_sequence: [converge, verify]

@@ -1,20 +1,6 @@
 ---
-# A cluster of its own, because the last release sets it up: three combined nodes with the default security, and a monitoring host.
-shared_state: false
+# A cluster of its own, because the build 7d460eab sets it up: three combined nodes with the default security, and a monitoring host.
 ansible:
-  executor:
-    args:
-      ansible_playbook:
-        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/release/inventory
-        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/release/connection.yml
-        - --inventory=${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/artifacts.yml
   env:
+    KRAFTOPS_CONTAINERS: --image-for=broker-2=firewalls --image-for=broker-3=firewalls
     KRAFTOPS_OLD_EXPORTER: "yes"
-    ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/molecule/release/inventory,\
-      ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/release/connection.yml"
-scenario:
-  test_sequence:
-    - create
-    - converge
-    - verify
-    - destroy

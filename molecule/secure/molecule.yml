@@ -1,6 +1,5 @@
 ---
 # A cluster of its own, secured from its first start: three combined nodes and a monitoring host. Check mode on the bare hosts first.
-shared_state: false
 ansible:
   executor:
     args:
@@ -12,9 +11,4 @@ ansible:
     ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/secured,\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/secure/connection.yml"
 scenario:
-  test_sequence:
-    - create
-    - check
-    - converge
-    - verify
-    - destroy
+  test_sequence: [create, check, converge, verify, destroy]

@@ -1,23 +1,21 @@
 ---
-# For a scenario's create.yml, with vars containers_name, containers_inventory and containers_debian, and perhaps containers_hardened and
-# containers_options.
-- name: Provide Docker and the software
-  ansible.builtin.import_playbook: prepare.yml
-
-- name: Start the containers of an inventory
+# Every scenario's containers. They are the hosts of its first inventory, and the folder of its connection.yml has their name.
+- name: Start the containers of the scenario
   hosts: localhost
   connection: local
   gather_facts: false
   vars:
-    containers_command:
-      - tools/containers
-      - up
-      - --inventory=inventories/{{ containers_inventory }}
-      - --name={{ containers_name }}
-      - --debian={{ containers_debian }}
+    inventories: "{{ lookup('ansible.builtin.env', 'ANSIBLE_INVENTORY').split(',') }}"
+    usual: [tools/containers, up, "--inventory={{ inventories | first }}", "--name={{ inventories | last | dirname | basename }}"]
   tasks:
+    - name: Create | Start Docker and stage the software, which takes minutes the first time
+      ansible.builtin.command:
+        argv: [tools/prepare]
+        chdir: "{{ playbook_dir }}/../.."
+      changed_when: false
+
     - name: Create | Start the containers
       ansible.builtin.command:
-        argv: "{{ containers_command + (['--hardened'] if containers_hardened | default(false) else []) + containers_options | default([]) }}"
+        argv: "{{ usual + lookup('ansible.builtin.env', 'KRAFTOPS_CONTAINERS').split() }}"
         chdir: "{{ playbook_dir }}/../.."
       changed_when: true

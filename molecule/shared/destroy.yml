@@ -1,6 +1,5 @@
 ---
-# For a scenario's destroy.yml, with vars containers_name.
-- name: Remove the containers of an inventory
+- name: Remove the containers of the scenario
   hosts: localhost
   connection: local
   gather_facts: false
@@ -10,6 +9,6 @@
         argv:
           - tools/containers
           - down
-          - --name={{ containers_name }}
+          - --name={{ lookup('ansible.builtin.env', 'ANSIBLE_INVENTORY').split(',') | last | dirname | basename }}
         chdir: "{{ playbook_dir }}/../.."
       changed_when: true

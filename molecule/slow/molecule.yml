@@ -1,6 +1,5 @@
 ---
 # A cluster of its own, because its nodes are throttled and lose packets.
-shared_state: false
 ansible:
   executor:
     args:
@@ -15,9 +14,4 @@ ansible:
       ${MOLECULE_PROJECT_DIRECTORY}/tools/demo_parts/inventory.yml,\
       ${MOLECULE_PROJECT_DIRECTORY}/molecule/slow/inventory,\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/slow/connection.yml"
-scenario:
-  test_sequence:
-    - create
-    - converge
-    - verify
-    - destroy
+    KRAFTOPS_CONTAINERS: --hardened

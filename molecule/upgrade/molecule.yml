@@ -1,6 +1,5 @@
 ---
 # A cluster of its own, because there is no way back from its end: three combined nodes that begin with the oldest Kafka.
-shared_state: false
 ansible:
   executor:
     args:
@@ -12,9 +11,3 @@ ansible:
   env:
     ANSIBLE_INVENTORY: "${MOLECULE_PROJECT_DIRECTORY}/inventories/combined,\
       ${XDG_CACHE_HOME:-~/.cache}/kraftops.kafka/run/upgrade/connection.yml"
-scenario:
-  test_sequence:
-    - create
-    - converge
-    - verify
-    - destroy

@@ -18,6 +18,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics impor
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.synonyms import FROM_CLUSTER, FROM_NODE
 from tests.lab.live import PLAIN, ROOT, Live, Node, Play, playbook, wait_for
 from tests.lab.wire import Wire, library
+from tools.hosts.docker_cli import network_name
 
 # The files that Kafka reads at its start.
 START_FILES = "cd /etc/kafka && sha256sum server.properties jvm.options ../systemd/system/kafka.service"
@@ -274,7 +275,7 @@ def network(live: Live, name: str, verb: str, others: Iterable[str]) -> None:
 def name_container(host: str) -> str:
     """Return the container of a host. The folder of the inventory's connection.yml has the name of the cluster's containers."""
     [name] = re.findall(r"([^/]+)/connection\.yml", os.environ["ANSIBLE_INVENTORY"])
-    return f"kraftops-{name}-{host}"
+    return f"{network_name(name)}-{host}"
 
 
 def docker(*words: str) -> str:

@@ -40,7 +40,8 @@ def docker(*arguments: str, stdin: str = "", timeout: int = 120) -> str:
 
 def network_name(name: str) -> str:
     """The Docker network of a cluster."""
-    return f"kraftops-{name}"
+    # Reverse lookups return the names of the network and the container, and a host name must have no underscore.
+    return f"kraftops-{name.replace('_', '-')}"
 
 
 def taken_subnets() -> list[ipaddress.IPv4Network]:

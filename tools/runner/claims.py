@@ -57,11 +57,6 @@ class Claim:
         """The command that runs Molecule with the scenario's ansible-core."""
         return [*(["env", f"KRAFTOPS_CORE={self.core}"] if self.core else []), "tools/molecule"]
 
-    @property
-    def containers(self) -> str:
-        """Name of the containers of a scenario that has its own."""
-        return self.name.replace("_", "-")
-
     def is_affected(self, files: Collection[str]) -> bool:
         """Return whether one of the files is the scenario's own, or one that it tests."""
         patterns = [f"molecule/{self.name}/*", *self.affected_by]

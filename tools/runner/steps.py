@@ -81,7 +81,7 @@ def _set_up(groups: Collection[str], parts: Sequence[Part]) -> list[Step]:
     if not parts:
         return steps
     # An interrupted run may have left containers, in which a scenario about a first start would find a cluster.
-    names = [SHARED, *(part.claim.containers for part in parts if not part.claim.cluster.shared)]
+    names = [SHARED, *(part.claim.name for part in parts if not part.claim.cluster.shared)]
     remove = ["bash", "-ec", 'for name; do tools/containers down --name "$name"; done', "bash", *names]
     steps += [
         Step("engine", "set-up", ["tools/engine"], lane=DOCKER),
@@ -140,7 +140,7 @@ def _claim_steps(plan: Plan, parts: Sequence[Part], needs: tuple[str, ...]) -> l
     steps = []
     for part in parts:
         if not part.claim.cluster.shared:
-            steps += [_claim_step(part, needs), _remove_step(part.claim.containers, part.kind == LONG)]
+            steps += [_claim_step(part, needs), _remove_step(part.claim.name, part.kind == LONG)]
         elif part == shared[0]:
             set_up, command = f"set up {plan.shared.name}", ["tools/molecule", "converge", "-s", "cluster"]
             steps.append(Step(set_up, "molecule", command, 30, needs, CLAIMS, expected=plan.shared.minutes))
@@ -162,7 +162,7 @@ def _claim_step(part: Part, needs: tuple[str, ...]) -> Step:
     action = ["verify"] if claim.cluster.shared and not claim.converge else ["test"]
     keep = ["--destroy=never"] if claim.cluster.shared and claim.converge else []
     # Scenarios that run at the same time each have a folder of Molecule's own, which goes by the name of the containers.
-    variables = [f"KRAFTOPS_CLUSTER={SHARED if claim.cluster.shared else claim.containers}"]
+    variables = [f"KRAFTOPS_CLUSTER={SHARED if claim.cluster.shared else claim.name}"]
     variables += [f"PYTEST_ADDOPTS={part.selection}"] if part.selection else []
     command = ["env", *variables, *claim.molecule, *action, "-s", claim.name, *keep]
     again = ["env", *variables, *claim.molecule, "test", "-s", claim.name, "--destroy=never"]

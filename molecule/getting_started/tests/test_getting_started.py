@@ -25,7 +25,7 @@ def reader():
     """Return the reader of the page. The home is not in pytest's temporary folder, which only its owner can enter."""
     with tempfile.TemporaryDirectory(prefix="kraftops-", dir="/tmp") as home:
         newcomer = Newcomer(Path(home))
-        newcomer.add_hosts(RUN / "getting-started")
+        newcomer.add_hosts(RUN / "getting_started")
         newcomer.add_artifacts(RUN / "artifacts.yml")
         newcomer.hand_over()
         yield newcomer

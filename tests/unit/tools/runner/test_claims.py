@@ -10,6 +10,8 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+import yaml
+from molecule.util import merge_dicts
 
 from tools.runner.__main__ import find_long_parts
 from tools.runner.claims import (
@@ -101,8 +103,25 @@ def test_the_tests_and_files_that_a_scenario_names_exist(claim):
 def test_scenarios_need_no_variable_that_plain_molecule_lacks():
     files = [*ROOT.glob("molecule/*/molecule.yml"), ROOT / ".config/molecule/config.yml"]
     assert [path.parent.name for path in files if re.search(r"\$\{KRAFTOPS_\w+}", path.read_text())] == []
-    creates = {path.parent.name: path.read_text() for path in ROOT.glob("molecule/*/create.yml")}
-    assert [name for name, text in creates.items() if not re.search(r"shared/create.yml|prepare.yml", text)] == []
+
+
+@pytest.mark.parametrize("claim", PLAN.claims, ids=lambda claim: claim.name)
+def test_playbooks_tests_and_runner_use_the_same_containers(claim):
+    """Molecule needs the inventories twice: as arguments for the playbooks, and in the environment for `create` and the tests."""
+    folder = ROOT / "molecule" / claim.name
+    settings = {}
+    for path in (ROOT / ".config/molecule/config.yml", folder / "molecule.yml"):
+        text = path.read_text().replace("${MOLECULE_PROJECT_DIRECTORY}", str(ROOT))
+        text = text.replace("${MOLECULE_SCENARIO_DIRECTORY}", str(folder))
+        text = re.sub(r"\$\{\w+:-(.*?)}", r"\1", text.replace("${MOLECULE_SCENARIO_NAME}", claim.name))
+        settings = merge_dicts(settings, yaml.safe_load(text) or {})
+    *own, connection = settings["ansible"]["env"]["ANSIBLE_INVENTORY"].split(",")
+    arguments = settings["ansible"]["executor"]["args"]["ansible_playbook"]
+    assert arguments[: len(own) + 1] == [f"--inventory={source}" for source in (*own, connection)]
+    assert [source for source in own if not Path(source).exists()] == []
+    is_shared = claim.cluster.shared or claim.name == "default"
+    assert settings.get("shared_state", False) == is_shared
+    assert Path(connection).parent.name == ("molecule" if is_shared else claim.name)
 
 
 def test_each_test_is_in_exactly_one_part(tmp_path):

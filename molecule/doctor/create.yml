@@ -1,7 +1,0 @@
----
-- name: Start three controllers, three brokers and a monitoring host
-  ansible.builtin.import_playbook: ../shared/create.yml
-  vars:
-    containers_name: doctor
-    containers_inventory: example
-    containers_debian: "13"

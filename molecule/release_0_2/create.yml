@@ -1,7 +1,0 @@
----
-- name: Start the nodes and a monitoring host
-  ansible.builtin.import_playbook: ../shared/create.yml
-  vars:
-    containers_name: release-0-2
-    containers_inventory: ../molecule/release_0_2/inventory
-    containers_debian: "13"

@@ -1,5 +1,0 @@
----
-- name: Remove the hosts of the claim
-  ansible.builtin.import_playbook: ../shared/destroy.yml
-  vars:
-    containers_name: second-release
