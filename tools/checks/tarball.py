@@ -23,6 +23,7 @@ UNWANTED = re.compile(
 MADE = {"MANIFEST.json", "FILES.json"}  # by ansible-galaxy itself
 SECRET = re.compile(rb"-----BEGIN [A-Z ]*PRIVATE KEY-----|^\$ANSIBLE_VAULT;", re.MULTILINE)
 WANTED = ("README.md", "LICENSE", "meta/runtime.yml", "playbooks/site.yml", "roles/kafka/tasks/main.yml")
+REQUIRED = ("cryptography", "pip")
 
 
 def ansible(tool: str, *arguments: str, folder: Path, **environment: str) -> None:
@@ -53,6 +54,15 @@ def contents(tarball: Path) -> dict[str, bytes]:
         return {member.name: file.read() if (file := archive.extractfile(member)) else b"" for member in members}
 
 
+def check_requirements(collections: Path) -> list[str]:
+    """Return the Python packages that ansible-builder would leave out of an execution environment."""
+    venv = subprocess.check_output([ROOT / "tools/venv", ROOT / "tools/pins/builder.txt"], text=True).strip()
+    listed = collections / "requirements.txt"
+    subprocess.run([f"{venv}/bin/ansible-builder", "introspect", f"--write-pip={listed}", collections], check=True)
+    found = re.findall(r"^\w+", listed.read_text(encoding="utf-8"), re.MULTILINE) if listed.exists() else []
+    return [f"{name}: ansible-builder does not find this requirement" for name in REQUIRED if name not in found]
+
+
 def main() -> int:
     """Build, look inside, install, run."""
     with tempfile.TemporaryDirectory(prefix="kraftops-") as name:
@@ -63,10 +73,11 @@ def main() -> int:
         tarball = next(work.glob("*.tar.gz"))
         files = contents(tarball)
         found = problems(files, known_to_git())
-        for problem in found:
-            print(problem)
         print(f"{tarball.name}: {len(files)} files, {tarball.stat().st_size / 1024:.0f} kB")
         ansible("ansible-galaxy", "collection", "install", "--offline", "-p", name, str(tarball), folder=work, **place)
+        found += check_requirements(work)
+        for problem in found:
+            print(problem)
         shutil.copytree(ROOT / "inventories/example", work / "example")
         playbooks = [f"kraftops.kafka.{path.stem}" for path in sorted(ROOT.glob("playbooks/*.yml"))]
         ansible("ansible-playbook", "-i", "example", "--syntax-check", *playbooks, folder=work, **place)
