@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import time
 from threading import Event
+from unittest.mock import Mock
 
 import pytest
 
@@ -12,6 +13,8 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._connect import lay
 from ansible_collections.kraftops.kafka.plugins.module_utils._connect.mirror_config import SOURCE_CLASS
 from tests.unit.plugins.clock import HANG
 from tests.unit.plugins.probed_worker import serve_worker
+
+pytestmark = pytest.mark.filterwarnings("error::pytest.PytestUnhandledThreadExceptionWarning")
 
 MIRROR = {"name": "mirror-old-source", "kraftops.mirror": "old", "connector.class": SOURCE_CLASS}
 TOPICS = {
@@ -30,6 +33,8 @@ def start_worker(tmp_path, monkeypatch):
 def prepare_probe(tmp_path, monkeypatch):
     for limit in ("REQUEST_SECONDS", "RESTART_SECONDS", "LAG_SECONDS", "AUDIT_SECONDS"):
         monkeypatch.setattr(probe, limit, HANG)
+    # These mirrors have no clusters. The tests in _switch_over compare copies.
+    monkeypatch.setattr(probe.ClusterClient, "open_target", Mock(side_effect=probe.AdminError("no broker answered")))
 
     def run(now=0):
         monkeypatch.setattr(time, "time", lambda: now)

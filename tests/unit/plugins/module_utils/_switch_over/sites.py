@@ -21,7 +21,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._switch_over.steps 
 from ansible_collections.kraftops.kafka.plugins.modules.internal.kafka_mirror_info import check_mirrors
 from ansible_collections.kraftops.kafka.plugins.modules.internal.kafka_mirror_ledger import review_mirrors
 from ansible_collections.kraftops.kafka.plugins.modules.internal.kafka_mirror_topics import create_copies
-from tests.unit.plugins.clock import Clock
+from tests.unit.plugins.clock import HANG, Clock
 from tests.unit.plugins.module_utils._switch_over.clusters import Cluster, Message
 from tests.unit.plugins.module_utils._switch_over.worker import Worker
 
@@ -55,6 +55,7 @@ class Sites(Clock):
         clusters = {cluster.endpoint.host: cluster for cluster in (self.source, self.target)}
         monkeypatch.setattr(mirror_client, "MirrorNode", lambda endpoint, *_login: clusters[endpoint.host].connect())
         monkeypatch.setattr(Rest, "local", lambda: self.worker)
+        monkeypatch.setattr(probe, "AUDIT_SECONDS", HANG)
         monkeypatch.setattr(layout, "SECRETS", "/nonexistent")
         self.prefix, self.groups, self.config, self.is_secured, self.fence = prefix, ["*"], {}, True, []
         self.writes, self.killed_at, self.traffic, self.story = 0, 0, lambda: None, []
