@@ -25,7 +25,9 @@ EXAMPLES = r"""
     kill: true
 """
 
-RETURN = r""" # """
+RETURN = r"""
+spared: {description: Whether O(unless_running) has left a running node alone., type: bool, returned: success}
+"""
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -40,7 +42,13 @@ UNIT = "kafka.service"
 STOPPED = ("inactive", "failed")
 
 
-def stop_unit(module: AnsibleModule) -> TaskResult:
+class StopResult(TaskResult):
+    """The module's result."""
+
+    spared: bool
+
+
+def stop_unit(module: AnsibleModule) -> StopResult:
     """Stop the unit unless it is stopped."""
     unit = show_unit(UNIT, f"ActiveState,{PROPERTIES}")
     is_spared = module.params["unless_running"] and find_running_pid(unit) > 0
@@ -51,7 +59,7 @@ def stop_unit(module: AnsibleModule) -> TaskResult:
             run_program("systemctl", "stop", "--no-block", UNIT)
             run_program("systemctl", "kill", "--signal=SIGKILL", UNIT)
         run_program("systemctl", "stop", UNIT, check=True)
-    return {"changed": changed}
+    return {"changed": changed, "spared": is_spared}
 
 
 def main() -> None:

@@ -23,6 +23,7 @@
 - name: Configure | Stop a node that keeps restarting, until it is set up
   kraftops.kafka.kafka_stop:
     unless_running: true
+  register: __kafka_loop_ended
   when:
     - __kafka_decision.started and not __kafka_running and not __kafka_held | bool
     - __kafka_configured is changed or __kafka_decision.format != 'none'

@@ -50,6 +50,14 @@
     - not __kafka_stays_stopped | bool
     - not __kafka_running or inventory_hostname not in __kafka_turns.first | default([]) + __kafka_turns.last | default([])
 
+# The plan took it for stopped, so it has no turn. Only a new plan can restart it behind the gate.
+- name: Service | Fail if the node has come up before its new files were in place
+  kraftops.kafka.refuse:
+    msg: >-
+      Kafka on {{ inventory_hostname }} came up by itself during this run, so it may still use its earlier files and version. It was not stopped.
+    next_steps: [{text: "Run again, which restarts the node if it needs that", playbook: again}]
+  when: __kafka_loop_ended.spared | default(false) and not ansible_check_mode
+
 - name: Repeat the elections that a broker with other directories has missed
   ansible.builtin.include_role:
     name: kraftops.kafka.kafka_start

@@ -64,7 +64,7 @@ ANSWERS = {
     "kafka_retention_info": {"replicas": {}, "beyond": {}, "reason": ""},
     "kafka_space_info": {"filesystems": [], "reserve": None, "topics": {}, "answers": True, "recorded": {}},
     "kafka_start_info": {"problems": []},
-    "kafka_stop": {"changed": True},
+    "kafka_stop": {"changed": True, "spared": False},
     "kafka_unclean_election": {"changed": True, "elected": []},
 }
 OPERATIONS = [

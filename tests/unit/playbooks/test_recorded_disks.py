@@ -47,6 +47,20 @@ def test_a_broker_that_keeps_restarting_is_stopped_between_its_new_files_and_its
     assert tasks.index(FILES) < tasks.index(stop.task) < tasks.index(START)
 
 
+def test_a_run_fails_if_a_broker_has_come_up_with_its_old_files(replay):
+    changes = [
+        Record("host_info", ["broker-1"], {"report": {"kafka_active": False}}),
+        Record("kafka_process_info", ["broker-1"], {"state": {"running": False, "pid": 0}}),
+        Record("config_files", ["broker-1"], {"changed": True}),
+        Record("kafka_stop", ["broker-1"], {"changed": False, "spared": True}),
+    ]
+    run = replay("playbooks/kafka.yml", "--limit", "broker-1", changes=changes)
+    assert (run.code, run.locked, run.orders("kafka_restart")) == (2, [], []), run.output
+    assert "Kafka on broker-1 came up by itself during this run" in run.said
+    [command] = read_commands(run.output)
+    assert [word for word in command if "kafka.yml" in word or word == "broker-1"], command
+
+
 @pytest.mark.parametrize(
     ("arguments", "is_refused"),
     [

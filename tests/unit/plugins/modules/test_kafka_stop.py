@@ -51,7 +51,8 @@ def test_a_stopped_unit_is_left_alone(run_module: Run, asked: list[str], state: 
 )
 def test_only_a_loop_is_ended_on_request(run_module: Run, asked: list[str], unit: str, orders: list[str]) -> None:
     asked[0] = unit
-    assert run_module(kafka_stop.main, {"unless_running": True})["changed"] is bool(orders)
+    result = run_module(kafka_stop.main, {"unless_running": True})
+    assert (result["changed"], result["spared"]) == (bool(orders), not orders)
     assert asked[1:] == orders
 
 
