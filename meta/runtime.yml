@@ -283,3 +283,170 @@ plugin_routing:
     with_log_dirs: {redirect: kraftops.kafka.internal._with_log_dirs}
     with_secrets: {redirect: kraftops.kafka.internal._with_secrets}
     written_as: {redirect: kraftops.kafka.internal._written_as}
+
+# In release 0.3.0, each internal filter has a file of its own. These entries keep those files importable.
+import_redirection:
+  ansible_collections.kraftops.kafka.plugins.filter.internal._adoption_plan:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.plans
+  ansible_collections.kraftops.kafka.plugins.filter.internal._advertised_address:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring
+  ansible_collections.kraftops.kafka.plugins.filter.internal._alertmanager_config:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring
+  ansible_collections.kraftops.kafka.plugins.filter.internal._batch_question:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.restarts_and_batches
+  ansible_collections.kraftops.kafka.plugins.filter.internal._batch_verdict:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.restarts_and_batches
+  ansible_collections.kraftops.kafka.plugins.filter.internal._canary_hosts:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring
+  ansible_collections.kraftops.kafka.plugins.filter.internal._canary_settings:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring
+  ansible_collections.kraftops.kafka.plugins.filter.internal._changing_hosts:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.plans
+  ansible_collections.kraftops.kafka.plugins.filter.internal._cluster_plans:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.plans
+  ansible_collections.kraftops.kafka.plugins.filter.internal._cluster_status:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.diagnosis
+  ansible_collections.kraftops.kafka.plugins.filter.internal._component_lines:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.components
+  ansible_collections.kraftops.kafka.plugins.filter.internal._component_verdict:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run
+  ansible_collections.kraftops.kafka.plugins.filter.internal._connect_access:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.connect
+  ansible_collections.kraftops.kafka.plugins.filter.internal._connect_files:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.connect
+  ansible_collections.kraftops.kafka.plugins.filter.internal._connect_log_config:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.connect
+  ansible_collections.kraftops.kafka.plugins.filter.internal._connect_workers:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.connect
+  ansible_collections.kraftops.kafka.plugins.filter.internal._controller_listeners:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.plans
+  ansible_collections.kraftops.kafka.plugins.filter.internal._current_model:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run
+  ansible_collections.kraftops.kafka.plugins.filter.internal._data_questions:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.plans
+  ansible_collections.kraftops.kafka.plugins.filter.internal._differing_components:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.components
+  ansible_collections.kraftops.kafka.plugins.filter.internal._differing_hosts:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.components
+  ansible_collections.kraftops.kafka.plugins.filter.internal._doctor_copies:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.diagnosis
+  ansible_collections.kraftops.kafka.plugins.filter.internal._doctor_questions:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.diagnosis
+  ansible_collections.kraftops.kafka.plugins.filter.internal._doctor_readers:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.diagnosis
+  ansible_collections.kraftops.kafka.plugins.filter.internal._election_plan:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.recovery
+  ansible_collections.kraftops.kafka.plugins.filter.internal._failure_text:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.reports
+  ansible_collections.kraftops.kafka.plugins.filter.internal._feature_plan:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.plans
+  ansible_collections.kraftops.kafka.plugins.filter.internal._fetched_logs:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.logs
+  ansible_collections.kraftops.kafka.plugins.filter.internal._firewall_hosts:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.security
+  ansible_collections.kraftops.kafka.plugins.filter.internal._firewall_obstacle:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.security
+  ansible_collections.kraftops.kafka.plugins.filter.internal._firewall_ports:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.security
+  ansible_collections.kraftops.kafka.plugins.filter.internal._grafana_access:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring
+  ansible_collections.kraftops.kafka.plugins.filter.internal._grafana_address:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring
+  ansible_collections.kraftops.kafka.plugins.filter.internal._grafana_data_sources:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring
+  ansible_collections.kraftops.kafka.plugins.filter.internal._host_system:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run
+  ansible_collections.kraftops.kafka.plugins.filter.internal._installed_items:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.components
+  ansible_collections.kraftops.kafka.plugins.filter.internal._joining_controllers:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.plans
+  ansible_collections.kraftops.kafka.plugins.filter.internal._load_test_plan:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.diagnosis
+  ansible_collections.kraftops.kafka.plugins.filter.internal._load_test_report:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.diagnosis
+  ansible_collections.kraftops.kafka.plugins.filter.internal._lock_hosts:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run
+  ansible_collections.kraftops.kafka.plugins.filter.internal._lock_verdict:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run
+  ansible_collections.kraftops.kafka.plugins.filter.internal._log_config:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.logs
+  ansible_collections.kraftops.kafka.plugins.filter.internal._log_drift:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.logs
+  ansible_collections.kraftops.kafka.plugins.filter.internal._log_levels_report:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.logs
+  ansible_collections.kraftops.kafka.plugins.filter.internal._log_window:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.logs
+  ansible_collections.kraftops.kafka.plugins.filter.internal._login_check:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.security
+  ansible_collections.kraftops.kafka.plugins.filter.internal._logs_link:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring
+  ansible_collections.kraftops.kafka.plugins.filter.internal._minimum_rises:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.plans
+  ansible_collections.kraftops.kafka.plugins.filter.internal._moved_controllers:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.plans
+  ansible_collections.kraftops.kafka.plugins.filter.internal._named_by:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run
+  ansible_collections.kraftops.kafka.plugins.filter.internal._oauth_needs:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.security
+  ansible_collections.kraftops.kafka.plugins.filter.internal._other_versions:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.plans
+  ansible_collections.kraftops.kafka.plugins.filter.internal._own_authorities:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.security
+  ansible_collections.kraftops.kafka.plugins.filter.internal._plan_summary:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.plans
+  ansible_collections.kraftops.kafka.plugins.filter.internal._preflight:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.preflight_verdict
+  ansible_collections.kraftops.kafka.plugins.filter.internal._preflight_questions:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run
+  ansible_collections.kraftops.kafka.plugins.filter.internal._prometheus_rules:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring
+  ansible_collections.kraftops.kafka.plugins.filter.internal._recovery_plan:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.recovery
+  ansible_collections.kraftops.kafka.plugins.filter.internal._removal_plan:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.plans
+  ansible_collections.kraftops.kafka.plugins.filter.internal._requesting_hosts:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.security
+  ansible_collections.kraftops.kafka.plugins.filter.internal._roll_turns:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.restarts_and_batches
+  ansible_collections.kraftops.kafka.plugins.filter.internal._run_outcome:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.reports
+  ansible_collections.kraftops.kafka.plugins.filter.internal._run_report:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.reports
+  ansible_collections.kraftops.kafka.plugins.filter.internal._running_first:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run
+  ansible_collections.kraftops.kafka.plugins.filter.internal._scrape_targets:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring
+  ansible_collections.kraftops.kafka.plugins.filter.internal._secured_brokers:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.security
+  ansible_collections.kraftops.kafka.plugins.filter.internal._server_properties:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.components
+  ansible_collections.kraftops.kafka.plugins.filter.internal._skipped_nodes:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run
+  ansible_collections.kraftops.kafka.plugins.filter.internal._stale_logins:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.security
+  ansible_collections.kraftops.kafka.plugins.filter.internal._start_plan:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.restarts_and_batches
+  ansible_collections.kraftops.kafka.plugins.filter.internal._status_hosts:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.diagnosis
+  ansible_collections.kraftops.kafka.plugins.filter.internal._switch_over_scope:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.connect
+  ansible_collections.kraftops.kafka.plugins.filter.internal._tagged_components:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.components
+  ansible_collections.kraftops.kafka.plugins.filter.internal._tools:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.components
+  ansible_collections.kraftops.kafka.plugins.filter.internal._unfinished_hosts:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.restarts_and_batches
+  ansible_collections.kraftops.kafka.plugins.filter.internal._unsigned_requests:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.security
+  ansible_collections.kraftops.kafka.plugins.filter.internal._web_options:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring
+  ansible_collections.kraftops.kafka.plugins.filter.internal._with_batches:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.restarts_and_batches
+  ansible_collections.kraftops.kafka.plugins.filter.internal._with_exporter_ports:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring
+  ansible_collections.kraftops.kafka.plugins.filter.internal._with_log_dirs:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.restarts_and_batches
+  ansible_collections.kraftops.kafka.plugins.filter.internal._with_secrets:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.components
+  ansible_collections.kraftops.kafka.plugins.filter.internal._written_as:
+    redirect: ansible_collections.kraftops.kafka.plugins.filter.internal.components

@@ -6,8 +6,9 @@ from __future__ import annotations
 
 from collections import ChainMap
 from collections.abc import Callable, Mapping, Sequence
-from functools import wraps
-from typing import Any
+from functools import cache, wraps
+from inspect import Parameter, Signature, signature
+from typing import Any, Literal
 
 from ansible.utils.display import Display
 
@@ -28,6 +29,23 @@ def warn_deprecated(old: str, successor: str) -> str:
 
 def _warn(name: str, argument: str, successor: str) -> None:
     warn_deprecated(f"The argument {argument} of kraftops.kafka.{name}", successor)
+
+
+def _wraps_with(current: Filter, argument: str, annotation: object) -> Callable[[Any], Filter]:
+    """Act like functools.wraps, and add the deprecated argument to the signature, from which a release's arguments are recorded."""
+
+    def decorate(call: Any) -> Filter:
+        call.__signature__ = _extend_signature(current, argument, annotation)
+        return wraps(current)(call)
+
+    return decorate
+
+
+@cache  # Ansible asks every file for its filters at each lookup
+def _extend_signature(current: Filter, argument: str, annotation: object) -> Signature:
+    deprecated = Parameter(argument, Parameter.KEYWORD_ONLY, default=None, annotation=annotation)
+    known = signature(current)
+    return known.replace(parameters=[*known.parameters.values(), deprecated])
 
 
 def accept_defaults(inventory_check: Filter) -> Filter:
@@ -59,7 +77,7 @@ def accept_answered(lock_hosts: Filter) -> Filter:
             found += controllers or [host for host in cluster.nodes if host in heard]
         return found
 
-    @wraps(lock_hosts)
+    @_wraps_with(lock_hosts, "answered", list[str])
     def call(model: Any, *more: Any, **named: Any) -> Any:
         return (call_old if len(more) + len(named) == 2 else lock_hosts)(model, *more, **named)
 
@@ -69,7 +87,7 @@ def accept_answered(lock_hosts: Filter) -> Filter:
 def accept_wish(log_levels_report: Filter) -> Filter:
     """Accept `log_levels_report(wish=...)`."""
 
-    @wraps(log_levels_report)
+    @_wraps_with(log_levels_report, "wish", dict[str, Any])
     def call(*given: Any, **named: Any) -> Any:
         if "wish" in named:
             _warn("log_levels_report", "wish", "options")
@@ -82,7 +100,7 @@ def accept_wish(log_levels_report: Filter) -> Filter:
 def accept_interim(server_properties: Filter) -> Filter:
     """Accept `server_properties(host, interim)`, whose parts were called `held` and `kept`."""
 
-    @wraps(server_properties)
+    @_wraps_with(server_properties, "interim", dict[str, Any])
     def call(model: Any, host: Any, staged: Any = None, **named: Any) -> Any:
         if "interim" in named or (staged and "held" in staged):
             _warn("server_properties", "interim", "staged")
@@ -96,7 +114,7 @@ def accept_interim(server_properties: Filter) -> Filter:
 def accept_foreign(cluster_plans: Filter) -> Filter:
     """Accept `cluster_plans(foreign=...)`, and return `interim` and `dynamic` to such a call."""
 
-    @wraps(cluster_plans)
+    @_wraps_with(cluster_plans, "foreign", Literal["report", "remove"])
     def call(model: Any, hostvars: Any, hosts: Any, **named: Any) -> Any:
         if "foreign" not in named:
             return cluster_plans(model, hostvars, hosts, **named)
@@ -118,7 +136,7 @@ def accept_foreign(cluster_plans: Filter) -> Filter:
 def accept_others(preflight: Filter) -> Filter:
     """Accept `preflight(hostvars, others, accept_new_disk)`. Today's second argument lists texts, and its third is a boolean."""
 
-    @wraps(preflight)
+    @_wraps_with(preflight, "others", list[dict[str, Any]])
     def call(model: Any, hostvars: Any, *more: Any, **named: Any) -> Any:
         has_reports = bool(more) and any(isinstance(item, Mapping) for item in more[0] or ())
         has_disks = "accept_new_disk" in named or (len(more) == 2 and _is_disk_list(more[1]))

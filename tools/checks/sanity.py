@@ -87,13 +87,13 @@ def provide_pip_settings() -> None:
 
 
 def copy_checkout(target: Path) -> list[str]:
-    """Copy what git tracks or would track; links (.collections leads back to the checkout itself) stay behind."""
+    """Copy what git tracks or would track; links to folders (.collections leads back to the checkout itself) stay behind."""
     command = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"]
     listed = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout.split("\0")
-    names = [name for name in listed if name and (ROOT / name).is_file() and not (ROOT / name).is_symlink()]
+    names = [name for name in listed if name and (ROOT / name).is_file()]
     for name in names:
         (target / name).parent.mkdir(parents=True, exist_ok=True)
-        shutil.copy2(ROOT / name, target / name)
+        shutil.copy2(ROOT / name, target / name, follow_symlinks=False)
     return names
 
 

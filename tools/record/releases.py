@@ -97,6 +97,17 @@ def read_documented(collections: Path) -> Names:
     return names
 
 
+def read_signatures(collections: Path) -> Names:
+    """Return the internal filters as their functions declare them. Up to 0.3.0, their pages list the arguments instead."""
+    if not any((collections / IN_COLLECTIONS).glob("plugins/filter/internal/*.yml")):
+        return {}
+    # In a process of its own, because this one may have imported another release.
+    command = [sys.executable, "-m", "tools.record.filter_signatures"]
+    environment = {**os.environ, "PYTHONPATH": str(collections)}
+    signatures = json.loads(subprocess.check_output(command, cwd=ROOT, env=environment, stdin=subprocess.DEVNULL))
+    return {f"filter internal.{name}": signature for name, signature in signatures.items()}
+
+
 def follow_redirects(root: Path, documented: Names) -> Names:
     """Return the names as plays write them. ansible-doc lists only the target of a redirect, such as `internal.refuse`."""
     routing = yaml.safe_load((root / "meta/runtime.yml").read_text(encoding="utf-8")).get("plugin_routing", {})
@@ -120,7 +131,8 @@ def read_names(collections: Path) -> Names:
         *(f"{kind} {name}" for kind, name in re.findall(r"- (alert|record): ['\"]?([\w:]+)", rules)),
         *(f"dashboard {json.loads(path.read_bytes())['uid']}" for path in root.glob("templates/dashboards/*.json")),
     ]
-    names = follow_redirects(root, read_documented(collections)) | {name: {} for name in bare}
+    declared = read_documented(collections) | read_signatures(collections)
+    names = follow_redirects(root, declared) | {name: {} for name in bare}
     return {name: {key: words for key, words in names[name].items() if words} for name in sorted(names)}
 
 

@@ -13,7 +13,7 @@ RULES = ROOT / "templates" / "rules"
 ROLE = ROOT / "roles" / "prometheus"
 sys.path.insert(0, str(ROOT / ".collections"))
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._prometheus_rules import prometheus_rules
+from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import prometheus_rules
 from ansible_collections.kraftops.kafka.plugins.filter.inventory_check import inventory_check
 from ansible_collections.kraftops.kafka.plugins.module_utils._model import connect
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain, to_plain

@@ -23,13 +23,15 @@ PLUGINS = [
 ]
 
 
-def read_block(kind, name, block="DOCUMENTATION"):
-    text = FILES[kind][name].read_text(encoding="utf-8")
-    return text.split(f'{block} = r"""')[1].split('"""')[0]
+def read_page(path):
+    text = path.read_text(encoding="utf-8")
+    if path.suffix == ".yml":
+        return yaml.safe_load(text)["DOCUMENTATION"]
+    return yaml.safe_load(text.split('DOCUMENTATION = r"""')[1].split('"""')[0])
 
 
 def read_fragments(kind, name):
-    return yaml.safe_load(read_block(kind, name)).get("extends_documentation_fragment", [])
+    return read_page(FILES[kind][name]).get("extends_documentation_fragment", [])
 
 
 @pytest.mark.parametrize("kind", ["role", "module", "filter", "lookup", "callback"])

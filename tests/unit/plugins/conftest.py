@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._preflight import preflight
+from ansible_collections.kraftops.kafka.plugins.filter.internal.preflight_verdict import preflight
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.components import find_services
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import (
     Cluster,

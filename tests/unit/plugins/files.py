@@ -9,5 +9,7 @@ FOLDERS = {"module": "modules", "action": "action", "filter": "filter", "lookup"
 
 
 def find_plugins(kind: str) -> dict[str, Path]:
-    """Return the files of one kind of plugin, by the names that playbooks use."""
-    return {path.stem.removeprefix("_"): path for path in sorted((PLUGINS / FOLDERS[kind]).rglob("*.py"))}
+    """Return the files of one kind of plugin, by the names that playbooks use. Internal filters share files, so each has its page."""
+    folder = PLUGINS / FOLDERS[kind]
+    paths = [*folder.glob("*.py"), *folder.glob("internal/_*.yml")] if kind == "filter" else folder.rglob("*.py")
+    return {path.stem.removeprefix("_"): path for path in sorted(paths)}

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import json
+from typing import Literal
 
 import pytest
 
+from tools.record.filter_signatures import describe_filter
 from tools.record.releases import NAMES_FILE, ROOT, add_names, find_newly_required, read_names
 
 # In the first release, these were parts of other playbooks. They could not run alone, and no page named them.
 STAGES = "answered change cluster levels levels_after_restart lock plan_changes preflight report settle shipping unlock"
-# The releases differ in the order of these filters' arguments, and a page can show only one order. test_old_filters.py uses the other.
+# The releases differ in the order of these filters' arguments, and a signature shows only one order. test_old_filters.py uses the other.
 TWO_ORDERS = {"filter lock_hosts", "filter log_levels_report"}
 
 
@@ -21,9 +23,8 @@ def today():
 
 
 def find_losses(name, then, now):
-    lost = [
-        f"{key} {word}" for key in ("takes", "returns") for word in then.get(key, []) if word not in now.get(key, [])
-    ]
+    lost = [f"takes {word}" for word in then.get("takes", []) if word not in now.get("takes", []) and "=" not in word]
+    lost += [f"returns {word}" for word in then.get("returns", []) if word not in now.get("returns", [])]
     required = find_newly_required(then, now)
     if name in TWO_ORDERS:
         required -= set(now["positional"])
@@ -41,6 +42,34 @@ def test_nothing_is_lost(today):
     lost = sorted(recorded.keys() - today.keys() - {f"playbook {name}" for name in STAGES.split()})
     lost += [text for name in recorded if name in today for text in find_losses(name, recorded[name], today[name])]
     assert lost == []
+
+
+def test_no_choice_is_lost(today):
+    """An internal filter declares its choices with `Literal`."""
+    recorded = json.loads(NAMES_FILE.read_text(encoding="utf-8"))
+    assert "format=ini_name" in recorded["filter written_as"]["takes"]
+    lost = []
+    for name in recorded.keys() & today.keys():
+        choices = [word for word in recorded[name].get("takes", []) if "=" in word]
+        lost += [f"{name}: {choice}" for choice in choices if choice not in today[name].get("takes", [])]
+    assert lost == []
+
+
+def test_a_signature_is_recorded_in_the_words_of_a_page():
+    def example(model, host, part: Literal["a", "b"] = "a", *more, needed, check=False):
+        pass
+
+    assert describe_filter(example) == {
+        "takes": ["_input", "check", "host", "more", "needed", "part", "part=a", "part=b"],
+        "requires": ["_input", "host", "needed"],
+        "positional": ["host", "part", "more"],
+        "returns": ["_value"],
+    }
+
+
+def test_a_filter_cannot_hide_its_arguments():
+    with pytest.raises(TypeError, match="must name its arguments"):
+        describe_filter(lambda model, **options: None)
 
 
 @pytest.mark.parametrize(

@@ -14,7 +14,7 @@ import jinja2
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._written_as import written_as
+from ansible_collections.kraftops.kafka.plugins.filter.internal.components import written_as
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._host_library import find_library
 
 ROOT = Path(__file__).resolve().parents[3]

@@ -16,10 +16,9 @@ import yaml
 from ansible.plugins.filter.core import to_bool
 
 from ansible_collections.kraftops.kafka.plugins.filter.endpoint import endpoint
-from ansible_collections.kraftops.kafka.plugins.filter.internal._advertised_address import advertised_address
-from ansible_collections.kraftops.kafka.plugins.filter.internal._host_system import host_system
-from ansible_collections.kraftops.kafka.plugins.filter.internal._web_options import web_options
-from ansible_collections.kraftops.kafka.plugins.filter.internal._written_as import written_as
+from ansible_collections.kraftops.kafka.plugins.filter.internal.components import written_as
+from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import advertised_address, web_options
+from ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run import host_system
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.monitoring_tls import HOST_FILE, TRUST_FILE
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import Findings
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.rule_settings import scale_pace

@@ -6,7 +6,7 @@ from functools import cache
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._prometheus_rules import prometheus_rules
+from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import prometheus_rules
 from ansible_collections.kraftops.kafka.plugins.filter.inventory_check import inventory_check
 from tests.unit.plugins.staged import staged
 from tools.rules import alert_cases, rule_render

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._alertmanager_config import (
+from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import (
     FilterModule,
     alertmanager_config,
 )
@@ -376,7 +376,7 @@ def test_matchers(tmp_path: Path, matcher: str, good: bool) -> None:
 
 
 def test_plugin() -> None:
-    assert FilterModule().filters() == {"_alertmanager_config": alertmanager_config}
+    assert FilterModule().filters()["_alertmanager_config"] is alertmanager_config
 
 
 def test_slack_can_update_its_messages(tmp_path):

@@ -6,8 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._canary_hosts import canary_hosts
-from ansible_collections.kraftops.kafka.plugins.filter.internal._canary_settings import canary_settings
+from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import canary_hosts, canary_settings
 from ansible_collections.kraftops.kafka.plugins.filter.inventory_check import inventory_check
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.endpoints import set_steps
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain, to_plain

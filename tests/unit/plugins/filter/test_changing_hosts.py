@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._changing_hosts import changing_hosts
+from ansible_collections.kraftops.kafka.plugins.filter.internal.plans import changing_hosts
 
 HOSTS = ["broker-2", "broker-1"]
 

@@ -6,10 +6,9 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._cluster_plans import FilterModule, cluster_plans
-from ansible_collections.kraftops.kafka.plugins.filter.internal._log_config import log_config
-from ansible_collections.kraftops.kafka.plugins.filter.internal._server_properties import server_properties
-from ansible_collections.kraftops.kafka.plugins.filter.internal._with_secrets import with_secrets
+from ansible_collections.kraftops.kafka.plugins.filter.internal.components import server_properties, with_secrets
+from ansible_collections.kraftops.kafka.plugins.filter.internal.logs import log_config
+from ansible_collections.kraftops.kafka.plugins.filter.internal.plans import FilterModule, cluster_plans
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.properties import complete_properties
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.process_state import (
     appenders_digest,

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._cluster_status import FilterModule
+from ansible_collections.kraftops.kafka.plugins.filter.internal.diagnosis import FilterModule
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.text_block import WIDTH
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import release_features
 from ansible_collections.kraftops.kafka.plugins.module_utils._run import status as _status

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._adoption_plan import check_inventory
+from ansible_collections.kraftops.kafka.plugins.filter.internal.plans import check_inventory
 from ansible_collections.kraftops.kafka.plugins.module_utils._access.declared import parse_access
 from ansible_collections.kraftops.kafka.plugins.module_utils._access.plan import Seen, plan_access
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.listeners import build_listeners

@@ -5,9 +5,8 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._connect_access import connect_access
-from ansible_collections.kraftops.kafka.plugins.filter.internal._connect_log_config import connect_log_config
-from ansible_collections.kraftops.kafka.plugins.filter.internal._firewall_ports import firewall_ports
+from ansible_collections.kraftops.kafka.plugins.filter.internal.connect import connect_access, connect_log_config
+from ansible_collections.kraftops.kafka.plugins.filter.internal.security import firewall_ports
 from ansible_collections.kraftops.kafka.plugins.module_utils._access.declared import find_problems
 from ansible_collections.kraftops.kafka.plugins.module_utils._files.java_properties import parse_properties
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.connect_secrets import read_secrets

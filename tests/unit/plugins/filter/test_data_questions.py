@@ -6,7 +6,7 @@ from typing import Any, Optional
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._data_questions import FilterModule, data_questions
+from ansible_collections.kraftops.kafka.plugins.filter.internal.plans import FilterModule, data_questions
 from tests.unit.plugins.planned import DAY, TEN_DAYS, base
 from tests.unit.plugins.running_kafka import describe
 
@@ -54,4 +54,4 @@ def test_directories() -> None:
 
 
 def test_it_is_found_by_its_name() -> None:
-    assert FilterModule().filters() == {"_data_questions": data_questions}
+    assert FilterModule().filters()["_data_questions"] is data_questions

@@ -6,8 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._component_lines import component_lines
-from ansible_collections.kraftops.kafka.plugins.filter.internal._differing_hosts import differing_hosts
+from ansible_collections.kraftops.kafka.plugins.filter.internal.components import component_lines, differing_hosts
 
 HOSTS = ["broker-2", "broker-1", "broker-3"]
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._adoption_plan import adoption_plan
+from ansible_collections.kraftops.kafka.plugins.filter.internal.plans import adoption_plan
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.results import read_results
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.answers import find_unchanged_exporters
 from tests.unit.plugins.conftest import Fleet

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._login_check import login_check
+from ansible_collections.kraftops.kafka.plugins.filter.internal.security import login_check
 from ansible_collections.kraftops.kafka.plugins.module_utils._access.loaded_logins import describe_stale
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets import Reference, digest_secret

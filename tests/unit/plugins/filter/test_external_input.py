@@ -7,8 +7,8 @@ import json
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._component_verdict import component_verdict
-from ansible_collections.kraftops.kafka.plugins.filter.internal._scrape_targets import scrape_targets
+from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import scrape_targets
+from ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run import component_verdict
 from ansible_collections.kraftops.kafka.plugins.filter.inventory_check import inventory_check
 
 BUS = {

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._failure_text import HIDDEN, FilterModule, failure_text
+from ansible_collections.kraftops.kafka.plugins.filter.internal.reports import HIDDEN, FilterModule, failure_text
 
 NAME = "Install | Put Grafana in place"
 CASES: list[tuple[dict[str, Any], dict[str, Any], str]] = [
@@ -29,4 +29,4 @@ def test_failure_text(task: dict[str, Any], result: dict[str, Any], expected: st
 
 
 def test_it_is_found_by_its_name() -> None:
-    assert FilterModule().filters() == {"_failure_text": failure_text}
+    assert FilterModule().filters()["_failure_text"] is failure_text

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal import _feature_plan, _other_versions
+from ansible_collections.kraftops.kafka.plugins.filter.internal.plans import FilterModule, feature_plan, other_versions
 from tests.unit.plugins.module_utils.views import as_fact
 
 LEVELS = {"metadata.version": 33, "share.version": 2}
@@ -43,7 +43,7 @@ class Upgraded:
 
     def plan(self, release: Any = "") -> dict[str, Any]:
         """Return the plan."""
-        return _feature_plan.feature_plan(as_fact(self.model), self.hostvars, "orders", release)
+        return feature_plan(as_fact(self.model), self.hostvars, "orders", release)
 
 
 @pytest.fixture
@@ -52,8 +52,8 @@ def upgraded(inventory: Any) -> Upgraded:
 
 
 def test_they_are_found_by_their_names() -> None:
-    assert _feature_plan.FilterModule().filters() == {"_feature_plan": _feature_plan.feature_plan}
-    assert _other_versions.FilterModule().filters() == {"_other_versions": _other_versions.other_versions}
+    assert FilterModule().filters()["_feature_plan"] is feature_plan
+    assert FilterModule().filters()["_other_versions"] is other_versions
 
 
 @pytest.mark.parametrize("release", ["", "4.4", "4.4.0", 4.4])
@@ -89,7 +89,7 @@ def test_every_node_must_run_the_release(upgraded: Upgraded) -> None:
         "orders: broker-2 did not answer. Finalizing needs every node: bring them back first.",
         "orders: still on 4.3.2, not 4.4.0: broker-3. Run kraftops.kafka.upgrade first.",
     ]
-    assert _other_versions.other_versions(as_fact(upgraded.model), upgraded.hostvars, "orders") == ["broker-3"]
+    assert other_versions(as_fact(upgraded.model), upgraded.hostvars, "orders") == ["broker-3"]
 
 
 @pytest.mark.parametrize("values", [{"1": "2", "2": "1"}, {"1": "2", "2": ""}, {}])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._fetched_logs import FilterModule, fetched_logs
+from ansible_collections.kraftops.kafka.plugins.filter.internal.logs import FilterModule, fetched_logs
 
 GOOD = {"bytes": 5, "files": ["server.log"], "cut": None, "unreadable": []}
 
@@ -21,4 +21,4 @@ def test_everybody_is_named() -> None:
 
 
 def test_plugin() -> None:
-    assert FilterModule().filters() == {"_fetched_logs": fetched_logs}
+    assert FilterModule().filters()["_fetched_logs"] is fetched_logs

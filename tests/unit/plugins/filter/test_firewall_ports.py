@@ -7,9 +7,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._firewall_hosts import firewall_hosts
-from ansible_collections.kraftops.kafka.plugins.filter.internal._firewall_obstacle import firewall_obstacle
-from ansible_collections.kraftops.kafka.plugins.filter.internal._firewall_ports import firewall_ports
+from ansible_collections.kraftops.kafka.plugins.filter.internal.security import (
+    firewall_hosts,
+    firewall_obstacle,
+    firewall_ports,
+)
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._firewall.openings import list_sources
 from ansible_collections.kraftops.kafka.plugins.module_utils._firewall.rules import Firewall, Rule, Zone

@@ -8,7 +8,7 @@ from datetime import datetime
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._log_config import log_config
+from ansible_collections.kraftops.kafka.plugins.filter.internal.logs import log_config
 from ansible_collections.kraftops.kafka.plugins.module_utils._logging.volume import (
     JSON_LOG,
     measure_logs,

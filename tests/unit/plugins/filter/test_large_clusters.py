@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._preflight_questions import preflight_questions
+from ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run import preflight_questions
 from ansible_collections.kraftops.kafka.plugins.filter.inventory_check import inventory_check
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.install import InstallError
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.source import plan_sources

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._lock_hosts import FilterModule, lock_hosts
+from ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run import FilterModule, lock_hosts
 
 MODEL: dict[str, Any] = {
     "nodes": dict.fromkeys(["c1", "c2", "c3", "b1", "b2", "y1", "z1"]),

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._lock_verdict import FilterModule, lock_verdict
+from ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run import FilterModule, lock_verdict
 
 MINE: dict[str, Any] = {"held": True, "refused": None, "replaced": None}
 SILENT: dict[str, Any] = {"unreachable": True, "msg": "ssh: connect to host c3 port 22: No route to host"}
@@ -100,4 +100,4 @@ def test_where_nothing_was_asked_nothing_is_said() -> None:
 
 
 def test_it_is_found_by_its_name() -> None:
-    assert FilterModule().filters() == {"_lock_verdict": lock_verdict}
+    assert FilterModule().filters()["_lock_verdict"] is lock_verdict

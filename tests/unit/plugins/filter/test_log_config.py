@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._log_config import FilterModule, log_config
+from ansible_collections.kraftops.kafka.plugins.filter.internal.logs import FilterModule, log_config
 from ansible_collections.kraftops.kafka.plugins.module_utils._logging.config import FILES
 from ansible_collections.kraftops.kafka.plugins.module_utils._logging.levels import get_effective_level
 from ansible_collections.kraftops.kafka.plugins.module_utils._logging.volume import read_rolled_logs
@@ -211,7 +211,7 @@ def test_unknown_host(inventory: Any) -> None:
 
 
 def test_plugin() -> None:
-    assert FilterModule().filters() == {"_log_config": log_config}
+    assert FilterModule().filters()["_log_config"] is log_config
 
 
 @pytest.mark.parametrize("given", [{}, {"kafka_log_file_size": "100MiB"}, {"kafka_log_file_count": 10}])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._log_drift import FilterModule, log_drift
+from ansible_collections.kraftops.kafka.plugins.filter.internal.logs import FilterModule, log_drift
 
 HOSTS = ["controller-1", "broker-1", "broker-2"]
 GOOD: dict[str, Any] = {
@@ -111,4 +111,4 @@ def test_files_that_are_not_written_or_not_loaded(inventory: Any) -> None:
 
 
 def test_plugin() -> None:
-    assert FilterModule().filters() == {"_log_drift": log_drift}
+    assert FilterModule().filters()["_log_drift"] is log_drift

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._log_levels_report import (
+from ansible_collections.kraftops.kafka.plugins.filter.internal.logs import (
     FilterModule,
     log_levels_report,
 )

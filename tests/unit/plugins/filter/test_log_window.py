@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._log_window import FIX, FilterModule, log_window
+from ansible_collections.kraftops.kafka.plugins.filter.internal.logs import FIX, FilterModule, log_window
 
 NOON = 1_795_780_800.0
 ASKED = {"minutes": 15, "since": "", "until": ""}
@@ -57,4 +57,4 @@ def test_problems(asked: dict[str, Any], problems: list[str]) -> None:
 
 
 def test_plugin() -> None:
-    assert FilterModule().filters() == {"_log_window": log_window}
+    assert FilterModule().filters()["_log_window"] is log_window

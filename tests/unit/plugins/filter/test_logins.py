@@ -6,11 +6,9 @@ import json
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._canary_settings import canary_settings
-from ansible_collections.kraftops.kafka.plugins.filter.internal._oauth_needs import oauth_needs
-from ansible_collections.kraftops.kafka.plugins.filter.internal._server_properties import server_properties
-from ansible_collections.kraftops.kafka.plugins.filter.internal._stale_logins import stale_logins
-from ansible_collections.kraftops.kafka.plugins.filter.internal._with_secrets import with_secrets
+from ansible_collections.kraftops.kafka.plugins.filter.internal.components import server_properties, with_secrets
+from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import canary_settings
+from ansible_collections.kraftops.kafka.plugins.filter.internal.security import oauth_needs, stale_logins
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.jaas import parse_entries
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.process_state import without_secrets
 from tests.lab.stores import Identity

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._logs_link import FilterModule, logs_link
+from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import FilterModule, logs_link
 
 COUNTED = {"title": "Log events", "url": "/d/kafka-logs?var-host=x"}
 OTHER = {"title": "Details", "url": "/d/kafka-brokers?x"}
@@ -33,4 +33,4 @@ def test_without_an_address_nothing_changes() -> None:
 
 
 def test_plugin() -> None:
-    assert FilterModule().filters() == {"_logs_link": logs_link}
+    assert FilterModule().filters()["_logs_link"] is logs_link

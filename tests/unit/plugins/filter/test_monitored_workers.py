@@ -7,7 +7,7 @@ import json
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._scrape_targets import scrape_targets
+from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import scrape_targets
 from ansible_collections.kraftops.kafka.plugins.lookup.grafana_dashboards import LookupModule
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.jmx_rules import find_errors
 from tools.rules import rule_render

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._named_by import named_by
+from ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run import named_by
 
 
 @pytest.mark.parametrize(

@@ -7,17 +7,18 @@ import importlib
 import pytest
 from ansible.utils.display import Display
 
-from tests.unit.plugins.files import PLUGINS, find_plugins
 from tests.unit.plugins.filter.test_cluster_plans import SENT, Site
 from tests.unit.plugins.filter.test_log_levels_report import HOSTS, Run
+from tools.record.filter_signatures import load_filters
 
 DATA = "/var/lib/kafka/data"
 
 
 def call(name, *given, **named):
-    path = find_plugins("filter")[name].relative_to(PLUGINS).with_suffix("")
-    plugin = importlib.import_module(f"ansible_collections.kraftops.kafka.plugins.{'.'.join(path.parts)}")
-    return plugin.FilterModule().filters()[path.name](*given, **named)
+    if internal := load_filters().get(f"_{name}"):
+        return internal(*given, **named)
+    plugin = importlib.import_module(f"ansible_collections.kraftops.kafka.plugins.filter.{name}")
+    return plugin.FilterModule().filters()[name](*given, **named)
 
 
 @pytest.fixture(autouse=True)

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._plan_summary import FilterModule, plan_summary
+from ansible_collections.kraftops.kafka.plugins.filter.internal.plans import FilterModule, plan_summary
 
 UNKNOWN = (
     "unknown, no earlier rolling restart in kafka_report_file. Starting takes up to 10 minutes per node (kafka_start_timeout), "
@@ -43,7 +43,7 @@ FILES = [difference("none", "c1"), difference("none", "c2"), difference("none", 
 
 
 def test_it_is_found_by_its_name() -> None:
-    assert FilterModule().filters() == {"_plan_summary": plan_summary}
+    assert FilterModule().filters()["_plan_summary"] is plan_summary
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._preflight import FilterModule, confirmed, preflight
+from ansible_collections.kraftops.kafka.plugins.filter.internal.preflight_verdict import (
+    FilterModule,
+    confirmed,
+    preflight,
+)
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import Findings
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.operating_systems import supported_systems
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.host_artifacts import check_artifacts

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._preflight_questions import (
+from ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run import (
     FilterModule,
     preflight_questions,
 )

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._prometheus_rules import prometheus_rules
+from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import prometheus_rules
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import read_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring import rule_text as text
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.rule_first_step import find_first_step

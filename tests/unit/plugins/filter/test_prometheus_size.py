@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._component_lines import component_lines
+from ansible_collections.kraftops.kafka.plugins.filter.internal.components import component_lines
 from ansible_collections.kraftops.kafka.plugins.filter.inventory_check import inventory_check
 
 GIB = 1 << 30

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal import _recovery_plan
+from ansible_collections.kraftops.kafka.plugins.filter.internal.recovery import FilterModule, recovery_plan
 from tests.unit.plugins.module_utils.views import as_fact
 
 METADATA = "/var/lib/kafka/metadata"
@@ -67,7 +67,7 @@ class Disaster:
 
     def plan(self, chosen: str = "") -> dict[str, Any]:
         """Return the plan."""
-        return _recovery_plan.recovery_plan(as_fact(self.model), self.hostvars, chosen)
+        return recovery_plan(as_fact(self.model), self.hostvars, chosen)
 
     def problems(self, chosen: str = "controller-1") -> list[str]:
         """Return why a recovery is refused, without the name of the cluster."""
@@ -87,7 +87,7 @@ def lost(disaster: Disaster) -> Disaster:
 
 
 def test_it_is_found_by_its_name() -> None:
-    assert _recovery_plan.FilterModule().filters() == {"_recovery_plan": _recovery_plan.recovery_plan}
+    assert FilterModule().filters()["_recovery_plan"] is recovery_plan
 
 
 def test_the_lost_controllers_get_back_what_they_were(lost: Disaster) -> None:

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._roll_turns import FilterModule, roll_turns
+from ansible_collections.kraftops.kafka.plugins.filter.internal.restarts_and_batches import FilterModule, roll_turns
 
 MODEL: dict[str, Any] = {
     "clusters": {
@@ -44,4 +44,4 @@ def test_turns(order: str, most: int, expected: Expected) -> None:
 
 
 def test_it_is_found_by_its_name() -> None:
-    assert FilterModule().filters() == {"_roll_turns": roll_turns}
+    assert FilterModule().filters()["_roll_turns"] is roll_turns

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._run_outcome import run_outcome
+from ansible_collections.kraftops.kafka.plugins.filter.internal.reports import run_outcome
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.components import format_components
 
 

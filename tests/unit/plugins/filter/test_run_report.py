@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._run_report import FilterModule
+from ansible_collections.kraftops.kafka.plugins.filter.internal.reports import FilterModule
 
 
 def test_run_report(fleet: Any) -> None:

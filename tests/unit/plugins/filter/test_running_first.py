@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._running_first import FilterModule, running_first
+from ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run import FilterModule, running_first
 
 
 def variables(running: Any) -> dict[str, Any]:
@@ -42,4 +42,4 @@ def test_of_groups_nothing_is_known() -> None:
 
 
 def test_it_is_found_by_its_name() -> None:
-    assert FilterModule().filters() == {"_running_first": running_first}
+    assert FilterModule().filters()["_running_first"] is running_first

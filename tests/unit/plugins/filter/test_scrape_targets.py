@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._scrape_targets import FilterModule, scrape_targets
+from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import FilterModule, scrape_targets
 
 
 def jobs(inventory: Any) -> dict[str, dict[str, dict[str, str]]]:
@@ -135,4 +135,4 @@ def test_an_exporter_that_has_not_restarted_yet(inventory: Any, wanted: bool) ->
 
 
 def test_plugin() -> None:
-    assert FilterModule().filters() == {"_scrape_targets": scrape_targets}
+    assert FilterModule().filters()["_scrape_targets"] is scrape_targets

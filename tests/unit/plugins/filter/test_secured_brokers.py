@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._secured_brokers import FilterModule
+from ansible_collections.kraftops.kafka.plugins.filter.internal.security import FilterModule
 
 
 def test_one_broker_that_takes_part(inventory: Any) -> None:

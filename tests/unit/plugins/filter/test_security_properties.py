@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._server_properties import server_properties
+from ansible_collections.kraftops.kafka.plugins.filter.internal.components import server_properties
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.handshake import OF_TLS_13, OF_TOOLS
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.security import security_properties
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain

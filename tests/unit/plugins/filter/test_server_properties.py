@@ -7,11 +7,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._server_properties import (
+from ansible_collections.kraftops.kafka.plugins.filter.internal.components import (
     FilterModule,
     server_properties,
+    with_secrets,
 )
-from ansible_collections.kraftops.kafka.plugins.filter.internal._with_secrets import with_secrets
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.property_rules import (
     JMX_REPORTER,
     RESERVED,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._skipped_nodes import skipped_nodes
+from ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run import skipped_nodes
 
 
 @pytest.mark.parametrize(

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._start_plan import start_plan
-from ansible_collections.kraftops.kafka.plugins.filter.internal._with_log_dirs import with_log_dirs
+from ansible_collections.kraftops.kafka.plugins.filter.internal.restarts_and_batches import start_plan, with_log_dirs
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.actions import Copies, Copy, Known
 from ansible_collections.kraftops.kafka.plugins.module_utils._guard.known import describe_known
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain

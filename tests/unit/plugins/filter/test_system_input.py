@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._preflight_questions import preflight_questions
+from ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run import preflight_questions
 
 
 def test_it_reaches_the_preflight_of_that_host_only(inventory: Any) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._tagged_components import tagged_components
+from ansible_collections.kraftops.kafka.plugins.filter.internal.components import tagged_components
 
 COMPONENTS = {
     "host": {"tags": ["host"], "steps": [1]},

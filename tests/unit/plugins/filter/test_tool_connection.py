@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._tools import tools
+from ansible_collections.kraftops.kafka.plugins.filter.internal.components import tools
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.identity import ADMIN_FILE, CLIENT_FILE
 
 FILES = {

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._tools import FilterModule
+from ansible_collections.kraftops.kafka.plugins.filter.internal.components import FilterModule
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.tool_connection import find_routes
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.tools import MARK, tool_files

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._requesting_hosts import requesting_hosts
-from ansible_collections.kraftops.kafka.plugins.filter.internal._unsigned_requests import unsigned_requests
+from ansible_collections.kraftops.kafka.plugins.filter.internal.security import requesting_hosts, unsigned_requests
 
 HOSTS = ["node-1", "node-2", "monitor-1"]
 

@@ -6,7 +6,7 @@ import base64
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._with_exporter_ports import with_exporter_ports
+from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import with_exporter_ports
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 
 

@@ -8,8 +8,11 @@ from typing import Any
 import pytest
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._server_properties import server_properties
-from ansible_collections.kraftops.kafka.plugins.filter.internal._with_secrets import FilterModule, with_secrets
+from ansible_collections.kraftops.kafka.plugins.filter.internal.components import (
+    FilterModule,
+    server_properties,
+    with_secrets,
+)
 
 KEY = "acme.password"
 
@@ -25,4 +28,4 @@ def test_the_way_of_a_secret_from_the_inventory_to_the_file(inventory: Any) -> N
 
 
 def test_plugin() -> None:
-    assert FilterModule().filters() == {"_with_secrets": with_secrets}
+    assert FilterModule().filters()["_with_secrets"] is with_secrets

@@ -6,9 +6,9 @@ from functools import cache
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._adoption_plan import check_inventory
-from ansible_collections.kraftops.kafka.plugins.filter.internal._oauth_needs import oauth_needs
-from ansible_collections.kraftops.kafka.plugins.filter.internal._prometheus_rules import prometheus_rules
+from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import prometheus_rules
+from ansible_collections.kraftops.kafka.plugins.filter.internal.plans import check_inventory
+from ansible_collections.kraftops.kafka.plugins.filter.internal.security import oauth_needs
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.found import MARK
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.oauth import add_validators

@@ -6,7 +6,7 @@ import os
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._adoption_plan import check_inventory
+from ansible_collections.kraftops.kafka.plugins.filter.internal.plans import check_inventory
 from ansible_collections.kraftops.kafka.plugins.module_utils._adoption.plan import plan_adoption
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.installation import find_homes
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.node_exporter import find_node_exporters

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._adoption_plan import check_inventory
+from ansible_collections.kraftops.kafka.plugins.filter.internal.plans import check_inventory
 from ansible_collections.kraftops.kafka.plugins.module_utils._adoption.plan import Adoption, plan_adoption
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.properties import complete_properties
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._election_plan import election_plan
+from ansible_collections.kraftops.kafka.plugins.filter.internal.recovery import election_plan
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.moves import Stored
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.confirmations import split_items
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.next_step import NextStep, merge_steps

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._host_system import FilterModule
+from ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run import FilterModule
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import LINES
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.operating_systems import (
     SYSTEMS,

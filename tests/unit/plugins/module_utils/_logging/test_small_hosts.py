@@ -6,8 +6,8 @@ import re
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._current_model import current_model
-from ansible_collections.kraftops.kafka.plugins.filter.internal._log_config import log_config
+from ansible_collections.kraftops.kafka.plugins.filter.internal.logs import log_config
+from ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run import current_model
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.units import read_size
 
 GIB, MIB = 1 << 30, 1 << 20

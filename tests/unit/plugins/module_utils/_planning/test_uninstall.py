@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._installed_items import installed_items
+from ansible_collections.kraftops.kafka.plugins.filter.internal.components import installed_items
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.uninstall import find_installed
 
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.filter.internal._current_model import current_model
+from ansible_collections.kraftops.kafka.plugins.filter.internal.start_of_run import current_model
 from ansible_collections.kraftops.kafka.plugins.module_utils._preflight.security import find_next
 
 PLAIN = {"listeners": "CLIENT://:9092", "controller.listener.names": "CONTROLLER"}

@@ -1,0 +1,1 @@
+_adoption_plan.yml

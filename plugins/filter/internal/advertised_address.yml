@@ -1,0 +1,1 @@
+_advertised_address.yml

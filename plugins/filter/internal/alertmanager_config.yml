@@ -1,0 +1,1 @@
+_alertmanager_config.yml

@@ -1,0 +1,1 @@
+_batch_question.yml

@@ -1,0 +1,1 @@
+_canary_hosts.yml

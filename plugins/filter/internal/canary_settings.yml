@@ -1,0 +1,1 @@
+_canary_settings.yml

@@ -1,0 +1,1 @@
+_changing_hosts.yml

@@ -1,0 +1,1 @@
+_cluster_plans.yml

@@ -1,0 +1,1 @@
+_cluster_status.yml

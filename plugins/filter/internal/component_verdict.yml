@@ -1,0 +1,1 @@
+_component_verdict.yml

@@ -1,0 +1,1 @@
+_connect_log_config.yml

@@ -1,0 +1,1 @@
+_controller_listeners.yml

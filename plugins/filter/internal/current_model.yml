@@ -1,0 +1,1 @@
+_current_model.yml

@@ -1,0 +1,1 @@
+_differing_hosts.yml

@@ -1,0 +1,1 @@
+_doctor_readers.yml

@@ -1,0 +1,1 @@
+_election_plan.yml

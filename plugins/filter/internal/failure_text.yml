@@ -1,0 +1,1 @@
+_failure_text.yml

@@ -1,0 +1,1 @@
+_fetched_logs.yml

@@ -1,0 +1,1 @@
+_firewall_hosts.yml

@@ -1,0 +1,1 @@
+_firewall_obstacle.yml

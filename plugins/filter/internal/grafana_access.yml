@@ -1,0 +1,1 @@
+_grafana_access.yml

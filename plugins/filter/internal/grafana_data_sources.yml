@@ -1,0 +1,1 @@
+_grafana_data_sources.yml

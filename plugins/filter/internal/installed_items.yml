@@ -1,0 +1,1 @@
+_installed_items.yml

@@ -1,0 +1,1 @@
+_joining_controllers.yml

@@ -1,0 +1,1 @@
+_load_test_plan.yml

@@ -1,0 +1,1 @@
+_lock_hosts.yml

@@ -1,0 +1,1 @@
+_log_config.yml

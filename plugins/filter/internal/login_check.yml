@@ -1,0 +1,1 @@
+_login_check.yml

@@ -1,0 +1,1 @@
+_logs_link.yml

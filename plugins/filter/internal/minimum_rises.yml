@@ -1,0 +1,1 @@
+_minimum_rises.yml

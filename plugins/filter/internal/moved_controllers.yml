@@ -1,0 +1,1 @@
+_moved_controllers.yml

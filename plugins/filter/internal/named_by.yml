@@ -1,0 +1,1 @@
+_named_by.yml

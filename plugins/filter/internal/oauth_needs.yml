@@ -1,0 +1,1 @@
+_oauth_needs.yml

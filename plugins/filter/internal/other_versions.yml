@@ -1,0 +1,1 @@
+_other_versions.yml

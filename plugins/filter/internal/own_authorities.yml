@@ -1,0 +1,1 @@
+_own_authorities.yml

@@ -1,0 +1,1 @@
+_preflight_questions.yml

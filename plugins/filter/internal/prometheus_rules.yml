@@ -1,0 +1,1 @@
+_prometheus_rules.yml

@@ -1,0 +1,1 @@
+_recovery_plan.yml

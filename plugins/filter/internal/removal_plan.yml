@@ -1,0 +1,1 @@
+_removal_plan.yml

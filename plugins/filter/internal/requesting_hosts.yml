@@ -1,0 +1,1 @@
+_requesting_hosts.yml

@@ -1,0 +1,1 @@
+_roll_turns.yml

@@ -1,0 +1,1 @@
+_run_report.yml

@@ -1,0 +1,1 @@
+_running_first.yml

@@ -1,0 +1,1 @@
+_scrape_targets.yml

@@ -1,0 +1,1 @@
+_secured_brokers.yml

@@ -1,0 +1,1 @@
+_server_properties.yml

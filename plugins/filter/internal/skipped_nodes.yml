@@ -1,0 +1,1 @@
+_skipped_nodes.yml

@@ -1,0 +1,1 @@
+_space_plan.yml

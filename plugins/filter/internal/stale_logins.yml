@@ -1,0 +1,1 @@
+_stale_logins.yml

@@ -1,0 +1,1 @@
+_start_plan.yml

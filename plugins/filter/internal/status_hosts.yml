@@ -1,0 +1,1 @@
+_status_hosts.yml

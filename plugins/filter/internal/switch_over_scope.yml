@@ -1,0 +1,1 @@
+_switch_over_scope.yml

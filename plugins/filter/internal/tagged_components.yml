@@ -1,0 +1,1 @@
+_tagged_components.yml

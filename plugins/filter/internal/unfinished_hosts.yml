@@ -1,0 +1,1 @@
+_unfinished_hosts.yml

@@ -1,0 +1,1 @@
+_unsigned_requests.yml

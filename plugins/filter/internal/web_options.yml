@@ -1,0 +1,1 @@
+_web_options.yml

@@ -1,0 +1,1 @@
+_with_exporter_ports.yml

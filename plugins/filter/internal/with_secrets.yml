@@ -1,0 +1,1 @@
+_with_secrets.yml

@@ -1,0 +1,1 @@
+_written_as.yml
