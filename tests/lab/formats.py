@@ -1,7 +1,7 @@
 """The readers of the formats themselves, asked for what our writers write: run by hand, the answers are kept as a fixture.
 
 python -m tests.lab.formats    with `java` and `go` on the path; gopkg.in/ini.v1 comes from the Go module proxy.
-It writes tests/fixtures/formats/read.json, which tests/unit/plugins/module_utils/test_formats.py compares with.
+It writes tests/fixtures/formats/read.json, which tests/unit/plugins/module_utils/_files/test_formats.py compares with.
 """
 
 from __future__ import annotations

@@ -21,7 +21,28 @@ sys.path.append(str(ROOT))
 
 from tools.install import interpreters
 
-TESTS = ("tests/unit/plugins/filter", "tests/unit/plugins/plugin_utils", "tests/unit/playbooks")
+# The tests of module_utils that check an inventory or call filters, and so depend on ansible-core.
+PACKAGE_TESTS = (
+    "_inventory",
+    "_access/test_ended_logins.py",
+    "_config/test_certificate_owners.py",
+    "_config/test_logins.py",
+    "_config/test_security_properties.py",
+    "_logging/test_json_logs.py",
+    "_monitoring/test_monitored_workers.py",
+    "_planning/test_higher_minimum.py",
+    "_planning/test_many_actions.py",
+    "_planning/test_prometheus_size.py",
+    "_planning/test_role_changes.py",
+    "_planning/test_tiering_removed.py",
+    "_run/test_tool_connection.py",
+)
+TESTS = (
+    "tests/unit/plugins/filter",
+    *(f"tests/unit/plugins/module_utils/{path}" for path in PACKAGE_TESTS),
+    "tests/unit/plugins/plugin_utils",
+    "tests/unit/playbooks",
+)
 # One line that the check of each inventory must print.
 ANSWERS = {
     "combined": "small: tolerates the loss of 1 of 3 controllers (majority 2).",

@@ -63,6 +63,12 @@ def check_requirements(collections: Path) -> list[str]:
     return [f"{name}: ansible-builder does not find this requirement" for name in REQUIRED if name not in found]
 
 
+def check_links(installed: Path) -> list[str]:
+    """The pages of internal filters whose link was lost; without it, ansible-doc does not find a filter by the name that plays use."""
+    links = [path.relative_to(ROOT) for path in ROOT.glob("plugins/filter/internal/*.yml") if path.is_symlink()]
+    return [f"{link}: no link after the installation" for link in links if not (installed / link).is_symlink()]
+
+
 def main() -> int:
     """Build, look inside, install, run."""
     with tempfile.TemporaryDirectory(prefix="kraftops-") as name:
@@ -75,7 +81,7 @@ def main() -> int:
         found = problems(files, known_to_git())
         print(f"{tarball.name}: {len(files)} files, {tarball.stat().st_size / 1024:.0f} kB")
         ansible("ansible-galaxy", "collection", "install", "--offline", "-p", name, str(tarball), folder=work, **place)
-        found += check_requirements(work)
+        found += check_requirements(work) + check_links(work / "ansible_collections/kraftops/kafka")
         for problem in found:
             print(problem)
         shutil.copytree(ROOT / "inventories/example", work / "example")

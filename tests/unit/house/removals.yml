@@ -9,10 +9,10 @@ cases:
       - tests/unit/plugins/module_utils/_planning/test_removed_properties.py::test_a_default_that_keeps_more_is_restored_live
       - tests/unit/plugins/module_utils/_planning/test_property_changes.py::test_a_value_of_ours_goes_when_no_process_would_fall_back
       - tests/unit/plugins/module_utils/_planning/test_property_changes.py::test_a_value_of_a_node_goes_when_it_would_not_fall_back
-      - tests/unit/plugins/filter/test_tiering_removed.py::test_the_revert_is_refused_while_a_topic_is_tiered
+      - tests/unit/plugins/module_utils/_planning/test_tiering_removed.py::test_the_revert_is_refused_while_a_topic_is_tiered
   - variables: kafka_plugins kafka_plugin_dirs
     tests:
-      - tests/unit/plugins/filter/test_tiering_removed.py::test_the_folders_of_removed_plug_ins_are_named
+      - tests/unit/plugins/module_utils/_planning/test_tiering_removed.py::test_the_folders_of_removed_plug_ins_are_named
   - variables: kafka_topics
     tests:
       - tests/unit/plugins/modules/test_kafka_topics.py::test_a_config_and_a_topic_that_are_taken_out_stay_until_the_advice_is_followed
@@ -31,7 +31,7 @@ cases:
       - tests/unit/plugins/modules/test_kafka_users_removal.py::test_the_last_deleted_quota_is_named_and_can_be_removed
   - variables: kafka_listeners kafka_sasl_mechanisms kafka_oauth kafka_super_users
     tests:
-      - tests/unit/plugins/filter/test_ended_logins.py::test_users_names_what_was_removed_and_site_restarts_without_it
+      - tests/unit/plugins/module_utils/_access/test_ended_logins.py::test_users_names_what_was_removed_and_site_restarts_without_it
   - variables: kafka_log_levels kafka_log_levels_brokers kafka_log_levels_controllers kafka_log_levels_host
     tests:
       - molecule/log_levels/tests/test_1_declared.py::test_loggers_that_are_removed_are_back_and_silent_and_a_new_one_comes_with_the_file
@@ -57,10 +57,10 @@ cases:
       - molecule/secure/tests/test_monitoring_tls.py::test_the_proxy_is_renewed_and_removed_without_a_restart_of_kafka
   - variables: kafka_firewall_enabled
     tests:
-      - tests/unit/plugins/filter/test_firewall_ports.py::test_rules_that_stay_without_the_switch_are_named
+      - tests/unit/plugins/filter/internal/test_firewall_ports.py::test_rules_that_stay_without_the_switch_are_named
   - variables: kafka_firewall_clients kafka_firewall_viewers kafka_firewall_scrapers kafka_firewall_nodes
     tests:
-      - tests/unit/plugins/filter/test_firewall_ports.py::test_a_network_that_is_taken_out_is_no_longer_wanted
+      - tests/unit/plugins/filter/internal/test_firewall_ports.py::test_a_network_that_is_taken_out_is_no_longer_wanted
       - tests/unit/plugins/modules/test_firewall_rules.py::test_check_mode_then_a_run_then_nothing
   - variables: prometheus_alert_rules prometheus_alert_rules_files prometheus_scrape_configs prometheus_remote_write
     tests:

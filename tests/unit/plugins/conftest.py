@@ -1,4 +1,4 @@
-"""A fleet of Kafka hosts as the preflight sees it: what they report, and what the stages of a run do to their disks."""
+"""Fixtures: an inventory, and a fleet of hosts as the preflight sees it, with their reports and what a run does to their disks."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import
     to_plain,
 )
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._role_specs import read_role_defaults
+from tests.unit.plugins.inventories import DEFAULTS, Inventory
 
 DATA, METADATA = "/var/lib/kafka/data", "/var/lib/kafka/metadata"
 GIB = 1024**3
@@ -371,3 +372,21 @@ def running() -> Fleet:
     fleet = Fleet()
     fleet.run()
     return fleet
+
+
+@pytest.fixture
+def make() -> Callable[..., Inventory]:
+    """Return a maker of inventories: `make(controllers=3, brokers=3, monitoring=True)`."""
+    return Inventory
+
+
+@pytest.fixture
+def inventory() -> Inventory:
+    """Return the usual inventory."""
+    return Inventory()
+
+
+@pytest.fixture
+def defaults() -> dict[str, Any]:
+    """Return the defaults of all roles."""
+    return DEFAULTS

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import prometheus_rules
-from tests.unit.plugins.filter.test_external_input import check
+from tests.unit.plugins.module_utils._inventory.test_external_input import check
 from tests.unit.plugins.staged import staged
 from tests.unit.rules.test_alerts import ALERTS, CHECKS, EITHER_EXPORTER, NEW, OLD, ROOT, needs, recorded, rendered
 from tools.rules import alert_cases, rule_render

@@ -7,8 +7,8 @@ import importlib
 import pytest
 from ansible.utils.display import Display
 
-from tests.unit.plugins.filter.test_cluster_plans import SENT, Site
-from tests.unit.plugins.filter.test_log_levels_report import HOSTS, Run
+from tests.unit.plugins.filter.internal.test_cluster_plans import SENT, Site
+from tests.unit.plugins.filter.internal.test_log_levels_report import HOSTS, Run
 from tools.record.filter_signatures import load_filters
 
 DATA = "/var/lib/kafka/data"

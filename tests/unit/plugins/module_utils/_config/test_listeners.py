@@ -14,7 +14,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._config.listeners i
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._config.security import security_properties
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import Model, from_plain
-from tests.unit.plugins.filter.conftest import Inventory
+from tests.unit.plugins.inventories import Inventory
 
 SERVERS = "controller-1:9093,controller-2:9093,controller-3:9093"
 BOTH = {

@@ -23,7 +23,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.property
     allowed_beyond,
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
-from tests.unit.plugins.filter.conftest import Inventory
+from tests.unit.plugins.inventories import Inventory
 from tests.unit.plugins.java import java_command, unpack_jars
 from tests.unit.plugins.staged import CACHE
 from tools.generate import property_table

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.filter.internal.plans import minimum_rises
-from tests.unit.plugins.filter.test_cluster_plans import BROKERS, Site, operations_of
+from tests.unit.plugins.filter.internal.test_cluster_plans import BROKERS, Site, operations_of
 
 KEY, CANARY = "min.insync.replicas", "__kraftops_canary"
 BALANCE = ("balance", {"kafka_balance_execute": "orders"})

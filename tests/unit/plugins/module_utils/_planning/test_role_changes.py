@@ -5,7 +5,14 @@ import uuid
 
 import pytest
 
-from tests.unit.plugins.filter.test_cluster_plans import BROKERS, CONTROLLERS, NOTHING, Site, operations_of, phase_of
+from tests.unit.plugins.filter.internal.test_cluster_plans import (
+    BROKERS,
+    CONTROLLERS,
+    NOTHING,
+    Site,
+    operations_of,
+    phase_of,
+)
 
 SERVERS, ALL = "controller.quorum.bootstrap.servers", ",".join(BROKERS)
 

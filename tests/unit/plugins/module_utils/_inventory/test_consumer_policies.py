@@ -7,7 +7,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.ask_hosts import list_questions
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.consumer_policies import Policy, list_policies
-from tests.unit.plugins.filter.test_canary_input import check, describe
+from tests.unit.plugins.module_utils._inventory.test_canary_input import check, describe
 
 NAME = "kafka_consumer_policies"
 NIGHTLY, MIRRORED = {"group": "nightly-.*", "max_pause": "26h"}, {"topic": r"eu\..*", "ignore": "yes"}

@@ -16,8 +16,8 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._run.closing import
     describe_open_logins,
     describe_unused_keys,
 )
-from tests.unit.plugins.filter.test_logins import OAUTH, PASSWORD, USERS, render
 from tests.unit.plugins.module_utils._adoption.test_found import check, make_secured
+from tests.unit.plugins.module_utils._config.test_logins import OAUTH, PASSWORD, USERS, render
 from tests.unit.plugins.planned import lines
 from tests.unit.plugins.running_kafka import node
 

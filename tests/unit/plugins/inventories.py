@@ -3,10 +3,7 @@
 from __future__ import annotations
 
 import copy
-from collections.abc import Callable
 from typing import Any
-
-import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.check import inventory_check
@@ -73,21 +70,3 @@ class Inventory:
     def tree(self) -> dict[str, Any]:
         """Return the whole model as plain data."""
         return read_plain(self.model())
-
-
-@pytest.fixture
-def make() -> Callable[..., Inventory]:
-    """Return a maker of inventories: `make(controllers=3, brokers=3, monitoring=True)`."""
-    return Inventory
-
-
-@pytest.fixture
-def inventory() -> Inventory:
-    """Return the usual inventory."""
-    return Inventory()
-
-
-@pytest.fixture
-def defaults() -> dict[str, Any]:
-    """Return the defaults of all roles."""
-    return DEFAULTS

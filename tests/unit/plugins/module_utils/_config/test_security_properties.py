@@ -13,7 +13,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._config.security im
 from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import from_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.node_input import ClusterState, NodeState
 from ansible_collections.kraftops.kafka.plugins.module_utils._planning.tls_changes import KEEP_TOOLS, find_unsafe_tls
-from tests.unit.plugins.filter.test_cluster_plans import BROKERS, CONTROLLERS, Site, phase_of
+from tests.unit.plugins.filter.internal.test_cluster_plans import BROKERS, CONTROLLERS, Site, phase_of
 
 VERSIONS, SUITES, LIFETIME = "ssl.enabled.protocols", "ssl.cipher.suites", "connections.max.reauth.ms"
 AES_128, AES_256 = "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384"

@@ -4,8 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from tests.unit.plugins.filter.test_cluster_plans import BROKERS, CONTROLLERS, UNIT, Site, compared, operations_of
-from tests.unit.plugins.filter.test_higher_minimum import stop
+from tests.unit.plugins.filter.internal.test_cluster_plans import (
+    BROKERS,
+    CONTROLLERS,
+    UNIT,
+    Site,
+    compared,
+    operations_of,
+)
+from tests.unit.plugins.module_utils._planning.test_higher_minimum import stop
 
 SWITCH, COUNT = "remote.log.storage.system.enable", "rlmm.config.remote.log.metadata.topic.num.partitions"
 TIERED = {SWITCH: True, "remote.log.storage.manager.class.name": "org.example.Storage"}

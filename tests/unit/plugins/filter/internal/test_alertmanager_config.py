@@ -19,7 +19,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._files.marked_yaml 
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.silences import NEVER
 from tests.unit.plugins.staged import staged
 
-ROOT = Path(__file__).resolve().parents[4]
+ROOT = Path(__file__).resolve().parents[5]
 DEFAULTS = yaml.safe_load((ROOT / "roles/alertmanager/defaults/main.yml").read_text(encoding="utf-8"))
 INHIBITIONS = yaml.safe_load((ROOT / "templates/alertmanager/inhibitions.yml").read_text(encoding="utf-8"))
 SECRET = "s3cr3t"
