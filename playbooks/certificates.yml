@@ -1,6 +1,6 @@
 ---
 # Show when the certificates of secured clusters expire, and renew those of running nodes that are due. Restarts nothing; with --check it
-# only shows them. See docs/security.md.
+# only shows them. See docs/certificates.md.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
 

@@ -1,6 +1,6 @@
 ---
 # Find what is wrong: causes before their effects, then risks, then what could not be checked. Fails if there is a problem.
-# Changes nothing and takes no lock. -e kafka_doctor_bundle=bundle.tar.gz also packs logs and configuration. See docs/on_call.md.
+# Changes nothing and takes no lock. -e kafka_doctor_bundle=bundle.tar.gz also packs logs and configuration. See docs/doctor.md.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
 

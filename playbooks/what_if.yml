@@ -1,6 +1,6 @@
 ---
 # What if these died now? -e kafka_what_if_rack=a, or -e kafka_what_if_hosts=broker-1,broker-2. Without a question, tries every rack and
-# every host. Changes nothing. See docs/on_call.md.
+# every host. Changes nothing. See docs/what_if.md.
 - name: Check the inventory
   ansible.builtin.import_playbook: stages/check_inventory.yml
 

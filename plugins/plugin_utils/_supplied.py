@@ -345,7 +345,7 @@ def _check_signers(signers: list[x509.Certificate], now: datetime.datetime) -> I
         ends = find_dates(signer)[1]
         if ends <= now:
             why = f"the authority {format_subject(signer.subject)} expired on {ends:%Y-%m-%d}"
-            yield why, 'Follow "An authority that has expired" in docs/security.md'
+            yield why, 'Follow "An authority that has expired" in docs/certificates.md'
 
 
 def _check_root(last: x509.Certificate, trusted: list[x509.Certificate]) -> Iterator[tuple[str, str]]:

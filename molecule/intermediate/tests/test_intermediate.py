@@ -1,4 +1,4 @@
-"""An intermediate CA is replaced as docs/security.md describes it: under the same root, and under another one."""
+"""An intermediate CA is replaced as docs/certificates.md describes it: under the same root, and under another one."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def test_the_refusal_leads_to_steps_that_lose_no_message():
     run_site(first)
     refused = playbook("playbooks/replace_authority.yml")
     assert refused.code == 2
-    assert "an intermediate one. Follow docs/security.md" in words(refused.output)
+    assert "an intermediate one. Follow docs/certificates.md" in words(refused.output)
     assert "will trust only after a restart" in words(run_site(third, root, code=2).output)
 
     live = Live()

@@ -54,7 +54,7 @@ def test_the_authority_is_replaced_while_messages_flow(live: Live, authority: Pa
 
 
 def test_the_way_out_of_an_expired_authority(live: Live, authority: Path, shop: Client, tmp_path: Path) -> None:
-    """The steps of docs/security.md. Messages, users and ACLs stay."""
+    """The steps of docs/certificates.md. Messages, users and ACLs stay."""
     monitor, certificate, mark = live.monitors[0], authority / "ca.crt", uuid.uuid4().hex
     live.run(monitor, f"echo {mark} | {shop.command} -P -t orders")
     before = find_issuers(live)

@@ -39,9 +39,9 @@ LOST_DISK = (
 )
 # No run renews a CA, and replace_authority replaces only that of a cluster.
 AUTHORITIES = {
-    TRUST_FILE: ('Follow "Replace the CA" in docs/security.md', f"{PLAYBOOK}replace_authority"),
+    TRUST_FILE: ('Follow "Replace the CA" in docs/certificates.md', f"{PLAYBOOK}replace_authority"),
     MONITORING_TRUST_FILE: (
-        'Replace the monitoring CA as if its folder were lost: see "Monitoring" in docs/security.md',
+        "Replace the monitoring CA as if its folder were lost: see docs/monitoring_tls.md",
         f"{PLAYBOOK}site",
     ),
     CONNECT_TRUST_FILE: (

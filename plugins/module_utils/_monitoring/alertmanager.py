@@ -82,7 +82,7 @@ class Inhibition(TypedDict):
 
 @dataclass(frozen=True)
 class Wishes:
-    """The settings from the inventory; names as in the filter's documentation."""
+    """The settings from the inventory; names as in the filter alertmanager_config."""
 
     receivers: list[Any] = field(default_factory=list)
     watchdog: dict[str, Any] = field(default_factory=dict)

@@ -93,11 +93,11 @@ def choose_step(cluster: str, certificates: Certificates, silent: list[str]) -> 
     """
     authorities = certificates[0][1]["authorities"]
     behind = [name for name, item in certificates if not _is_current(item)]
-    refused, way_out = "", NextStep("Replace the authority by hand, as docs/security.md describes")
+    refused, way_out = "", NextStep("Replace the authority by hand, as docs/certificates.md describes")
     if certificates[0][1]["mode"] != "own":
-        refused = "another authority signs its certificates. Follow docs/security.md to replace it"
+        refused = "another authority signs its certificates. Follow docs/certificates.md to replace it"
     elif any(authority["issuer"] != authority["subject"] for authority in authorities):
-        refused = "its authority is an intermediate one. Follow docs/security.md to replace it"
+        refused = "its authority is an intermediate one. Follow docs/certificates.md to replace it"
     elif silent:
         refused = (
             f"{list_hosts(silent)} did not answer, and may need the previous authority. Start each such host, "

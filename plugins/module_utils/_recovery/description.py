@@ -17,7 +17,7 @@ from .._base.untag import JINJA
 HEAD = """\
 ---
 # Topics, users, ACLs and quotas of cluster {name} as variables of an inventory. To create them elsewhere, add this file to the variables
-# of the group kafka, set the passwords, which Kafka does not reveal, and run topics.yml and users.yml.
+# of the group kafka, set the passwords, which Kafka does not reveal, and run kraftops.kafka.topics and kraftops.kafka.users.
 """
 OTHER_ACLS = "# kafka_acls cannot express the following ACLs. Create them with kafka-acls.\n"
 CLUSTER = "cluster"

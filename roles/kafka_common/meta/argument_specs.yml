@@ -65,7 +65,7 @@ argument_specs:
               - present
               - absent
       kafka_consumer_policies:
-        description: What the alerts and the doctor should know about consumer groups (docs/monitoring.md). The first entry that matches
+        description: What the alerts and the doctor should know about consumer groups (docs/alerting.md). The first entry that matches
           applies. Set it for the hosts of a cluster, or for the monitoring hosts to cover all clusters.
         type: list
         elements: dict

@@ -1,6 +1,6 @@
 ---
 # Who signs the certificates: own, the cluster's own authority, which the first run creates; csr, another one, to which you send the requests of the
-# hosts; files, another one, from which you have certificates with their keys (docs/security.md).
+# hosts; files, another one, from which you have certificates with their keys (docs/certificates.md).
 kafka_tls_mode: own
 
 # Folder on the control node with the cluster's certificate authority, or the requests or certificates of its hosts; empty for .kafka_tls/<cluster>

@@ -10,7 +10,7 @@ argument_specs:
     options:
       kafka_tls_mode:
         description: 'Who signs the certificates: own, the cluster''s own authority, which the first run creates; csr, another one, to which
-          you send the requests of the hosts; files, another one, from which you have certificates with their keys (docs/security.md).'
+          you send the requests of the hosts; files, another one, from which you have certificates with their keys (docs/certificates.md).'
         type: str
         choices: [own, csr, files]
         default: own

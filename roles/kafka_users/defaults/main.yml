@@ -1,5 +1,5 @@
 ---
-# Users by name, for clusters with TLS. Each has a password, and what it may do (docs/security.md):
+# Users by name, for clusters with TLS. Each has a password, and what it may do (docs/users.md):
 #   shop: {password: "{{ vault_shop_password }}", produce: [orders], consume: {topics: [payments-*], groups: [shop]}}
 #   "CN=partner,O=Example": {produce: [orders]}   # logs in with a certificate that has this subject
 #   billing: {keep_password: true, produce: [invoices]}   # exists already, with a password that stays as it is

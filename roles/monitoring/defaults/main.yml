@@ -1,5 +1,5 @@
 ---
-# TLS for node_exporter, Prometheus and Alertmanager, which then accept only clients with a certificate (docs/security.md). Set it for all hosts.
+# TLS for node_exporter, Prometheus and Alertmanager, which then accept only clients with a certificate (docs/monitoring_tls.md). Set it for all hosts.
 monitoring_tls: false
 # Folder on the control node with the CA of these certificates; empty for .kafka_tls/_monitoring beside the inventory.
 monitoring_tls_dir: ""

@@ -9,7 +9,7 @@ argument_specs:
       - Internal. Run the playbook C(kraftops.kafka.site).
     options:
       monitoring_tls:
-        description: TLS for node_exporter, Prometheus and Alertmanager, which then accept only clients with a certificate (docs/security.md).
+        description: TLS for node_exporter, Prometheus and Alertmanager, which then accept only clients with a certificate (docs/monitoring_tls.md).
           Set it for all hosts.
         type: bool
         default: false

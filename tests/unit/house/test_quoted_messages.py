@@ -1,4 +1,4 @@
-"""The messages that the operations guide and the runbooks explain are those that are printed."""
+"""The messages that docs/troubleshooting.md and the runbooks explain are those that are printed."""
 
 import re
 from pathlib import Path

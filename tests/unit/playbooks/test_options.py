@@ -49,7 +49,7 @@ LEFT = {
     "prometheus_reload": {"timeout"},
     "search_index_template": {"timeout"},
 }
-# For people's own playbooks, as README.md says; the run uses the same code.
+# For people's own playbooks, as docs/kraft.md says; the run uses the same code.
 FOR_PEOPLE = {"placement", "quorum"}
 # No role needs these, but a release has offered them.
 RELEASED = {"logs_link", "stale_logins"}

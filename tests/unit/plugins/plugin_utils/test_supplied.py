@@ -276,4 +276,4 @@ def test_an_expired_authority_is_refused(tmp_path: Path, mode: str) -> None:
     assert inspect(folder, mode=mode) == []
     _path, why, fix = inspect_certificate(owner_in(folder, mode), read, NOW + timedelta(days=9999))["findings"][-1]
     assert why.startswith("the authority CN=")
-    assert fix == 'Follow "An authority that has expired" in docs/security.md'
+    assert fix == 'Follow "An authority that has expired" in docs/certificates.md'
