@@ -14,7 +14,6 @@ from .._base.mechanisms import SCRAM_512
 from .._base.problems import Advice, merge_findings
 from .._base.program_dirs import USUAL
 from .._results.host_report import DeclaredSystem
-from .._results.inventory import PlainModel
 from .connect import ConnectGroup, Connection, Connector, Mirror, Worker
 from .external import ExternalCluster, ExternalNode
 from .service import Service
@@ -318,12 +317,6 @@ def to_plain(model: Model) -> dict[str, Any]:
             name: {key: fields[key] for key in fields.keys() - _ONLY_FOR_PYTHON} for name, fields in whole[kind].items()
         }
     return {**plain, "text": _OPENING.sub(r"\\u007b", json.dumps(whole))}
-
-
-def read_plain(data: PlainModel) -> dict[str, Any]:
-    """Return the whole tree of a model that to_plain has written."""
-    tree: dict[str, Any] = json.loads(str(data["text"]))
-    return tree
 
 
 def from_plain(data: Mapping[str, Any]) -> Model:

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import copy
+import json
 from typing import Any
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.problems import format_finding
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.check import inventory_check
-from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import read_plain
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._artifact_components import components
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._role_specs import read_role_defaults, read_role_specs
 
@@ -20,6 +20,11 @@ DEFAULTS: dict[str, Any] = {
 SPECS = read_role_specs()
 Groups = dict[str, list[str]]
 HostVars = dict[str, dict[str, Any]]
+
+
+def read_plain(model):
+    """Return the whole tree of a model that to_plain has written."""
+    return json.loads(model["text"])
 
 
 class Inventory:

@@ -10,10 +10,10 @@ import pytest
 import yaml
 
 from ansible_collections.kraftops.kafka.plugins.filter.internal.monitoring import prometheus_rules
-from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import read_plain
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring import rule_text as text
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.rule_first_step import find_first_step
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.runbook_links import find_panel_id
+from tests.unit.plugins.inventories import read_plain
 from tests.unit.plugins.module_utils.views import as_fact
 from tools.rules import rule_render
 

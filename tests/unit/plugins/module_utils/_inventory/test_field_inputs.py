@@ -12,8 +12,8 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.check im
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.variable_errors import explain_unreadable
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.variable_types import options_of
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.variable_unread import ELSEWHERE, OTHER_NAMES
-from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import read_plain
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._role_specs import read_role_specs
+from tests.unit.plugins.inventories import read_plain
 
 SIX = "controller-1, controller-2, controller-3 and 3 more"
 PLUGIN = "; list plug-in properties in kafka_extra_properties_allowed"

@@ -9,7 +9,8 @@ import pytest
 from jinja2 import StrictUndefined
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._inventory.cluster_topology import build_model
-from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import read_plain, to_plain
+from ansible_collections.kraftops.kafka.plugins.module_utils._model.model import to_plain
+from tests.unit.plugins.inventories import read_plain
 
 SIX = "controller-1, controller-2, controller-3 and 3 more"
 PORT = "Use a number from 1 to 65535."
