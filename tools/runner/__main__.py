@@ -75,7 +75,15 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
 
 def find_long_parts(plan: Plan, only: Sequence[str]) -> list[Part]:
     """Return what the main job leaves out of the named scenarios, or of all."""
-    return [part for part in plan.find_parts(claims.REST, claims.LONG) if not only or part.claim.name in only]
+    parts = []
+    for claim in plan.claims:
+        if only and claim.name not in only:
+            continue
+        if claim.long_minutes and not claim.cluster.shared:
+            parts.append(Part(claim, claims.WHOLE))
+        else:
+            parts += [Part(claim, claims.REST), Part(claim, claims.LONG)]
+    return [part for part in parts if part.minutes]
 
 
 def choose_more(plan: Plan, base: str, turn: Turn, minutes: float, slowness: float) -> tuple[list[Part], list[Part]]:

@@ -18,6 +18,8 @@ HEADING = "## The scenarios\n"
 LIST = re.compile(re.escape(HEADING) + r"(?:\n### .*\n\n.*\n\n(?:- .*\n)+)*")
 # The parts of a scenario: the tests of every CI run, those marked `long`, and all others.
 KINDS = MAIN, REST, LONG = "main", "rest", "long"
+# The last two in one step, which sets their cluster up only once.
+WHOLE = "whole"
 
 
 @dataclass(frozen=True)
@@ -27,7 +29,7 @@ class Cluster:
     name: str
     hosts: str
     shared: bool = False
-    minutes: float = 0  # to set it up, where several scenarios share it
+    minutes: float = 0  # to set it up, where several scenarios or parts can share it
 
 
 @dataclass(frozen=True)
@@ -65,7 +67,7 @@ class Claim:
 
 @dataclass(frozen=True)
 class Part:
-    """The tests of a scenario that one step runs. Each test is in exactly one part."""
+    """The tests of a scenario that one step runs. Each test is in exactly one part of the KINDS."""
 
     claim: Claim
     kind: str
@@ -78,15 +80,18 @@ class Part:
     @property
     def minutes(self) -> float:
         """How long it should take; 0 if the scenario has no such part."""
-        return {MAIN: self.claim.main_minutes, REST: self.claim.minutes, LONG: self.claim.long_minutes}[self.kind]
+        claim = self.claim
+        if self.kind == WHOLE:
+            return claim.minutes + claim.long_minutes - claim.cluster.minutes
+        return {MAIN: claim.main_minutes, REST: claim.minutes, LONG: claim.long_minutes}[self.kind]
 
     @property
     def selection(self) -> str:
         """The options with which pytest runs these tests."""
         main = " or ".join(self.claim.main)
-        if self.kind != REST:
+        if self.kind in (MAIN, LONG):
             return "-m long" if self.kind == LONG else f"-m 'not long' -k '{main}'"
-        options = ["-m 'not long'"] if self.claim.long_minutes else []
+        options = ["-m 'not long'"] if self.claim.long_minutes and self.kind == REST else []
         return " ".join([*options, *([f"-k 'not ({main})'"] if main else [])])
 
 

@@ -136,6 +136,13 @@ def test_each_test_is_in_exactly_one_part(tmp_path):
     assert found == {MAIN: ["one"], REST: ["three"], LONG: ["two", "four"]}
 
 
+def test_the_long_run_sets_each_cluster_up_once():
+    own = replace(MIXED, name="own", cluster=replace(CLUSTER, minutes=2), main=[], main_minutes=0)
+    parts = find_long_parts(replace(SMALL, claims=(own, MIXED, SHORT)), [])
+    assert names(parts) == ["own whole", "mixed", "mixed long", "short"]
+    assert (parts[0].selection, parts[0].minutes) == ("", 3 + 5 - 2)
+
+
 def test_only_the_long_run_has_the_virtual_machine():
     others = [*PLAN.find_parts(MAIN), *rank_parts(PLAN, {"molecule/machine/converge.yml"}, 0)]
     assert [part.name for part in others if part.claim.name == "machine"] == []
