@@ -51,7 +51,7 @@ def draw(
     places = {panel["id"]: place(panel["gridPos"], size) for panel in built["panels"]}
     everything = {variable["name"]: variable.get("allValue") for variable in built["templating"]["list"]}
     shown = {name: "All" if value == everything[name] else value for name, value in choices.items()}
-    head = "   ".join([built["title"], *(f"{name}: {value}" for name, value in shown.items())])
+    head = " · ".join([built["title"], *(f"{name}: {value}" for name, value in shown.items())])
     range_ = {"from": 1000 * span.start, "to": 1000 * span.end}
     titled = [{**panel, "title": queries.fill(panel["title"], choices)} for panel in built["panels"]]
     dashboard = {"panels": titled, "places": places, "results": results, "range": range_, "head": head}
