@@ -3,36 +3,34 @@
 from __future__ import annotations
 
 import json
-import runpy
 from pathlib import Path
 from typing import Any
 
-FILTERS = Path(__file__).resolve().parents[1] / "plugins" / "filter"
-CONFTEST = runpy.run_path(str(FILTERS / "conftest.py"))
+from tests.unit.plugins.filter import test_placement as placement
+from tests.unit.plugins.filter.internal.test_server_properties import REFUSED as REFUSED_PROPERTIES
+from tests.unit.plugins.filter.test_quorum import REFUSED as REFUSED_SIZES
+from tests.unit.plugins.inventories import Inventory
+from tests.unit.plugins.module_utils._inventory.test_topology_values import REFUSED as REFUSED_VALUES
 
 
 def rows() -> dict[str, list[Any]]:
     """Return the changed inventories of each table."""
-    make = CONFTEST["Inventory"]
-    values = runpy.run_path(str(FILTERS / "test_topology_values.py"))["REFUSED"]
-    properties = runpy.run_path(str(FILTERS / "test_server_properties.py"))["REFUSED"]
-    sizes = runpy.run_path(str(FILTERS / "test_quorum.py"))["REFUSED"]
-    placement = runpy.run_path(str(FILTERS / "test_placement.py"))
-    replication = placement["REPLICATION"]
     return {
-        "topology": [make().set(host, **change) for host, change, _why in values],
+        "topology": [Inventory().set(host, **change) for host, change, _why in REFUSED_VALUES],
         "server_properties": [
-            make().set("all", kafka_version=version).set("broker-1", kafka_properties={key: value})
-            for version, key, value, _why, _fix in properties
+            Inventory().set("all", kafka_version=version).set("broker-1", kafka_properties={key: value})
+            for version, key, value, _why, _fix in REFUSED_PROPERTIES
         ],
-        "quorum": [make(controllers=count).set("all", kafka_quorum_sizes=listed) for count, listed, _why in sizes],
+        "quorum": [
+            Inventory(controllers=count).set("all", kafka_quorum_sizes=listed) for count, listed, _why in REFUSED_SIZES
+        ],
         "racks": [
-            placement["racks"](make(len(controllers), len(brokers)), controllers, brokers)
-            for controllers, brokers, _why in placement["RACKS"]
+            placement.racks(Inventory(len(controllers), len(brokers)), controllers, brokers)
+            for controllers, brokers, _why in placement.RACKS
         ],
         "replication": [
-            make(brokers=brokers).set("all", kafka_replication_factor=factor, kafka_min_insync_replicas=min_isr)
-            for brokers, factor, min_isr, _why in replication
+            Inventory(brokers=brokers).set("all", kafka_replication_factor=factor, kafka_min_insync_replicas=min_isr)
+            for brokers, factor, min_isr, _why in placement.REPLICATION
         ],
     }
 
@@ -42,7 +40,7 @@ ROWS = rows()
 
 def combined(inventories: list[Any]) -> Any:
     """Return one inventory with a cluster for each row."""
-    whole = CONFTEST["Inventory"](controllers=0, brokers=0, monitoring=False)
+    whole = Inventory(controllers=0, brokers=0, monitoring=False)
     for number, one in enumerate(inventories):
         for group, hosts in one.groups.items():
             whole.groups[group] += [f"r{number}-{host}" for host in hosts]
