@@ -1,10 +1,6 @@
-"""From the oldest Kafka to the newest and back, until there is no way back. The tests build on each other, in this order."""
+"""From the oldest Kafka to the newest and back, until there is no way back."""
 
 from __future__ import annotations
-
-from collections.abc import Iterator
-
-import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import SUPPORTED, release_features
@@ -62,15 +58,17 @@ def features(live: Live) -> dict[str, int]:
         return node.features()
 
 
-@pytest.fixture
-def traffic(live: Live) -> Iterator[Traffic]:
-    """Messages through all that a test does."""
-    traffic = Traffic(live, live.brokers[0].name)
-    yield traffic
-    traffic.remove()
+def test_from_the_oldest_kafka_to_the_newest(live: Live) -> None:
+    """One test, because each step needs the versions that the step before it leaves, and the last one cannot be undone."""
+    plan_the_path_and_change_nothing(live)
+    refuse_the_upgrade_for_an_old_client(live)
+    kill_the_upgrade_in_the_middle_and_go_on(live)
+    roll_back_and_forth_before_finalizing(live)
+    remove_a_forgotten_broker_that_blocks_the_features(live)
+    finalize_when_told_and_refuse_the_way_back(live)
 
 
-def test_the_plan_shows_the_path_and_changes_nothing(live: Live) -> None:
+def plan_the_path_and_change_nothing(live: Live) -> None:
     wait_until_whole(live)
     before, play = Processes(live), run("plan", NEW)
     said = words(play.output)
@@ -82,8 +80,8 @@ def test_the_plan_shows_the_path_and_changes_nothing(live: Live) -> None:
     assert before.restarted(Processes(live)) == {}
 
 
-def test_an_old_client_stops_the_upgrade_until_that_is_confirmed(live: Live) -> None:
-    """kcat uses the protocol of Kafka 0.9. The next test confirms the upgrade."""
+def refuse_the_upgrade_for_an_old_client(live: Live) -> None:
+    """kcat uses the protocol of Kafka 0.9. The next step confirms the upgrade."""
     broker, before = live.brokers[0].name, Processes(live)
     with Wire(live.brokers[0].endpoint) as wire:
         wire.create_topic("ancient", 1)
@@ -97,9 +95,9 @@ def test_an_old_client_stops_the_upgrade_until_that_is_confirmed(live: Live) -> 
     assert before.restarted(Processes(live)) == {}
 
 
-def test_an_upgrade_that_is_killed_in_the_middle_goes_on_and_loses_nothing(live: Live, traffic: Traffic) -> None:
+def kill_the_upgrade_in_the_middle_and_go_on(live: Live) -> None:
     confirmed = ("-e", f"kafka_confirm_old_clients={live.cluster}")
-    with traffic:
+    with Traffic(live, live.brokers[0].name) as traffic:
         background = Background("-e", f"kafka_version={NEW}", *confirmed, book="playbooks/upgrade.yml")
         first = background.until(STARTED)
         background.kill()
@@ -113,6 +111,7 @@ def test_an_upgrade_that_is_killed_in_the_middle_goes_on_and_loses_nothing(live:
         assert before.restarted(Processes(live)) == dict.fromkeys(others, 1)
     assert versions(live) == dict.fromkeys(live.nodes, NEW)
     traffic.check(f"{OLD} to {NEW}, killed once")
+    traffic.remove()
     figure(f"the upgrade of the last {len(others)} nodes: {play.wall:.0f} s")
 
 
@@ -138,17 +137,18 @@ def a_killed_leader_comes_back(live: Live) -> None:
     assert versions(live) == running
 
 
-def test_the_way_back_is_open_until_the_features_are_finalized(live: Live, traffic: Traffic) -> None:
-    with traffic:
+def roll_back_and_forth_before_finalizing(live: Live) -> None:
+    with Traffic(live, live.brokers[0].name) as traffic:
         for version in (OLD, NEW):
             play = roll(version)
             assert play.code == 0, play.output
             assert versions(live) == dict.fromkeys(live.nodes, version)
             figure(f"a roll to {version}: {play.wall:.0f} s")
     traffic.check("back and forth")
+    traffic.remove()
 
 
-def test_a_forgotten_broker_blocks_the_features_until_it_is_removed(live: Live) -> None:
+def remove_a_forgotten_broker_that_blocks_the_features(live: Live) -> None:
     """It has the old version and is gone for good, but Kafka goes by registrations."""
     broker = live.brokers[0]
     with BrokerNode(broker.endpoint, library()) as node:
@@ -166,7 +166,7 @@ def test_a_forgotten_broker_blocks_the_features_until_it_is_removed(live: Live) 
     assert removed.code == 0, removed.output
 
 
-def test_features_are_finalized_only_when_told_and_then_there_is_no_way_back(live: Live) -> None:
+def finalize_when_told_and_refuse_the_way_back(live: Live) -> None:
     before, level = features(live), release_features(NEW)["metadata.version"]
     look = run("finalize", NEW)
     assert look.code == 0, look.output
