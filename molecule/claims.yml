@@ -218,7 +218,8 @@ claims:
     shows: >-
       an old client stops the upgrade;
       three nodes go from the oldest Kafka to the newest while messages flow, and none is lost: killed in the middle, log levels and status
-      work with both versions, the quorum's leader may die, and the next run goes on; back and forth again; a forgotten broker blocks the new
+      work with both versions, the quorum's leader may die, a node that comes up during a run fails it,
+      and the next run goes on; back and forth again; a forgotten broker blocks the new
       features until it is removed; they are finalized when told, and then a rollback is refused
   migrate:
     cluster: K7

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import os
+import signal
+
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.versions import SUPPORTED, release_features
 from tests.lab.certificates import probe_metric
@@ -16,6 +19,7 @@ from tests.lab.change import (
 )
 from tests.lab.levels import alike, effective
 from tests.lab.live import Live, Play, figure, playbook, wait_for
+from tests.lab.refusing import listens
 from tests.lab.traffic import Traffic
 from tests.lab.wire import Wire, library
 
@@ -106,6 +110,7 @@ def kill_the_upgrade_in_the_middle_and_go_on(live: Live) -> None:
         assert versions(live) == {first: NEW, **others}
         everything_else_copes_with_two_versions(live)
         a_killed_leader_comes_back(live)
+        fail_the_run_for_a_node_that_comes_up_late(live, next(iter(others)), *confirmed)
         before, play = Processes(live), roll(NEW, *confirmed)
         assert play.code == 0, play.output
         assert before.restarted(Processes(live)) == dict.fromkeys(others, 1)
@@ -133,8 +138,34 @@ def a_killed_leader_comes_back(live: Live) -> None:
     live.run(leader, "systemctl kill --signal=SIGKILL kafka.service")
     wait_for("another leader", 60, lambda: leader_but(live, leader))
     wait_for("a new process of the killed leader", 60, lambda: before.restarted(Processes(live)) == {leader: 1})
-    wait_until_whole(live)
+    wait_until_back(live, leader)
     assert versions(live) == running
+
+
+def wait_until_back(live: Live, host: str) -> None:
+    """The cluster looks whole until the session of a killed broker has expired, so wait for its port first."""
+    node = live.nodes[host]
+    wait_for(f"the port of {host}", 120, lambda: listens(node.ip, node.endpoint.port))
+    wait_until_whole(live)
+
+
+def fail_the_run_for_a_node_that_comes_up_late(live: Live, host: str, *arguments: str) -> None:
+    """The plan takes a node for stopped while systemd is restarting it, and gives it no turn."""
+    before = Processes(live)
+    live.run(host, "systemctl kill --signal=SIGKILL kafka.service")
+    wait_for(f"a new process of {host}", 60, lambda: before.restarted(Processes(live)) == {host: 1})
+    live.run(host, "systemctl kill --signal=SIGSTOP kafka.service")
+    background = Background("-e", f"kafka_version={NEW}", *arguments, book="playbooks/upgrade.yml")
+    background.until("Install | Install Kafka")
+    os.killpg(background.process.pid, signal.SIGSTOP)
+    try:
+        live.run(host, "systemctl kill --signal=SIGCONT kafka.service")
+        wait_until_back(live, host)
+    finally:
+        os.killpg(background.process.pid, signal.SIGCONT)
+    assert background.end() != 0, background.output
+    assert f"Kafka on {host} came up by itself during this run" in words(background.output), background.output
+    assert (versions(live)[host], before.restarted(Processes(live))) == (OLD, {host: 1})
 
 
 def roll_back_and_forth_before_finalizing(live: Live) -> None:
