@@ -1,4 +1,4 @@
-"""The load runs beside all the other tests; the last ones look at what it left."""
+"""The load runs beside all the other tests; those of the monitoring wait for its end."""
 
 from __future__ import annotations
 

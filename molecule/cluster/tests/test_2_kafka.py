@@ -100,12 +100,21 @@ def test_the_log_levels_of_the_file_are_those_of_the_process(live: Live) -> None
         assert {logger: effective.get(logger) for logger in wanted} == wanted, name
 
 
-def test_the_command_line_tools_know_where_their_cluster_is(live: Live, wire: Wire) -> None:
+@pytest.fixture
+def own_topic(wire: Wire) -> Iterator[str]:
+    """A topic for one test, because another test counts the messages of the common one."""
+    name = f"{TOPIC}-own"
+    wire.create_topic(name, 1)
+    yield name
+    wire.delete_topic(name)
+
+
+def test_the_command_line_tools_know_where_their_cluster_is(live: Live, wire: Wire, own_topic: str) -> None:
     """On brokers and controllers; nothing but the question is said. Two rounds: each is a JVM on one of two cores."""
     assert wire.replicas()[TOPIC]
     broker, controller = live.brokers[0], live.controllers[0]
-    joined = f"timeout 300 {live.kcat} -q -X auto.offset.reset=earliest -c 1 -G {GROUP} {TOPIC}"
-    live.run(live.monitors[0], f"echo one | {live.kcat} -P -t {TOPIC} && {joined}")
+    joined = f"timeout 300 {live.kcat} -q -X auto.offset.reset=earliest -c 1 -G {GROUP} {own_topic}"
+    live.run(live.monitors[0], f"echo one | {live.kcat} -P -t {own_topic} && {joined}")
     loggers = "kafka-configs --describe --entity-type broker-loggers --entity-name {}"
     first = live.at_once(
         {

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 
 import pytest
 
@@ -76,9 +77,17 @@ BY_HAND = {
 }
 
 
-def test_only_what_differs_is_set_up_and_the_plan_names_it(live: Live) -> None:
+@pytest.fixture
+def changed_by_hand(live: Live) -> Iterator[None]:
     for name, (command, _component) in BY_HAND.items():
         live.run(name, command)
+    yield
+    # systemd has kept trying to start the mtail that was removed, and another test expects no restarts.
+    live.everywhere("systemctl reset-failed kafka_mtail", live.nodes)
+
+
+@pytest.mark.usefixtures("changed_by_hand")
+def test_only_what_differs_is_set_up_and_the_plan_names_it() -> None:
     play = playbook("site.yml")
     assert play.code == 0, play.output
     changed = {task: set(hosts) for task, hosts in changed_by_role(play.output).items()}
@@ -92,9 +101,8 @@ def test_only_what_differs_is_set_up_and_the_plan_names_it(live: Live) -> None:
 
 
 @pytest.mark.long
-def test_plan_check_mode_and_run_agree(live: Live) -> None:
-    for name, (command, _component) in BY_HAND.items():
-        live.run(name, command)
+@pytest.mark.usefixtures("changed_by_hand")
+def test_plan_check_mode_and_run_agree() -> None:
     expected = {(name, component) for name, (_command, component) in BY_HAND.items()}
     for arguments in (["playbooks/plan.yml"], ["site.yml", "--check"], ["site.yml"]):
         play = playbook(*arguments)

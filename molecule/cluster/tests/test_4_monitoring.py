@@ -29,7 +29,7 @@ def then(live: Live, load: Load) -> Prometheus:
 
 def test_all_targets_are_up_and_carry_the_names_of_the_inventory(live: Live, prometheus: Prometheus) -> None:
     def read_targets() -> Any:
-        """Return the targets once all are up: one that an earlier test restarted is down until it is scraped again."""
+        """Return the targets once all are up: one that another test restarted is down until it is scraped again."""
         targets = prometheus.api("targets", state="active")["activeTargets"]
         return targets if all(target["health"] == "up" for target in targets) else None
 
@@ -51,6 +51,7 @@ def test_all_targets_are_up_and_carry_the_names_of_the_inventory(live: Live, pro
 
 def test_a_node_exports_few_series_with_twenty_partitions(live: Live, load: Load) -> None:
     """Kafka's internal topics are counted apart: how many partitions they have is not ours to say."""
+    load.wait()
     for node in (live.controllers[0], live.brokers[0]):
         lines = series(node.ip)
         own = [line for line in lines if 'topic="__' not in line]

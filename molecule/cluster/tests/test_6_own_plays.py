@@ -36,7 +36,9 @@ def test_the_play_of_the_readme(live, tmp_path, role):
         return play.total("changed")
 
     def exists():
-        return "own-play" in live.run(live.brokers[0].name, listing.format(live.as_administrator))
+        listed = live.run(live.brokers[0].name, listing.format(live.as_administrator))
+        # Kafka goes on listing a removed user, with these iterations (docs/users.md).
+        return any("own-play" in line and "iterations=4099" not in line for line in listed.splitlines())
 
     assert count_changes({role: present}, "--check") == 1
     assert not exists()
@@ -44,4 +46,5 @@ def test_the_play_of_the_readme(live, tmp_path, role):
     assert exists()
     assert count_changes({role: present}) == 0
     assert count_changes({role: absent, "kafka_topics_allow_delete": "own-play"}) == 1
+    assert not exists()
     assert not any(locks(live).values())
