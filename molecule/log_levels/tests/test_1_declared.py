@@ -23,6 +23,46 @@ USUAL = {RAFT: "INFO", REQUESTS: "WARN", SERVER: "INFO"}
 STAT = "stat --format='%Y %i' /etc/kafka/log4j2.yaml"
 
 
+def ensure_levels(live: Live, levels: dict[str, str], *arguments: str) -> None:
+    """Run the playbook, unless every node has these levels already."""
+    if effective(live, levels) != alike(live.nodes, levels):
+        assert log_levels(*arguments).code == 0
+
+
+def has_temporary_level(live: Live) -> bool:
+    return effective(live, [MANAGER], [BROKER]) == {BROKER: {MANAGER: "TRACE"}}
+
+
+def end_temporary_level(live: Live) -> None:
+    if has_temporary_level(live):
+        assert log_levels(*override({}), "--limit", BROKER).code == 0
+
+
+def restore_levels(live: Live) -> None:
+    end_temporary_level(live)
+    ensure_levels(live, USUAL)
+
+
+@pytest.fixture(scope="module", autouse=True)
+def restored(live: Live) -> Iterator[None]:
+    """Other files and scenarios find the levels of the inventory."""
+    yield
+    restore_levels(live)
+
+
+@pytest.fixture
+def usual_levels(live: Live) -> None:
+    """Every node has the levels of the inventory."""
+    restore_levels(live)
+
+
+@pytest.fixture
+def three_levels(live: Live) -> None:
+    """Every node has the three loggers at DEBUG."""
+    ensure_levels(live, THREE, *declare(THREE))
+
+
+@pytest.mark.usefixtures("usual_levels")
 def test_check_mode_names_each_logger_and_changes_nothing(live: Live) -> None:
     files = live.everywhere(STAT, live.nodes)
     play = log_levels("--check", "--diff", *declare(THREE))
@@ -35,6 +75,7 @@ def test_check_mode_names_each_logger_and_changes_nothing(live: Live) -> None:
     assert live.everywhere(STAT, live.nodes) == files
 
 
+@pytest.mark.usefixtures("usual_levels")
 def test_three_loggers_change_on_all_nodes_step_by_step_without_a_restart(live: Live) -> None:
     before = live.processes()
     with Watch(live, RAFT, "DEBUG") as watch:
@@ -51,6 +92,7 @@ def test_three_loggers_change_on_all_nodes_step_by_step_without_a_restart(live: 
     )
 
 
+@pytest.mark.usefixtures("three_levels")
 def test_the_lines_really_appear(live: Live) -> None:
     for logger, file in FILES.items():
         wait_for(
@@ -60,6 +102,7 @@ def test_the_lines_really_appear(live: Live) -> None:
     wait_for(f"DEBUG of {SERVER}", 20, lambda: all(lines(live, "DEBUG", SERVER, "server.log", brokers).values()))
 
 
+@pytest.mark.usefixtures("three_levels")
 def test_a_second_run_changes_nothing(live: Live) -> None:
     files, before = live.everywhere(STAT, live.nodes), live.processes()
     play = log_levels(*declare(THREE))
@@ -69,7 +112,9 @@ def test_a_second_run_changes_nothing(live: Live) -> None:
     assert live.processes() == before
 
 
+@pytest.mark.usefixtures("three_levels")
 def test_a_temporary_level_is_set_where_the_logger_is(live: Live, tmp_path: Path) -> None:
+    end_temporary_level(live)
     play = log_levels(*override({MANAGER: "TRACE"}), "--limit", f"{BROKER},{CONTROLLER}")
     assert play.code == 0, play.output
     assert f"{CONTROLLER}: skipped {MANAGER}, which exists only on a broker" in words(play.output), play.output
@@ -81,8 +126,11 @@ def test_a_temporary_level_is_set_where_the_logger_is(live: Live, tmp_path: Path
     assert [name for name, node in found.items() if node["drift"]] == []
 
 
+@pytest.mark.usefixtures("three_levels")
 def test_one_that_a_reload_of_the_file_has_dropped_is_set_again(live: Live) -> None:
     """Somebody touches the file by hand. The host looks every minute; here it is told to look now."""
+    if not has_temporary_level(live):
+        assert log_levels(*override({MANAGER: "TRACE"}), "--limit", BROKER).code == 0
     live.run(BROKER, "systemctl stop kafka-log-levels.timer && touch /etc/kafka/log4j2.yaml")
     try:
         wait_for_level(live, BROKER, MANAGER, THREE[SERVER], 60)  # which it inherits
@@ -92,15 +140,7 @@ def test_one_that_a_reload_of_the_file_has_dropped_is_set_again(live: Live) -> N
     assert effective(live, [MANAGER], [BROKER]) == {BROKER: {MANAGER: "TRACE"}}
 
 
-@pytest.fixture(scope="module")
-def restored() -> Iterator[None]:
-    """The next scenario finds the levels of the inventory, even if the long test runs alone."""
-    yield
-    assert log_levels().code == 0
-
-
 @pytest.mark.long
-@pytest.mark.usefixtures("restored")
 def test_declared_levels_outlast_a_gated_restart_of_all_nodes_and_temporary_ones_end_with_it(live: Live) -> None:
     """The way for what a running process cannot load (kafka_log_levels_apply); and what the live way saves."""
     assert log_levels(*override({MANAGER: "TRACE"}, "20m"), "--limit", BROKER).code == 0
@@ -114,8 +154,9 @@ def test_declared_levels_outlast_a_gated_restart_of_all_nodes_and_temporary_ones
     figure(f"the same by a rolling restart: {play.wall:.0f} s wall, {play.cpu:.0f} s CPU on the control node")
 
 
+@pytest.mark.usefixtures("three_levels")
 def test_loggers_that_are_removed_are_back_and_silent_and_a_new_one_comes_with_the_file(live: Live) -> None:
-    assert log_levels(*override({}), "--limit", BROKER).code == 0  # the temporary level, where no restart has ended it
+    end_temporary_level(live)
     before = live.processes()
     play = log_levels(*declare({SERVER: "DEBUG", OWN: "TRACE"}))
     assert play.code == 0, play.output

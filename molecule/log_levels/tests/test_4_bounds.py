@@ -43,6 +43,8 @@ def site(live: Live, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Play]
     assert play.code == 0, play.output
     assert live.processes() == before
     yield play
+    if remembered(live, LOUD):
+        assert log_levels(*override({}), "--limit", f"{LOUD},{PLAIN}").code == 0
     assert log_levels().code == 0
     live.run(LOUD, "systemctl start kafka-log-check.service")
 
@@ -53,12 +55,6 @@ def test_site_repairs_drift_and_sets_what_is_declared(live: Live, site: Play) ->
         [DRIFTED, "broker-1"], {RAFT: "INFO", SERVER: "INFO"}
     )
     assert effective(live, [NETWORK], [LOUD, PLAIN]) == {LOUD: {NETWORK: "TRACE"}, PLAIN: {NETWORK: "INFO"}}
-
-
-def test_temporary_levels_survive_it(live: Live) -> None:
-    """On one of them the file was changed, and the process has dropped what was set live."""
-    assert effective(live, [RAFT], [LOUD, PLAIN]) == alike([LOUD, PLAIN], {RAFT: "DEBUG"})
-    assert all(RAFT in remembered(live, name) for name in (LOUD, PLAIN))
 
 
 def test_what_the_larger_files_left_behind_is_removed(live: Live) -> None:
@@ -86,6 +82,7 @@ def test_nothing_is_written_twice_and_the_journal_gets_warnings_only(live: Live)
 
 
 def test_bytes_bound_and_free_space_are_metrics(live: Live) -> None:
+    live.run(LOUD, "systemctl start kafka-log-check.service")
     prometheus = Prometheus(live)
     bound = f'kafka_log_file_limit_bytes{{instance="{LOUD}", file="server.log"}}'
     most = (COUNT + 1) * SIZE
@@ -113,7 +110,10 @@ def test_drift_set_with_kafkas_own_tool_is_a_metric_until_it_is_repaired(live: L
     assert every == 1
 
 
-def test_an_empty_override_ends_temporary_levels_before_their_time(live: Live) -> None:
+def test_temporary_levels_survive_site_until_an_empty_override_ends_them(live: Live) -> None:
+    """On one of the nodes, site has changed the file, and the process has dropped what was set live."""
+    assert effective(live, [RAFT], [LOUD, PLAIN]) == alike([LOUD, PLAIN], {RAFT: "DEBUG"})
+    assert all(RAFT in remembered(live, name) for name in (LOUD, PLAIN))
     play = log_levels(*override({}), "--limit", f"{LOUD},{PLAIN}")
     assert play.code == 0, play.output
     assert effective(live, [RAFT], [LOUD, PLAIN]) == {LOUD: {RAFT: "TRACE"}, PLAIN: {RAFT: "INFO"}}
