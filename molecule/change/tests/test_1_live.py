@@ -1,5 +1,6 @@
-"""What the plan says, who may change the cluster, and changes that touch no process. The tests of this claim build on each
-other, in this order. Every plan and every report is compared by machine (tests/lab/documents.py).
+"""What the plan says, who may change the cluster, and changes that touch no process.
+
+Every plan and every report is compared by machine (tests/lab/documents.py).
 """
 
 from __future__ import annotations
@@ -24,6 +25,7 @@ from tests.lab.change import (
     properties,
     set_live,
     set_lock,
+    site,
     wait_until_whole,
     words,
 )
@@ -41,7 +43,43 @@ WIDE, OWN, THROTTLE = "message.max.bytes", "max.connections.per.ip", "leader.rep
 ELSEWHERE = {"run": "of-ben", "who": "ben", "host": "ops-2", "what": "site.yml", "pid": 12, "boot": "x", "start": "1"}
 
 
-@pytest.fixture(scope="module")
+def is_raised(live: Live) -> bool:
+    return any(in_the_files(live).values())
+
+
+def restore_retention(live: Live) -> None:
+    if is_raised(live):
+        assert site(*CONFIRMED).code == 0
+
+
+@pytest.fixture(scope="module", autouse=True)
+def restored(live: Live) -> Iterator[None]:
+    """Other files find the retention of the inventory; their runs would be refused for shortening it."""
+    yield
+    restore_retention(live)
+
+
+@pytest.fixture
+def usual_retention(live: Live, as_declared: None) -> None:
+    """The cluster is as the inventory says, its retention too."""
+    restore_retention(live)
+
+
+@pytest.fixture
+def raised_retention(live: Live, as_declared: None) -> None:
+    """The cluster is as the inventory says, but for a longer retention."""
+    if not is_raised(live):
+        assert site(*RAISE).code == 0
+
+
+@pytest.fixture(autouse=True)
+def unlocked(live: Live) -> Iterator[None]:
+    """Remove the locks that a test has planted."""
+    yield
+    live.everywhere(f"rm -f {LOCK}", live.nodes)
+
+
+@pytest.fixture
 def foreign(live: Live) -> Iterator[set[str]]:
     """Dynamic values that the inventory knows nothing of."""
     broker = live.brokers[0]
@@ -52,6 +90,7 @@ def foreign(live: Live) -> Iterator[set[str]]:
     set_live(live, {OWN: None, THROTTLE: None}, broker)
 
 
+@pytest.mark.usefixtures("usual_retention")
 def test_plan_and_check_mode_say_that_nothing_differs(live: Live) -> None:
     plan, check = told(*PLAN), told(*SITE, "--check")
     for run in (plan, check):
@@ -82,6 +121,7 @@ def test_a_gate_sees_a_thousand_new_partitions(live: Live) -> None:
     assert looked_at >= 100 * len(topics)
 
 
+@pytest.mark.usefixtures("usual_retention")
 def test_a_second_run_is_refused_and_hears_whose_the_lock_is(live: Live) -> None:
     """The lock is that of a run on another control node, of which nobody here can say whether it still works. It has a majority."""
     before, majority = Processes(live), [node.name for node in live.controllers[1:]]
@@ -115,8 +155,9 @@ def test_a_lock_that_nobody_renews_expires(live: Live) -> None:
     assert not any(locks(live).values())
 
 
+@pytest.mark.usefixtures("usual_retention")
 def test_the_status_shows_every_node_who_leads_who_has_the_lock_and_what_waits_for_a_restart(live: Live) -> None:
-    set_lock(live, live.controllers[1].name, **ELSEWHERE)  # once more: one that nobody renews expires
+    set_lock(live, live.controllers[1].name, **ELSEWHERE)
     play = playbook("playbooks/status.yml", *properties(broker={"queued.max.requests": 600}))
     assert play.code == 0, play.output
     assert play.total("changed") == 0, play.output
@@ -130,8 +171,9 @@ def test_the_status_shows_every_node_who_leads_who_has_the_lock_and_what_waits_f
     figure(f"the status of {len(live.nodes)} nodes: {play.wall:.0f} s")
 
 
+@pytest.mark.usefixtures("usual_retention")
 def test_a_longer_retention_is_set_live_and_written_and_no_process_is_touched(live: Live) -> None:
-    """The first run breaks the lock that is still there, because it is told to."""
+    """The first run breaks the lock of another one, because it is told to."""
     before, check = Processes(live), told(*SITE, *RAISE, "--check")
     for node in live.controllers[1:]:
         set_lock(live, node.name, **ELSEWHERE)
@@ -156,6 +198,7 @@ def test_a_longer_retention_is_set_live_and_written_and_no_process_is_touched(li
     assert before.restarted(Processes(live)) == {}
 
 
+@pytest.mark.usefixtures("raised_retention")
 def test_a_shorter_retention_is_refused_and_foreign_values_are_named(live: Live, foreign: set[str]) -> None:
     before, on_disk = Processes(live), files(live)
     run = told(*SITE, *properties(broker={RETENTION: DEFAULT - 1}))
@@ -177,6 +220,7 @@ def test_a_shorter_retention_is_refused_and_foreign_values_are_named(live: Live,
     assert before.restarted(Processes(live)) == {}
 
 
+@pytest.mark.usefixtures("raised_retention")
 def test_a_shorter_retention_that_is_confirmed_is_set_and_foreign_values_go(live: Live, foreign: set[str]) -> None:
     """The one that the inventory has, by saying nothing: Kafka's own, which it derives from the hours and does not tell."""
     before, run = Processes(live), told(*SITE, *CONFIRMED, "-e", "kafka_foreign_overrides=remove")

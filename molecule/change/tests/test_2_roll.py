@@ -86,6 +86,7 @@ def standby(live: Live) -> str:
     return next(node.name for node in live.controllers if node.name != active)
 
 
+@pytest.mark.usefixtures("as_declared")
 def test_a_read_only_property_restarts_each_node_once_in_order_and_loses_nothing(
     live: Live, traffic: Traffic, single: str, started_otherwise: dict[str, str]
 ) -> None:
@@ -190,7 +191,8 @@ def test_a_controller_that_leads_at_its_turn_is_put_off(live: Live) -> None:
 
 
 @pytest.mark.long
-def test_a_broker_that_cannot_start_gets_its_files_back_and_the_run_stops(live: Live) -> None:
+def test_a_broker_that_cannot_start_gets_its_files_back_and_the_run_stops(live: Live, ensure_changed) -> None:
+    ensure_changed(node.name for node in live.controllers)  # so that the first turn is a broker's
     before, on_disk, first = Processes(live), files(live), live.brokers[0].name
     run = told(*SITE, *properties(all={READ_ONLY: 600}, broker={**PLANTED, "client.quota.callback.class": MISSING}))
     assert run.play.code != 0, run.play.output

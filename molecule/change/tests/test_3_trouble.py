@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from tests.lab.change import (
-    READ_ONLY,
     RESTART,
     STARTED,
     Background,
@@ -16,29 +15,21 @@ from tests.lab.change import (
     locks,
     network,
     partitions,
-    properties,
     wait_until_whole,
     words,
 )
 from tests.lab.documents import PLAN, SITE, agree, told
-from tests.lab.live import Live, figure, playbook, wait_for
+from tests.lab.live import Live, figure, wait_for
 from tests.lab.traffic import Traffic
 from tests.lab.wire import Wire
 
 ONE = ("-e", "kafka_roll_max_nodes=1")
 
 
-@pytest.fixture(scope="module", autouse=True)
-def _pending(live: Live) -> None:
-    """Every node has a property that the inventory does not have: from the tests before, or from here when these run alone."""
-    found = live.everywhere(f"grep '^{READ_ONLY}=' /etc/kafka/server.properties || true", live.nodes)
-    if not all(found.values()):
-        assert playbook(*SITE, *properties(all={READ_ONLY: 600})).code == 0
-
-
 @pytest.mark.long
-def test_a_process_that_answers_nobody_goes_first_and_the_others_stay_pending(live: Live) -> None:
+def test_a_process_that_answers_nobody_goes_first_and_the_others_stay_pending(live: Live, ensure_changed) -> None:
     """Its unit is active; on the wire it is dead."""
+    ensure_changed(live.nodes)
     paused = live.brokers[-1].name
     before = Processes(live)
     live.run(paused, "systemctl kill --signal=STOP kafka")
@@ -60,9 +51,10 @@ def test_a_process_that_answers_nobody_goes_first_and_the_others_stay_pending(li
 
 @pytest.mark.long
 @pytest.mark.usefixtures("replicated")
-def test_a_broker_out_of_every_isr_goes_first_and_the_quorum_survives_its_leader(live: Live) -> None:
+def test_a_broker_out_of_every_isr_goes_first_and_the_quorum_survives_its_leader(live: Live, ensure_changed) -> None:
     """It serves and reaches the controllers, but no other broker. At its turn the active controller is killed."""
     lost = live.brokers[1]
+    ensure_changed(node.name for node in [*live.controllers, lost])
     others = [node.name for node in live.brokers if node != lost]
     live.run(lost.name, "systemctl stop kafka")
     network(live, lost.name, "add", others)
@@ -90,7 +82,14 @@ def serves(live: Live, node_id: int) -> bool:
         return node_id in wire.cluster().nodes
 
 
-def test_runs_that_are_killed_are_finished_by_the_next(live: Live) -> None:
+def test_runs_that_are_killed_are_finished_by_the_next(live: Live, traffic: Traffic, ensure_changed) -> None:
+    ensure_changed(node.name for node in [*live.controllers, live.brokers[0]])
+    kill_three_runs(live)
+    finish_the_rest_under_load(live, traffic)
+    check_that_nothing_is_left_to_do(live)
+
+
+def kill_three_runs(live: Live) -> None:
     """After a file was written, inside a restart, after a start: nothing is restarted twice, and nothing stays down."""
     begin, on_disk = Processes(live), files(live)
     first = kill_in_turn(live, RESTART)
@@ -110,7 +109,7 @@ def before_and_now(begin: Processes, live: Live, name: str) -> int:
     return begin.restarted(Processes(live)).get(name, 0)
 
 
-def test_the_last_run_finishes_the_rest_under_load(live: Live, traffic: Traffic) -> None:
+def finish_the_rest_under_load(live: Live, traffic: Traffic) -> None:
     """A broker is killed under load and stays down: the run starts it, waits for the recovery of its logs, and says so."""
     waiting = told(*PLAN).plan["turns"]
     crashed = next(node.name for node in live.brokers if node.name in waiting)
@@ -131,7 +130,7 @@ def test_the_last_run_finishes_the_rest_under_load(live: Live, traffic: Traffic)
     figure(f"log recovery after kill -9: {recovery['logs']} logs in {recovery['seconds']:.1f} s")
 
 
-def test_nothing_is_left_to_do(live: Live) -> None:
+def check_that_nothing_is_left_to_do(live: Live) -> None:
     plan = told(*PLAN)
     assert plan.play.code == 0, plan.play.output
     assert f"{live.cluster}: no differences, nothing to do." in words(plan.play.output), plan.play.output
