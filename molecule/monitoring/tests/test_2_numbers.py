@@ -12,7 +12,7 @@ from tests.lab.groups import Groups
 from tests.lab.live import Live, figure, look_again, wait_for
 from tests.lab.load import BEFORE, CONSUMED, PRODUCED, Load
 from tests.lab.metrics import Prometheus
-from tests.lab.rehearsal import STEP, SecondExporter
+from tests.lab.rehearsal import STEP
 from tests.lab.wire import Wire
 from tools.rules import rule_render
 
@@ -52,11 +52,11 @@ EMPTY = {
 
 
 @pytest.fixture(scope="module", autouse=True)
-def ended(load: Load, second: SecondExporter) -> Iterator[None]:
+def load(lasting) -> Iterator[Load]:
     """The load has ended, and each of its numbers has come twice from the beginning."""
-    load.wait()
-    yield
-    second.leave()
+    lasting.ensure_undisturbed_load()
+    yield lasting.load
+    lasting.remove_second_exporter()
 
 
 @pytest.mark.parametrize(

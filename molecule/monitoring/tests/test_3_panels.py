@@ -14,7 +14,7 @@ import pytest
 
 from tests.lab.dashboards import Boards
 from tests.lab.live import ROOT, Live, figure, look_again, wait_for
-from tests.lab.rehearsal import LOGGER, Demo, Unrest
+from tests.lab.rehearsal import LOGGER
 from tests.lab.wire import Wire
 from tools.dashboards.may_be_empty import MAY_BE_EMPTY, STEADY
 from tools.dashboards.queries import dashboards, panels
@@ -29,9 +29,9 @@ REFUSALS = (
 
 
 @pytest.fixture(scope="module", autouse=True)
-def lagging(boards: Boards, demo: Demo) -> None:
+def lagging(boards: Boards, lasting, settled: None) -> None:
     """The slow group is behind, and its estimate has data."""
-    demo.wait()
+    lasting.ensure_load_and_unrest()
     wait_for("a group that lags", 300, lambda: _lags(boards))
 
 
@@ -170,10 +170,14 @@ def test_a_group_that_catches_up_says_when_it_will_be_there(live: Live, boards: 
 
 
 @look_again
-def test_a_level_that_was_left_on_is_named(boards: Boards, unrest: Unrest) -> None:
+def test_a_level_that_was_left_on_is_named(boards: Boards, lasting) -> None:
     shown = boards.panel("kafka-logs", "Undeclared levels").series
     assert len(shown) == 1
-    assert shown[0]["metric"].items() >= {("instance", unrest.broker.name), ("logger", LOGGER), ("live", "DEBUG")}
+    assert shown[0]["metric"].items() >= {
+        ("instance", lasting.unrest.broker.name),
+        ("logger", LOGGER),
+        ("live", "DEBUG"),
+    }
     assert boards.panel("kafka-logs", "Loggers at an undeclared level").values() == [1.0]
 
 

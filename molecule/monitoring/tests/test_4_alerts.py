@@ -10,10 +10,9 @@ import pytest
 
 from tests.lab.dashboards import Boards
 from tests.lab.live import Live, figure, wait_for
-from tests.lab.load import Load
 from tests.lab.metrics import Prometheus
 from tests.lab.receiver import Receiver
-from tests.lab.rehearsal import Unrest, firing, start_again, told
+from tests.lab.rehearsal import firing, start_again, told
 
 # What a broker that is away explains.
 HIDDEN = {"KafkaNodeRestarted", "KafkaBrokerNotRunning", "KafkaJmxScrapeError", "KafkaFencedBrokers"}
@@ -61,13 +60,14 @@ def whole(live: Live) -> Iterator[None]:
     start_again(live)
 
 
-def test_alerts_come_and_go(
-    live: Live, prometheus: Prometheus, boards: Boards, load: Load, unrest: Unrest, full_disk: str
-) -> None:
+@pytest.mark.usefixtures("settled")
+def test_alerts_come_and_go(live: Live, prometheus: Prometheus, boards: Boards, lasting, full_disk: str) -> None:
     """All at once: a consumer that stopped, leaders on one broker, an exporter that is down, a disk that is full."""
+    lasting.ensure_load_and_unrest()
+    load, unrest = lasting.load, lasting.unrest
     first, second, monitor = full_disk, live.brokers[1].name, live.monitors[0]
     exporter = f"kafka_exporter-{live.cluster}.service"
-    lasting = {("KafkaConsumerStalled", load.group), ("KafkaConsumerBehind15m", load.group), ("KafkaLeaderSkew", first)}
+    gradual = {("KafkaConsumerStalled", load.group), ("KafkaConsumerBehind15m", load.group), ("KafkaLeaderSkew", first)}
     sudden = {
         ("KafkaNodeExporterDown", second),
         ("KafkaLogDirSpaceLow", first),
@@ -78,8 +78,8 @@ def test_alerts_come_and_go(
     started = time.monotonic()
     try:
         live.run(second, "systemctl stop node_exporter.service")
-        wait_for(f"{lasting | sudden}", 300, lambda: lasting | sudden <= firing(prometheus))
-        told(live, lasting | sudden)
+        wait_for(f"{gradual | sudden}", 300, lambda: gradual | sudden <= firing(prometheus))
+        told(live, gradual | sudden)
         # No disk of the machine, but for this one, is full within the hour.
         live.run(first, FILL)
         wait_for(until_full[1], 60, lambda: any(0 < left < 3600 for left in boards.panel(*until_full).values()))
@@ -88,7 +88,7 @@ def test_alerts_come_and_go(
         live.run(monitor, f"systemctl stop {exporter}")
         wait_for(f"{blind}", 90, lambda: blind <= firing(prometheus))
         told(live, blind)
-        several = len(lasting | sudden | blind)
+        several = len(gradual | sudden | blind)
         figure(f"{several} provoked alerts are in Alertmanager after {time.monotonic() - started:.0f} s")
     finally:
         starts = {second: "systemctl start node_exporter.service", monitor: f"systemctl start {exporter}"}
@@ -96,15 +96,16 @@ def test_alerts_come_and_go(
         load.remove()
         unrest.remove_topic()
     cleared = time.monotonic()
-    wait_for("all to clear", 180, lambda: not firing(prometheus) & {*lasting, *sudden, *blind})
+    wait_for("all to clear", 180, lambda: not firing(prometheus) & {*gradual, *sudden, *blind})
     figure(f"they clear within {time.monotonic() - cleared:.0f} s")
 
 
 @pytest.mark.long
 def test_controllers_that_stop_are_seen_the_last_one_too(
-    live: Live, prometheus: Prometheus, boards: Boards, whole: None
+    live: Live, prometheus: Prometheus, boards: Boards, lasting, whole: None
 ) -> None:
     """First the active one, then all: nobody is left to report, and that is told all the same."""
+    lasting.remove_second_exporter()
     epoch = max(boards.panel("kafka-kraft", "Epoch").values())
     active = boards.panel(*ACTIVE).series[0]["metric"]["instance"]
     others = [node.name for node in live.controllers if node.name != active]
@@ -127,9 +128,12 @@ def test_controllers_that_stop_are_seen_the_last_one_too(
     wait_for("all controllers", 120, lambda: boards.panel(*MARGIN).values() == [1])
 
 
+@pytest.mark.usefixtures("settled")
 def test_a_stopped_broker_is_seen_and_told_with_all_that_helps_and_clears(
-    live: Live, boards: Boards, receiver: Receiver, whole: None
+    live: Live, prometheus: Prometheus, boards: Boards, receiver: Receiver, whole: None
 ) -> None:
+    of_nodes = {"KafkaNodeDown", *HIDDEN}
+    wait_for("the end of other tests' alerts", 60, lambda: of_nodes.isdisjoint(name for name, _ in firing(prometheus)))
     receiver.forget()
     victim, started = live.brokers[-1].name, time.monotonic()
     live.run(victim, "systemctl stop kafka.service")

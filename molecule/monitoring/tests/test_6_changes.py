@@ -1,6 +1,6 @@
 """What is left on is told; what is killed comes back; a host that left the inventory loses its targets; other JMX rules restart nothing.
 
-The last run of this claim sets everything back, and nothing of the receivers' addresses is in its diff.
+One run sets everything back to the inventory, and nothing of the receivers' addresses is in its diff.
 """
 
 from __future__ import annotations
@@ -9,21 +9,24 @@ import os
 import time
 from pathlib import Path
 
+import pytest
 import yaml
 
 from tests.lab.change import Processes
 from tests.lab.live import ROOT, Live, figure, playbook, wait_for
 from tests.lab.metrics import Prometheus, series
 from tests.lab.receiver import Receiver
-from tests.lab.rehearsal import Unrest, assert_green, firing, told
+from tests.lab.rehearsal import assert_green, firing, told
+
+pytestmark = pytest.mark.usefixtures("settled")
 
 BOTH = ("site.yml", "--tags", "monitoring,exporters")
 
 
-def test_a_level_that_was_left_on_is_told_until_it_is_set_back(
-    live: Live, prometheus: Prometheus, unrest: Unrest
-) -> None:
-    """Two hours are six minutes here, most of which have passed."""
+def test_a_level_that_was_left_on_is_told_until_it_is_set_back(live: Live, prometheus: Prometheus, lasting) -> None:
+    """Two hours are six minutes here, most of which pass during the other tests."""
+    lasting.ensure_level_left_on()
+    unrest = lasting.unrest
     left = {("KafkaLogLevelVerbose", unrest.broker.name)}
     wait_for(f"{left}", 400, lambda: left <= firing(prometheus))
     told(live, left)
