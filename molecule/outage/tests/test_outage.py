@@ -43,6 +43,22 @@ def truth(live: Live, prometheus: Prometheus, demo: Demo) -> Iterator[Truth]:
         start_again(live)
 
 
+@pytest.fixture(scope="module")
+def victims() -> list[str]:
+    """The brokers that have been away so far."""
+    return []
+
+
+def take_away(live: Live, truth: Truth, kind: str, victim: str) -> None:
+    """Take a broker away, and return some time after it is back."""
+    truth.away = victim
+    with OUTAGES[kind](live, victim):
+        time.sleep(AWAY)
+    wait_until_whole(live)
+    truth.away = ""
+    time.sleep(AFTER)
+
+
 def check(what: str, prometheus: Prometheus, truth: Truth, begin: float) -> None:
     """Compare all graphs from a moment until now, and print the figures."""
     outcomes = compare_graphs(prometheus, truth, begin, time.time() - STEP)
@@ -57,20 +73,18 @@ def check(what: str, prometheus: Prometheus, truth: Truth, begin: float) -> None
 # Another broker each time: a broker that comes back leads nothing for a while.
 @pytest.mark.parametrize(("kind", "number"), [("paused", 2), ("killed", 1), ("disconnected", 0)])
 def test_no_graph_is_wrong_while_a_broker_is_away(
-    live: Live, prometheus: Prometheus, truth: Truth, kind: str, number: int
+    live: Live, prometheus: Prometheus, truth: Truth, victims: list[str], kind: str, number: int
 ) -> None:
     victim, begin = live.brokers[number].name, time.time()
-    truth.away = victim
-    with OUTAGES[kind](live, victim):
-        time.sleep(AWAY)
-    wait_until_whole(live)
-    truth.away = ""
-    time.sleep(AFTER)
+    take_away(live, truth, kind, victim)
+    victims.append(victim)
     check(f"broker {kind}", prometheus, truth, begin)
 
 
-def test_nor_is_one_five_minutes_later(prometheus: Prometheus, truth: Truth) -> None:
+def test_nor_is_one_five_minutes_later(live: Live, prometheus: Prometheus, truth: Truth, victims: list[str]) -> None:
     """The five-minute window of a rate then begins within the outage."""
+    if not victims:
+        take_away(live, truth, "disconnected", live.brokers[0].name)
     begin = time.time()
     time.sleep(WINDOW)
     check("five minutes after an outage", prometheus, truth, begin)
