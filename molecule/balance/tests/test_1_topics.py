@@ -19,7 +19,15 @@ GONE = {"name": "balance-gone", "state": "absent"}
 MANY = 1000
 
 
-def test_made_over_all_racks_and_then_left_alone(live: Live) -> None:
+def test_topics_are_made_grown_and_changed_and_lose_data_only_when_confirmed(live: Live) -> None:
+    """One test, because a topic cannot lose the partitions that it has gained."""
+    make_topics_over_all_racks(live)
+    grow_a_topic_and_leave_what_is_not_declared(live)
+    refuse_every_mistake_at_once(live)
+    do_what_is_confirmed(live)
+
+
+def make_topics_over_all_racks(live: Live) -> None:
     declared = (ORDERS, STOCK, {"name": "balance-gone", "partitions": 1})
     play = topics(*declared, extra=("--check", "--diff"))
     assert play.code == 0, play.output
@@ -33,7 +41,7 @@ def test_made_over_all_racks_and_then_left_alone(live: Live) -> None:
     assert topics(*declared).total("changed") == 0
 
 
-def test_grown_and_changed_and_what_is_not_declared_is_left_alone(live: Live) -> None:
+def grow_a_topic_and_leave_what_is_not_declared(live: Live) -> None:
     fill(live, "balance-orders", 2)
     with moves(live) as node:
         assert node.alter(TOPIC, {"balance-orders": {"max.message.bytes": "2000000"}}) == {}
@@ -53,25 +61,7 @@ def test_grown_and_changed_and_what_is_not_declared_is_left_alone(live: Live) ->
     assert own == {"max.message.bytes": "2000000", "retention.ms": "864000000"}
 
 
-def test_mistakes_that_the_inventory_shows_are_refused_before_a_host_is_asked() -> None:
-    play = topics(
-        {"name": "balance_orders"},
-        {"name": "balance.orders", "partitions": 1},
-        {"name": "balance-wide", "replication_factor": 9},
-        {"name": "balance-odd", "config": {"no.such.key": 1}},
-    )
-    told = words(play.output)
-    assert play.code != 0
-    for text in (
-        "balance.orders: metrics cannot distinguish it from balance_orders",
-        "balance-wide: 9 replicas need 9 brokers, but the cluster has 4",
-        "balance-odd: no.such.key: topics of Kafka 4.3.2 have no such config",
-        "No host was contacted",
-    ):
-        assert text in told
-
-
-def test_every_mistake_is_refused_at_once_and_nothing_is_done(live: Live) -> None:
+def refuse_every_mistake_at_once(live: Live) -> None:
     before = replicas(live)
     play = topics(
         {"name": "balance-orders", "partitions": 6, "config": {"retention.ms": 1000, "retention.bytes": 1000}},
@@ -96,7 +86,7 @@ def test_every_mistake_is_refused_at_once_and_nothing_is_done(live: Live) -> Non
     assert replicas(live) == before
 
 
-def test_what_is_confirmed_is_done(live: Live) -> None:
+def do_what_is_confirmed(live: Live) -> None:
     shorter = {**ORDERS, "partitions": 15, "config": {"retention.ms": 86400000}}
     play = topics(
         shorter, GONE, extra=("-e", "kafka_confirm_data_loss=balance-orders", "-e", "kafka_topics_allow_delete=true")
@@ -105,6 +95,24 @@ def test_what_is_confirmed_is_done(live: Live) -> None:
     assert ("balance-gone", 0) not in replicas(live)
     with moves(live) as node:
         assert node.topic_configs(["balance-orders"])["balance-orders"]["retention.ms"].value == "86400000"
+
+
+def test_mistakes_that_the_inventory_shows_are_refused_before_a_host_is_asked() -> None:
+    play = topics(
+        {"name": "balance_orders"},
+        {"name": "balance.orders", "partitions": 1},
+        {"name": "balance-wide", "replication_factor": 9},
+        {"name": "balance-odd", "config": {"no.such.key": 1}},
+    )
+    told = words(play.output)
+    assert play.code != 0
+    for text in (
+        "balance.orders: metrics cannot distinguish it from balance_orders",
+        "balance-wide: 9 replicas need 9 brokers, but the cluster has 4",
+        "balance-odd: no.such.key: topics of Kafka 4.3.2 have no such config",
+        "No host was contacted",
+    ):
+        assert text in told
 
 
 def test_a_broker_that_is_down_is_not_waited_for(live: Live) -> None:

@@ -22,7 +22,7 @@ from tests.lab.balance import (
     throttles,
     topics,
 )
-from tests.lab.change import wait_until_whole, words
+from tests.lab.change import partitions, wait_until_whole, words
 from tests.lab.live import Live, figure, wait_for
 from tests.lab.metrics import Prometheus
 from tests.lab.traffic import Traffic
@@ -31,6 +31,8 @@ from tools.rules import rule_render
 
 testinfra_hosts = ["ansible://kafka_brokers"]
 SKEWED = {"name": "balance-skewed", "partitions": 12}
+# Two replicas in rack a, and all leaders on one broker.
+LOPSIDED = (11, 14, 12)
 ALONE = {"name": "balance-alone", "partitions": 24, "replication_factor": 1, "config": {"min.insync.replicas": 1}}
 DRAIN = ("-e", "kafka_balance_drain=broker-4")
 SLOW = ("-e", "kafka_balance_throttle=100kB", "-e", "kafka_balance_batch=200")
@@ -51,10 +53,52 @@ def traffic(live: Live) -> Iterator[Traffic]:
     sender.remove()
 
 
-def test_the_report_moves_nothing(live: Live) -> None:
+@pytest.fixture(scope="module", autouse=True)
+def filled(live: Live, traffic: Traffic) -> None:
+    """The topic that the tests move."""
     topics(SKEWED)
     fill(live, "balance-skewed", 40)
-    skew(live, "balance-skewed", (11, 14, 12))
+
+
+def is_skewed(live: Live) -> bool:
+    places = {(part.leader, part.replicas) for part in partitions(live) if part.topic == "balance-skewed"}
+    return places == {(LOPSIDED[0], LOPSIDED)}
+
+
+def ensure_skew(live: Live) -> None:
+    if not is_skewed(live):
+        skew(live, "balance-skewed", LOPSIDED)
+        wait_for("the leaders of the skewed topic", 120, lambda: is_skewed(live))
+
+
+@pytest.fixture
+def skewed(live: Live) -> None:
+    """All partitions of that topic lie on the same brokers."""
+    ensure_skew(live)
+
+
+@pytest.fixture
+def spread(live: Live) -> None:
+    """That topic lies over all racks, and the fourth broker has something to drain."""
+    if is_skewed(live) or not held(live, "broker-4"):
+        ensure_skew(live)  # the fourth broker then keeps a share of its bytes, not only of its partitions
+        assert balance(*EXECUTE, *QUICK).code == 0
+
+
+@pytest.fixture
+def drained(live: Live) -> Iterator[None]:
+    """The fourth broker is empty, and the topic balance-orders has three replicas."""
+    if ("balance-orders", 0) not in replicas(live):
+        assert topics({"name": "balance-orders", "partitions": 12}).code == 0
+    if held(live, "broker-4"):
+        assert balance(*EXECUTE, *DRAIN, *QUICK).code == 0
+    yield
+    with moves(live) as node:  # with four replicas, it would keep every broker from being drained
+        assert node.delete(["balance-orders"]) == {}
+
+
+@pytest.mark.usefixtures("skewed")
+def test_the_report_moves_nothing(live: Live) -> None:
     before = replicas(live)
     play = balance()
     told = words(play.output)
@@ -65,6 +109,7 @@ def test_the_report_moves_nothing(live: Live) -> None:
     assert replicas(live) == before
 
 
+@pytest.mark.usefixtures("skewed")
 def test_metrics_and_alerts_say_the_same(live: Live) -> None:
     now = probed(live)
     assert now["kafka_placement_violated_partitions"] == 12
@@ -82,6 +127,7 @@ def holds(live: Live, alert: str) -> bool:
     return bool(Prometheus(live).query(expr))
 
 
+@pytest.mark.usefixtures("skewed")
 def test_skew_is_restored_and_throttles_are_gone(live: Live) -> None:
     play = balance(*EXECUTE, *QUICK)
     assert play.code == 0, play.output
@@ -107,7 +153,9 @@ def test_throttles_that_somebody_left_are_named_and_go(live: Live) -> None:
     assert (now["kafka_throttled_topics"], now["kafka_throttled_brokers"]) == (0, 0)
 
 
-def test_a_throttle_that_would_never_end_is_refused(live: Live) -> None:
+@pytest.mark.usefixtures("spread")
+def test_a_throttle_that_would_never_end_is_refused(live: Live, traffic: Traffic) -> None:
+    take_over(live, (traffic.topic, 0))  # the drain then has to move a partition that receives messages
     before = {name: set(where) for name, where in replicas(live).items()}
     play = balance(*EXECUTE, *DRAIN, "-e", "kafka_balance_throttle=1", "-e", "kafka_balance_batch=500")
     assert play.code != 0
@@ -116,6 +164,7 @@ def test_a_throttle_that_would_never_end_is_refused(live: Live) -> None:
     assert {name: set(where) for name, where in replicas(live).items()} == before
 
 
+@pytest.mark.usefixtures("spread")
 def test_too_much_network_stops_it(live: Live) -> None:
     play = balance(*EXECUTE, *DRAIN, "-e", "kafka_balance_throttle=1MB", "-e", "kafka_balance_network=0")
     assert play.code != 0
@@ -125,6 +174,7 @@ def test_too_much_network_stops_it(live: Live) -> None:
     assert throttles(live) == []
 
 
+@pytest.mark.usefixtures("spread")
 def test_partitions_elsewhere_that_fall_behind_stop_it(live: Live) -> None:
     """Only partitions of two brokers move when a third one stops."""
     topics(ALONE)
@@ -152,6 +202,7 @@ def test_partitions_elsewhere_that_fall_behind_stop_it(live: Live) -> None:
         assert node.delete(["balance-alone"]) == {}
 
 
+@pytest.mark.usefixtures("spread")
 def test_a_killed_execution_is_named_and_put_back(live: Live) -> None:
     load_fourth_broker(live)
     with Execution(*DRAIN, *SLOW) as run:
@@ -190,6 +241,7 @@ def load_fourth_broker(live: Live) -> None:
         fill(live, "balance-skewed", 20, partition=number)
 
 
+@pytest.mark.usefixtures("spread")
 def test_a_killed_drain_is_seen_through_to_zero_replicas(live: Live) -> None:
     load_fourth_broker(live)
     take_over(live, ("__transaction_state", 0))
@@ -204,6 +256,7 @@ def test_a_killed_drain_is_seen_through_to_zero_replicas(live: Live) -> None:
     assert throttles(live) == []
 
 
+@pytest.mark.usefixtures("drained")
 def test_an_empty_broker_is_filled_and_a_replication_factor_is_reached(live: Live) -> None:
     declared = ("-e", json.dumps({"kafka_topics": [{"name": "balance-orders", "replication_factor": 4}]}))
     play = balance(*EXECUTE, *declared)
