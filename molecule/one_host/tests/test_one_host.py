@@ -14,6 +14,7 @@ from tests.lab.metrics import Prometheus
 HOST, LOGS = "dev-1", "/var/log/kafka"
 READ_CONFIG = "cat /etc/kafka/log4j2.yaml"
 WITH_JSON = ("-e", "kafka_log_json=true")
+JOBS = ("alertmanager", "kafka", "kafka_exporter", "mtail", "node", "prometheus")
 
 
 def find_loggers(live: Live, word: str) -> set[str]:
@@ -37,7 +38,7 @@ def test_the_user_sends_and_reads_a_message(live: Live) -> None:
 @look_again
 def test_every_program_is_scraped_once(live: Live) -> None:
     targets = sorted((item["metric"]["job"], item["value"][1]) for item in Prometheus(live).query("up"))
-    assert targets == [(job, "1") for job in ("alertmanager", "kafka", "kafka_exporter", "mtail", "node", "prometheus")]
+    assert targets == [(job, "1") for job in JOBS]
 
 
 def test_the_logs_fit_and_a_second_run_changes_nothing(live: Live) -> None:
@@ -87,6 +88,8 @@ def test_the_advice_about_a_scrape_near_its_limit_ends_the_alert(live):
             if alert["labels"]["alertname"] == "KafkaScrapeNearLimit"
         ]
 
+    # A program that has just been started has no samples yet, and the limit would be too low for it.
+    wait_for("a scrape of every program", 60, lambda: prometheus.number("sum(up)") == len(JOBS))
     samples = prometheus.number('max(scrape_samples_post_metric_relabeling{job=~"kafka|node"})')
     try:
         assert playbook("playbooks/monitoring.yml", "-e", f"prometheus_sample_limit={samples * 1.1:.0f}").code == 0
