@@ -1,4 +1,4 @@
-"""Two of three controllers lose their disks for good while messages flow, and come back. The tests build on each other, in this order."""
+"""Two of three controllers lose their disks for good while messages flow, and come back."""
 
 from __future__ import annotations
 
@@ -112,8 +112,5 @@ def test_two_lost_controllers_come_back_and_no_message_is_lost(live: Live, traff
     assert topics(live) == before
     traffic.check("two of three controllers lost", worst_ms=PATIENCE_MS)
     figure(f"the last run of the recovery, after {len(KILLED)} were killed: {done.wall:.0f} s")
-
-
-def test_the_recovered_cluster_is_as_the_inventory_says(live: Live) -> None:
     again = succeed("site.yml", "--tags", "kafka")
     assert again.total("changed") == 0, again.output
