@@ -173,7 +173,7 @@ def test_the_status_shows_every_node_who_leads_who_has_the_lock_and_what_waits_f
 
 @pytest.mark.usefixtures("usual_retention")
 def test_a_longer_retention_is_set_live_and_written_and_no_process_is_touched(live: Live) -> None:
-    """The first run breaks the lock of another one, because it is told to."""
+    """Another run holds the lock, so the first run here also has to break it."""
     before, check = Processes(live), told(*SITE, *RAISE, "--check")
     for node in live.controllers[1:]:
         set_lock(live, node.name, **ELSEWHERE)
