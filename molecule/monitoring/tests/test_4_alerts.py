@@ -133,7 +133,7 @@ def test_a_stopped_broker_is_seen_and_told_with_all_that_helps_and_clears(
     live: Live, prometheus: Prometheus, boards: Boards, receiver: Receiver, whole: None
 ) -> None:
     of_nodes = {"KafkaNodeDown", *HIDDEN}
-    wait_for("the end of other tests' alerts", 60, lambda: of_nodes.isdisjoint(name for name, _ in firing(prometheus)))
+    wait_for("the end of other tests' alerts", 60, lambda: of_nodes.isdisjoint(dict(firing(prometheus))))
     receiver.forget()
     victim, started = live.brokers[-1].name, time.monotonic()
     live.run(victim, "systemctl stop kafka.service")
