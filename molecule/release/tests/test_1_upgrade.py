@@ -20,7 +20,7 @@ STORED = {
 }
 
 
-def test_a_restart_that_the_release_has_begun_is_continued(live):
+def continue_a_restart_that_the_release_has_begun(live):
     wait_until_whole(live)
     before = Processes(live)
     run_release(RELEASE, "rolling_restart", "-e", "kafka_roll_max_nodes=1")
@@ -31,7 +31,7 @@ def test_a_restart_that_the_release_has_begun_is_continued(live):
     assert before.restarted(Processes(live)) == dict.fromkeys(live.nodes, 1)
 
 
-def test_nothing_is_lost_and_only_what_the_plan_names_restarts(live, tmp_path):
+def check_that_nothing_is_lost_and_only_what_the_plan_names_restarts(live, tmp_path):
     """The canary keeps its topic and its password, and the firewalls keep their rules."""
     before = live.at_once(STORED)
     check_upgrade(live, tmp_path, RELEASE)
@@ -43,3 +43,9 @@ def test_nothing_is_lost_and_only_what_the_plan_names_restarts(live, tmp_path):
         return result["time"] > since and [probe["state"] for probe in result["probes"]] == ["ok"] * 3
 
     wait_for("a new round of the canary without a failure", 120, is_served)
+
+
+def test_a_begun_restart_is_continued_and_the_upgrade_loses_nothing(live, tmp_path):
+    """The release can begin a restart only before the upgrade."""
+    continue_a_restart_that_the_release_has_begun(live)
+    check_that_nothing_is_lost_and_only_what_the_plan_names_restarts(live, tmp_path)
