@@ -31,6 +31,15 @@ class Declared:
 
     folder: Path
     variables: dict
+    is_applied: bool = False
+    is_used: bool = False
+    """Whether a test has run since the variables were applied."""
+
+    def apply(self) -> None:
+        """Run site.yml, which must succeed."""
+        done = self.run("site.yml")
+        assert done.code == 0, done.output
+        self.is_applied, self.is_used = True, False
 
     def run(self, book: str, *arguments: str, **more: object) -> Play:
         """Run a playbook; `more` are variables for this run only."""
@@ -43,8 +52,8 @@ class Declared:
 
 
 @pytest.fixture(scope="session")
-def declared(live, tmp_path_factory):
-    """Give the running cluster a metrics reporter from a jar, and a storage plug-in from an archive."""
+def plugins(live, tmp_path_factory):
+    """Declare a metrics reporter from a jar, and a storage plug-in from an archive."""
     folder = tmp_path_factory.mktemp("plugins")
     archive = pack_tar({"storage-1/lib/storage.jar": build_jar(live, "FolderStorage"), "storage-1/README": b"notes"})
     variables = {
@@ -66,10 +75,16 @@ def declared(live, tmp_path_factory):
             "lab.marker": MARKER,
         },
     }
-    found = Declared(folder, variables)
-    done = found.run("site.yml")
-    assert done.code == 0, done.output
-    return found
+    return Declared(folder, variables)
+
+
+@pytest.fixture
+def declared(plugins):
+    """Give the running cluster the plug-ins, unless it has them."""
+    if not plugins.is_applied:
+        plugins.apply()
+    yield plugins
+    plugins.is_used = True
 
 
 @pytest.fixture
@@ -106,6 +121,8 @@ def read_markers(live: Live) -> set[str]:
 
 
 def test_a_second_run_changes_nothing(declared):
+    if declared.is_used:
+        declared.apply()
     done = declared.run("site.yml")
     assert (done.code, done.total("changed")) == (0, 0), done.output
 
@@ -205,7 +222,7 @@ def test_no_node_stops_while_a_file_of_its_start_is_missing(live, declared):
 
 
 def test_a_revert_loses_only_the_messages_whose_loss_is_confirmed(live, declared, topic):
-    """This comes last, because it leaves the cluster without plug-ins."""
+    declared.is_applied = False  # this test takes the plug-ins out
     send(live, topic)
     wait_for("the deletion of the local segments", 120, lambda: has_left_the_disks(live, topic))
     before, everything = Processes(live), list(range(MESSAGES))
