@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterator
 
 import pytest
@@ -25,3 +26,9 @@ def shipped(live: Live, search: Search) -> Iterator[None]:
     yield
     search.start()
     assert ship().code == 0
+
+
+@pytest.fixture(scope="session", autouse=True)
+def tests_began(shipped: None) -> float:
+    """The moment of the first test, in seconds since 1970."""
+    return time.time()

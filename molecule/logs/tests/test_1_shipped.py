@@ -71,20 +71,28 @@ def lost_and_doubled(search: Search, mark: str, count: int) -> tuple[int, int]:
     return count - len(found), sum(found.values()) - len(found)
 
 
-def test_every_event_of_every_node_is_one_document(live: Live, search: Search) -> None:
+def format_second(moment: float) -> str:
+    return time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(moment))
+
+
+def test_every_event_of_every_node_is_one_document(live: Live, search: Search, tests_began: float) -> None:
     """What Kafka itself has written, on all nodes, in all its files; and some more, since quiet nodes write little."""
+    # In between, other tests have made Kafka write at DEBUG and TRACE, where events() may take a part of a message for the whole.
+    others_began, others_ended = format_second(tests_began), format_second(time.time())
     for name in live.nodes:
         provoke(live, name, "WARN", 100)
     # Events of the second that has begun may still be written: the end is the next one, and it has to be over.
     end = int(time.time()) + 1
-    until = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(end))
+    until = format_second(end)
     wait_for("the end of this second", 5, lambda: time.time() >= end)
     search.caught_up(live.nodes)
     seen = 0
     for file, dataset in DATASETS.items():
         texts = live.everywhere(f"sh -c 'cat {LOGS}/{file}* 2>/dev/null; true'", live.nodes)
         for name, text in texts.items():
-            written = Counter(one for one in events(text) if one.time < until)
+            written = Counter(
+                one for one in events(text) if one.time < others_began or others_ended <= one.time < until
+            )
             stored = tally(search.documents(host__name=name, event__dataset=dataset))
             assert {one: (count, stored[one]) for one, count in written.items() if stored[one] != count} == {}, (
                 name,

@@ -66,6 +66,7 @@ def test_counters_equal_the_lines_of_a_storm_that_rolls_its_files(live: Live, br
 
 
 def test_a_counter_that_is_killed_comes_back_and_counts_nothing_twice(live: Live, broker: str) -> None:
+    provoke(live, broker, "INFO", 201)  # a quiet node may have written fewer
     live.run(broker, "systemctl kill -s KILL kafka_mtail.service")
     alive = "systemctl is-active kafka_mtail.service && curl -fs http://127.0.0.1:3903/metrics"
     wait_for("the counter to be back", 60, lambda: live.hosts[broker].run(alive).rc == 0)

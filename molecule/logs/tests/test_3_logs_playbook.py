@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import time
 from datetime import datetime
 from pathlib import Path
 
@@ -30,7 +31,7 @@ def test_a_provoked_error_is_found_grouped_in_a_file_in_order_of_time(live: Live
     assert {row["changed"] for row in play.recap.values()} == {0}
     words = " ".join(play.output.split())
     group = re.search(
-        r"(\d+) x ERROR kafka\.lab\.Provoked on ([^,]+ \(\d+\)(?:, [^,]+ \(\d+\))*), \S+ to \S+: (.{60})", words
+        r"(\d+) x ERROR kafka\.lab\.Provoked on (\S+ \(\d+\)(?:, \S+ \(\d+\))*), \S+ to \S+: (.{60})", words
     )
     assert group, play.output
     assert int(group[1]) >= 7
@@ -49,6 +50,9 @@ def test_a_provoked_error_is_found_grouped_in_a_file_in_order_of_time(live: Live
 
 def test_limit_and_range(live: Live, tmp_path: Path) -> None:
     path, name = tmp_path / "one.log", live.brokers[0].name
+    provoke(live, name, "WARN", 150)  # more bytes than the limit, also on a quiet node
+    time.sleep(1)  # logs are cut at a moment, and those events all have the same one
+    provoke(live, name, "WARN", 20)
     asked = (
         "-e",
         f"kafka_logs_file={path}",
