@@ -4,13 +4,26 @@ from __future__ import annotations
 
 import re
 
+import pytest
+
+from ansible_collections.kraftops.kafka.plugins.module_utils._logging.levels import LOADED_PREFIX
 from tests.lab import ipv6
+from tests.lab.levels import effective, log_levels
 from tests.lab.live import Live, figure, playbook
 from tests.lab.loggers import configured
 from tests.lab.metrics import series
 from tests.lab.wire import Wire
 
 TOPIC = "claims"
+
+
+@pytest.fixture
+def loaded(live: Live) -> None:
+    """Each process has loaded its log configuration. The tests of the levels leave one that waits for a restart."""
+    for name, text in live.everywhere("cat /etc/kafka/log4j.properties").items():
+        markers = [logger for logger in configured(text) if logger.startswith(LOADED_PREFIX)]
+        if list(effective(live, markers, [name])[name]) != markers:
+            assert log_levels("-e", "kafka_log_levels_apply=restart").code == 0
 
 
 def test_kafka_and_java_are_the_ones_that_were_asked_for(live: Live) -> None:
@@ -48,6 +61,7 @@ def test_what_is_written_is_read(live: Live) -> None:
             wire.delete_topic(TOPIC)
 
 
+@pytest.mark.usefixtures("loaded")
 def test_the_log_levels_of_the_file_are_those_of_the_process(live: Live) -> None:
     files = live.everywhere("cat /etc/kafka/log4j.properties")
     for name, node in live.nodes.items():
@@ -90,6 +104,7 @@ def test_a_cluster_of_ipv6_addresses(live: Live) -> None:
     ipv6.check(live, live.brokers[0].name)
 
 
+@pytest.mark.usefixtures("loaded")
 def test_a_second_run_changes_nothing_and_touches_no_process(live: Live) -> None:
     before = live.processes()
     play = playbook("site.yml")

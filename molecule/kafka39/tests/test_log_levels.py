@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import json
 import time
+from collections.abc import Iterator
 from pathlib import Path
+
+import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
 from tests.lab.change import Processes, wait_until_whole, words
@@ -24,7 +27,27 @@ LOUD = ("root", "kafka", "org.apache.kafka", REQUESTS)
 LEFT = f"ls {STATE} 2>&- || true"
 
 
+def restore_levels(live: Live) -> None:
+    if effective(live, USUAL) != alike(live.nodes, USUAL):
+        assert log_levels().code == 0
+
+
+@pytest.fixture(scope="module", autouse=True)
+def restored(live: Live) -> Iterator[None]:
+    """Other files find the levels of the inventory."""
+    yield
+    restore_levels(live)
+
+
+@pytest.fixture
+def three_levels(live: Live) -> None:
+    """Both nodes have the three loggers at DEBUG."""
+    if effective(live, THREE) != alike(live.nodes, THREE):
+        assert log_levels(*declare(THREE)).code == 0
+
+
 def test_three_loggers_change_without_a_restart_and_their_lines_appear(live: Live) -> None:
+    restore_levels(live)
     before = live.processes()
     play = log_levels(*declare(THREE))
     assert play.code == 0, play.output
@@ -37,13 +60,25 @@ def test_three_loggers_change_without_a_restart_and_their_lines_appear(live: Liv
     figure(f"three levels on 1 + 1 of 3.9.2, live: {play.wall:.1f} s wall, {play.cpu:.1f} s CPU on the control node")
 
 
+@pytest.mark.usefixtures("three_levels")
 def test_a_second_run_changes_nothing(live: Live) -> None:
     play = log_levels(*declare(THREE))
     assert play.code == 0, play.output
     assert play.total("changed") == 0, play.output
 
 
-def test_loggers_that_are_removed_are_back_and_what_waits_for_a_restart_is_said(live: Live) -> None:
+@pytest.mark.usefixtures("three_levels")
+def test_smaller_log_files_wait_for_a_restart_and_then_bound_a_storm(live: Live, tmp_path: Path) -> None:
+    """One test, because each step needs processes that were started with what the step before it has declared."""
+    remove_loggers_and_hear_what_waits_for_a_restart(live)
+    set_levels_while_the_broker_is_stopped(live)
+    load_new_log_files_by_a_gated_restart(live)
+    repair_a_storm_within_bounds_and_keep_a_temporary_level(live, tmp_path)
+    let_the_temporary_level_end_while_the_broker_is_paused(live)
+    return_to_the_inventory(live)
+
+
+def remove_loggers_and_hear_what_waits_for_a_restart(live: Live) -> None:
     (controller,), (broker,) = live.controllers, live.brokers
     before = live.processes()
     play = log_levels(*declare({MANAGER: "DEBUG", OWN: "DEBUG"}), *SMALL)
@@ -61,7 +96,8 @@ def test_loggers_that_are_removed_are_back_and_what_waits_for_a_restart_is_said(
     assert live.processes() == before
 
 
-def test_a_stopped_broker_keeps_no_level_from_the_controller_and_has_it_once_it_starts(live: Live) -> None:
+def set_levels_while_the_broker_is_stopped(live: Live) -> None:
+    """The controller gets them at once, and the broker when it starts."""
     (controller,), (broker,) = live.controllers, live.brokers
     levels = {RAFT: "DEBUG", MANAGER: "DEBUG", OWN: "DEBUG"}
     live.run(broker.name, "systemctl stop kafka.service")
@@ -75,7 +111,7 @@ def test_a_stopped_broker_keeps_no_level_from_the_controller_and_has_it_once_it_
     wait_for("the started broker", 120, lambda: _has(live, broker.name, levels))
 
 
-def test_new_log_files_come_with_a_gated_restart(live: Live) -> None:
+def load_new_log_files_by_a_gated_restart(live: Live) -> None:
     wait_until_whole(live)
     live.everywhere(CLEAR, live.nodes)
     before = Processes(live)
@@ -89,9 +125,7 @@ def test_new_log_files_come_with_a_gated_restart(live: Live) -> None:
     assert "changed log files need a restart" not in words(play.output)
 
 
-def test_drift_by_hand_is_a_storm_within_bounds_and_site_repairs_it_but_leaves_a_temporary_level(
-    live: Live, tmp_path: Path
-) -> None:
+def repair_a_storm_within_bounds_and_keep_a_temporary_level(live: Live, tmp_path: Path) -> None:
     assert log_levels(*override({SERVER: "DEBUG"}, "20m")).code == 0
     before = live.processes()
     set_by_hand(live, {name: dict.fromkeys(LOUD, "TRACE") for name in live.nodes})
@@ -112,8 +146,8 @@ def test_drift_by_hand_is_a_storm_within_bounds_and_site_repairs_it_but_leaves_a
     assert live.processes() == before
 
 
-def test_a_temporary_level_ends_by_itself_also_where_the_process_was_paused(live: Live) -> None:
-    """A shorter time replaces the one of the test before; no control node is there when it ends."""
+def let_the_temporary_level_end_while_the_broker_is_paused(live: Live) -> None:
+    """A shorter time replaces the one of the step before; no control node is there when it ends."""
     (controller,), (broker,) = live.controllers, live.brokers
     play = log_levels(*override({SERVER: "DEBUG"}, "30s"))
     assert play.code == 0, play.output
@@ -127,7 +161,7 @@ def test_a_temporary_level_ends_by_itself_also_where_the_process_was_paused(live
     wait_for("no state", 30, lambda: not any(live.everywhere(LEFT, live.nodes).values()))
 
 
-def test_everything_is_as_declared_again(live: Live) -> None:
+def return_to_the_inventory(live: Live) -> None:
     wait_until_whole(live)
     play = log_levels()
     assert play.code == 0, play.output

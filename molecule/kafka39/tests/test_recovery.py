@@ -30,4 +30,6 @@ def test_the_broker_brings_the_controller_back_and_no_message_is_lost(live: Live
     assert list(before.restarted(Processes(live))) == [controller.name]
     traffic.check("the only controller lost")
     traffic.remove()
+    # systemd has counted its attempts to start the controller without a disk, and another test expects none.
+    live.run(controller.name, "systemctl reset-failed kafka.service")
     figure(f"the recovery from a broker: {done.wall:.0f} s")
