@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import shlex
+import time
 from typing import Any
 
 from tests.lab.live import Live, wait_for
@@ -58,6 +59,19 @@ def uncounted(live: Live, name: str) -> dict[str, int]:
     keys = {*found["written"], *found["counted"]}
     left = {key: found["written"].get(key, 0) - found["counted"].get(key, 0) for key in keys}
     return {key: number for key, number in left.items() if number}
+
+
+def read_missed(live: Live, name: str) -> dict[str, int]:
+    """Events that will never be counted, unlike those that the counter has only not reached yet."""
+    seen = [uncounted(live, name)]
+
+    def is_steady() -> bool:
+        time.sleep(2)
+        seen.append(uncounted(live, name))
+        return seen[-1] == seen[-2]
+
+    wait_for(f"the counter of {name} to catch up", 60, is_steady)
+    return seen[-1]
 
 
 def settle(live: Live, name: str, wanted: dict[str, int]) -> None:

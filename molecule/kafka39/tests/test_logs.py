@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 
 from tests.lab.live import Live, playbook
-from tests.lab.log_events import look, provoke, settle, uncounted
+from tests.lab.log_events import look, provoke, read_missed, settle
 
 
 def test_events_of_3_9_are_counted_and_found(live: Live, tmp_path: Path) -> None:
@@ -14,7 +14,7 @@ def test_events_of_3_9_are_counted_and_found(live: Live, tmp_path: Path) -> None
     # Kafka wrote its first lines when the counter was there already: nothing is missing but what later starts of the counter missed.
     counted = look(live, broker)["counted"]
     assert counted.get("server.log INFO", 0) > 0
-    missed = uncounted(live, broker)
+    missed = read_missed(live, broker)
     provoke(live, broker, "ERROR", 5, offset="+02:00")
     settle(live, broker, missed)
     provoke(live, controller, "ERROR", 2, file="controller.log")

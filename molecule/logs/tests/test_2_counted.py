@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.lab.live import Live, figure, playbook, wait_for
-from tests.lab.log_events import LOGS, look, provoke, settle, uncounted
+from tests.lab.log_events import LOGS, look, provoke, read_missed, settle
 from tests.lab.metrics import Prometheus
 
 CONFIG = "/etc/kafka/log4j2.yaml"
@@ -50,7 +50,7 @@ def storm(live: Live, broker: str) -> Iterator[None]:
 
 
 def test_counters_equal_the_lines_of_a_storm_that_rolls_its_files(live: Live, broker: str, storm: None) -> None:
-    missed, parts = uncounted(live, broker), int(live.run(broker, PARTS))
+    missed, parts = read_missed(live, broker), int(live.run(broker, PARTS))
     before, used = look(live, broker)["counted"], cpu(live, broker)
     wait_for("four rolled parts", 240, lambda: int(live.run(broker, PARTS)) >= parts + 4)
     live.run(
@@ -73,7 +73,7 @@ def test_a_counter_that_is_killed_comes_back_and_counts_nothing_twice(live: Live
     # What was written before is neither counted again nor ever: it is what is missing from now on.
     found = look(live, broker)
     assert sum(found["counted"].values()) < 200 < sum(found["written"].values())
-    missed = uncounted(live, broker)
+    missed = read_missed(live, broker)
     provoke(live, broker, "WARN", 7)
     provoke(live, broker, "ERROR", 3, file="log-cleaner.log")
     provoke(live, broker, "ERROR", 2, offset="+02:00")
