@@ -5,6 +5,7 @@ Each run finds another fault on every node, and names all of them.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 
@@ -24,7 +25,28 @@ def state() -> list[str]:
     return [on(node, script) for node in NODES]
 
 
-@pytest.fixture(scope="module")
+def is_whole(node: str) -> bool:
+    """Tell whether a node knows three brokers, and three replicas in sync of every partition."""
+    listing = on(node, f"kcat -L -b {node}:9092 2>&1 || true")
+    in_sync = re.findall(r"isrs: ([\d,]*)", listing)
+    return "3 brokers:" in listing and all(len(re.findall(r"\d+", ids)) == 3 for ids in in_sync)
+
+
+def start_cluster() -> None:
+    """Start Kafka where it is stopped, and return once the cluster is whole."""
+    for node in NODES:
+        on(node, "systemctl start kafka")
+    wait_for("three brokers in sync", 300, lambda: all(is_whole(node) for node in NODES))
+
+
+@pytest.fixture(scope="module", autouse=True)
+def started_again() -> Iterator[None]:
+    """Other files find a cluster that runs."""
+    yield
+    start_cluster()
+
+
+@pytest.fixture
 def stopped() -> None:
     """Stop Kafka on all nodes, for as long as their disks are not right."""
     for node in NODES:
@@ -104,11 +126,9 @@ def test_swapped_and_unexpected_disks_two_clusters_and_a_changed_user_are_refuse
     assert on("node-1", "getent passwd kafka") == user
 
 
-def test_the_cluster_is_whole_again(installed: Installed) -> None:
+def test_the_cluster_is_whole_again(installed: Installed, stopped: None) -> None:
     """Once the disks are right, Kafka starts, and the next run has nothing to do."""
-    for node in NODES:
-        on(node, "systemctl start kafka")
-    wait_for("three brokers", 300, lambda: "3 brokers:" in on("node-1", "kcat -L -b node-1:9092 2>&1 || true"))
+    start_cluster()
     outcome = installed.run("kafka")
     assert outcome.code == 0
     assert len({meta(node, METADATA)["cluster.id"] for node in NODES}) == 1
@@ -116,6 +136,7 @@ def test_the_cluster_is_whole_again(installed: Installed) -> None:
 
 def test_a_replaced_data_disk_is_formatted_once_confirmed(installed: Installed) -> None:
     """A broker's disk comes back empty; its replicas return by replication."""
+    start_cluster()
     old = meta("node-1", DATA)["directory.id"]
     on(
         "node-1",

@@ -7,7 +7,15 @@ import shutil
 from tests.lab.combined import DATA, METADATA, NEW_NODE, NODES, ROOT, Installed, meta, on
 
 
-def test_a_run_limited_to_one_new_broker(installed: Installed) -> None:
+def test_a_new_broker_joins_and_is_reported_once_the_inventory_forgets_it(installed: Installed) -> None:
+    join_by_a_limited_run(installed)
+    report_a_live_node_that_the_inventory_lacks(installed)
+    # Other tests count three brokers.
+    on(NEW_NODE, "systemctl stop kafka")
+    on("node-1", "kafka-cluster unregister --bootstrap-server node-1:9092 --id 14")
+
+
+def join_by_a_limited_run(installed: Installed) -> None:
     """The run is limited to one new broker, learns the cluster id from the others, and touches only the new one."""
     shutil.copy(
         ROOT / "molecule" / "combined" / "inventory" / "node-4.yml", installed.folder / "inventory" / "node-4.yml"
@@ -20,7 +28,7 @@ def test_a_run_limited_to_one_new_broker(installed: Installed) -> None:
     assert before == [on(node, "systemctl show -p MainPID kafka; stat -c %Y /etc/kafka/*") for node in NODES]
 
 
-def test_a_live_node_missing_from_the_inventory_is_reported_and_not_touched(installed: Installed) -> None:
+def report_a_live_node_that_the_inventory_lacks(installed: Installed) -> None:
     """The new broker is taken out of the inventory again, and goes on."""
     (installed.folder / "inventory" / "node-4.yml").unlink()
     outcome = installed.run("kafka")
