@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.lab.accidents import run
-from tests.lab.disks import BROKERS, CONTROLLERS
+from tests.lab.accidents import run, wait_until_whole
+from tests.lab.disks import BROKERS, CONTROLLERS, renew_hosts
 from tests.lab.ledger import Ledger
 from tests.lab.live import Live
 
@@ -22,6 +22,15 @@ class Inventory:
     def __init__(self, path):
         self.path = path
         self.data = yaml.safe_load((path if path.exists() else FIRST).read_text(encoding="utf-8"))
+        self._write()
+
+    @property
+    def controllers(self):
+        return set(self.data["kafka"]["children"]["kafka_controllers"]["hosts"])
+
+    def reset(self):
+        """Undo all edits."""
+        self.data = yaml.safe_load(FIRST.read_text(encoding="utf-8"))
         self._write()
 
     def set_host(self, host, **variables):
@@ -50,19 +59,37 @@ def inventory():
         yield edited
 
 
+def begin_ledger(ledger):
+    ledger.acknowledged.clear()
+    ledger.create("ledger", "--partitions=6")
+    ledger.write("ledger", 3000)
+
+
 @pytest.fixture(scope="session")
 def ledger(live):
     """The topic `ledger`, with partitions on all disks."""
     ledger = Ledger(live)
-    ledger.create("ledger", "--partitions=6")
-    ledger.write("ledger", 3000)
+    begin_ledger(ledger)
     return ledger
+
+
+@pytest.fixture(scope="module")
+def combined(live, ledger, inventory):
+    """Three combined nodes and three bare hosts. If the nodes have handed their votes over, all hosts are set up anew."""
+    if inventory.controllers != set(BROKERS):
+        renew_hosts(live, *BROKERS, *CONTROLLERS)
+        inventory.reset()
+        run("site")
+        now = Live()
+        live.names, live.nodes = now.names, now.nodes
+        wait_until_whole(live, BROKERS)
+        begin_ledger(ledger)
 
 
 @pytest.fixture
 def dedicated(live, inventory):
-    """Dedicated controllers, which keep their quorum when all brokers die. The test of the roles usually leaves them behind."""
-    if set(inventory.data["kafka"]["children"]["kafka_controllers"]["hosts"]) != set(CONTROLLERS):
+    """Dedicated controllers, which keep their quorum when all brokers die."""
+    if inventory.controllers != set(CONTROLLERS):
         inventory.set_controllers(*BROKERS, *CONTROLLERS)
         run("site")
         inventory.set_controllers(*CONTROLLERS)

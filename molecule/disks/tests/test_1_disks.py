@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import json
 
+import pytest
+
 from tests.lab.accidents import read_advice, run, wait_until_whole
 from tests.lab.advice import follow_advice
 from tests.lab.change import Background, Processes, words
@@ -11,15 +13,49 @@ from tests.lab.disks import BROKERS, DATA, METADATA, SECOND, fail_disk, find_dir
 from tests.lab.live import SHORT, figure, playbook
 from tests.lab.power_failure import read_partition
 
+pytestmark = pytest.mark.usefixtures("combined")
+
 
 def read_recorded(live, host):
     return sorted(json.loads(live.run(host, "cat /etc/kafka/manifest.json"))["directories"])
 
 
+@pytest.fixture(scope="module")
+def only_copy(live, ledger, combined):
+    """The topic `single`, whose only copy is on node-2. Other files lose that node, so it is deleted in the end."""
+    ledger.create("single", "--replica-assignment=12 --config=min.insync.replicas=1")
+    ledger.write("single", 200_000)
+    yield
+    live.run("node-1", "kafka-topics --delete --topic=single")
+    del ledger.acknowledged["single"]
+
+
+@pytest.fixture
+def usual_disks(live, inventory):
+    """Move node-2 back to its first two disks if a test has given it others."""
+    if read_recorded(live, "node-2") != sorted([DATA, SECOND, METADATA]):
+        inventory.set_host("node-2")
+        follow_advice("site")
+        wait_until_whole(live, BROKERS)
+
+
+def choose_other_disk(live, ledger):
+    """Return a disk of node-3 that lacks a partition of the second disk of node-1, and has one that this disk lacks."""
+    if not list_replicas(live, "node-3", SECOND):
+        # A disk that has just been added is empty, and gets the next partition.
+        ledger.create("filler", "--partitions=1")
+        find_directory(live, "node-3", "filler-0")
+    lost = set(list_replicas(live, "node-1", SECOND))
+    for path in (DATA, SECOND):
+        others = set(list_replicas(live, "node-3", path))
+        if lost - others and others - lost:
+            return path
+    raise AssertionError(f"no disk of node-3 fits {lost}")
+
+
 def test_two_brokers_with_failed_disks_do_not_wait_for_each_other(live, ledger):
     """Each still serves a partition that the other has lost, so both gates are closed."""
-    lost = set(list_replicas(live, "node-1", SECOND))
-    other = next(path for path in (DATA, SECOND) if set(list_replicas(live, "node-3", path)) != lost)
+    other = choose_other_disk(live, ledger)
     with ledger.traffic("ledger"):
         for host, path in (("node-1", SECOND), ("node-3", other)):
             fail_disk(live, host, path)
@@ -82,10 +118,9 @@ def test_an_only_copy_on_a_dead_disk_comes_back_empty_once_it_is_given_up(live, 
     assert ledger.find_lost() == {}
 
 
+@pytest.mark.usefixtures("only_copy", "usual_disks")
 def test_a_healthy_disk_with_an_only_copy_is_emptied_and_dropped(live, ledger, inventory):
     """The first run is killed while replicas move."""
-    ledger.create("single", "--replica-assignment=12 --config=min.insync.replicas=1")
-    ledger.write("single", 200_000)
     old = find_directory(live, "node-2", "single-0")
     (kept,) = {DATA, SECOND} - {old}
     configs = "kafka-configs --entity-type=brokers --entity-name=12"
@@ -105,6 +140,7 @@ def test_a_healthy_disk_with_an_only_copy_is_emptied_and_dropped(live, ledger, i
     assert ledger.find_lost() == {}
 
 
+@pytest.mark.usefixtures("only_copy")
 def test_data_and_metadata_move_to_other_paths(live, ledger, inventory):
     voters = "kafka-metadata-quorum describe --status | grep CurrentVoters"
     before = live.run("node-1", voters)
@@ -119,5 +155,3 @@ def test_data_and_metadata_move_to_other_paths(live, ledger, inventory):
     assert run("site").total("changed") == 0
     assert ledger.find_lost() == {}
     figure(f"the life of a disk: {ledger.count} messages acknowledged, 0 lost")
-    live.run("node-1", "kafka-topics --delete --if-exists --topic=single")
-    ledger.acknowledged.pop("single", None)

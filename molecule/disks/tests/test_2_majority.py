@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.lab.accidents import wait_until_whole
 from tests.lab.advice import follow_advice
 from tests.lab.disks import BROKERS, damage_copy, renew_hosts
 from tests.lab.live import figure
 from tests.lab.power_failure import POWER_OFF
+
+pytestmark = pytest.mark.usefixtures("combined")
 
 
 def test_new_hosts_get_the_messages_of_the_survivor(live, ledger):

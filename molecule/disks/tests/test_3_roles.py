@@ -20,6 +20,7 @@ def list_voters(live):
     return sorted(map(int, re.findall(r'"id": (\d+)', listed)))
 
 
+@pytest.mark.usefixtures("combined")
 def test_combined_nodes_hand_their_votes_over(live, ledger, inventory):
     with ledger.traffic("ledger"):
         inventory.set_controllers(*CONTROLLERS)
