@@ -77,14 +77,14 @@ def test_the_first_broker_is_drained_before_it_stops(live, ledger):
     factors = {item.topic: len(item.replicas) for item in read_cluster(live.brokers[1:]).partitions}
     assert (factors["ledger"], factors["single"]) == (3, 1)
     assert ledger.find_lost() == {}
+    run("replace", "-e", "kafka_replace=broker-1")
+    live.run("broker-2", "kafka-topics --delete --topic=single")
+    del ledger.acknowledged["single"]
+    wait_until_whole(live, ALL)
 
 
 def test_the_only_copy_is_given_up_only_on_request(live, ledger):
-    run("replace", "-e", "kafka_replace=broker-1")
-    live.run(
-        "broker-2", "kafka-topics --create --topic=doomed --replica-assignment=11; kafka-topics --delete --topic=single"
-    )
-    ledger.acknowledged.pop("single", None)
+    live.run("broker-2", "kafka-topics --create --topic=doomed --replica-assignment=11")
     # As after a real loss of a disk, Kafka fails at each start, and systemd keeps trying.
     live.run("broker-1", f"{POWER_OFF}; {WIPE}; systemctl start kafka.service || true")
     command = "systemctl show kafka --property=NRestarts --value"

@@ -16,7 +16,7 @@ def test_the_data_outlasts_an_uninstall(live, ledger):
     kept = "/var/lib/kafka/metadata, /opt/kafka/data, /var/lib/kafka/d2"
     assert f"broker-1: uninstalled Kafka, and kept its data in {kept}." in said, said
     assert live.run("broker-1", "ls /opt /opt/kafka").split() == ["/opt:", "kafka", "/opt/kafka:", "data", "notes.txt"]
-    assert live.run("broker-1", "find /etc/kafka /var/lib/kraftops -name server.properties").split() == []
+    assert live.run("broker-1", "find /etc/kafka /var/lib -name server.properties").split() == []
     run("site")
     wait_until_whole(live, [node.name for node in live.brokers])
     assert ledger.find_lost() == {}
