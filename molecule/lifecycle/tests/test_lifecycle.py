@@ -1,14 +1,11 @@
-"""Nodes join, lose their disks, and leave, while messages flow. The tests build on each other, in this order."""
+"""Nodes join, lose their disks, and leave, while messages flow."""
 
 from __future__ import annotations
 
 import json
 import os
-from collections.abc import Iterator
 from functools import partial
 from pathlib import Path
-
-import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics import BrokerNode
@@ -60,18 +57,21 @@ def registered(live: Live) -> set[int]:
         return set(wire.cluster().nodes)
 
 
-@pytest.fixture
-def traffic(live: Live) -> Iterator[Traffic]:
-    """Messages through all that a test does."""
-    traffic = Traffic(live, live.brokers[0].name)
-    yield traffic
-    traffic.remove()
+def test_nodes_join_lose_their_disks_and_leave(live: Live, tmp_path: Path) -> None:
+    """One test, because each step needs the members that the steps before it leave."""
+    join_two_nodes_without_a_restart(live)
+    replace_a_node_with_a_lost_disk(live)
+    refuse_to_start_the_last_broker_in_sync_empty(live)
+    elect_the_best_copy_when_the_last_one_in_sync_is_lost(live)
+    remove_two_nodes(live)
+    move_one_controller_at_a_time_to_another_address(live, tmp_path)
+    add_a_removed_node_again(live, tmp_path)
 
 
-def test_two_nodes_join_and_nobody_restarts(live: Live, traffic: Traffic) -> None:
+def join_two_nodes_without_a_restart(live: Live) -> None:
     """The run is killed while the first one joins, and the next run goes on."""
     before = Processes(live)
-    with traffic:
+    with Traffic(live, live.brokers[0].name) as traffic:
         kill_at(JOIN, "site.yml")
         play = run("site.yml")
     assert set(voters(live)) == {1, 2, 3, 4, 5}
@@ -80,11 +80,12 @@ def test_two_nodes_join_and_nobody_restarts(live: Live, traffic: Traffic) -> Non
     traffic.check("two nodes join")
     figure(f"two nodes join, the rest of a killed run: {play.wall:.0f} s")
     assert run("site.yml", "--tags", "kafka").total("changed") == 0
+    traffic.remove()
 
 
-def test_a_node_with_a_lost_disk_is_replaced(live: Live, traffic: Traffic) -> None:
+def replace_a_node_with_a_lost_disk(live: Live) -> None:
     lost, old = live.brokers[1], voters(live)
-    with traffic:
+    with Traffic(live, live.brokers[0].name) as traffic:
         live.run(lost.name, WIPE)
         refused = playbook("site.yml", "--tags", "kafka", env=MORE)
         assert refused.code != 0
@@ -96,9 +97,10 @@ def test_a_node_with_a_lost_disk_is_replaced(live: Live, traffic: Traffic) -> No
     assert registered(live) == {1, 2, 3, 4, 5}
     traffic.check("a lost disk is replaced")
     figure(f"a lost disk is replaced, the rest of a killed run: {play.wall:.0f} s")
+    traffic.remove()
 
 
-def test_the_last_broker_in_sync_does_not_start_empty(live: Live) -> None:
+def refuse_to_start_the_last_broker_in_sync_empty(live: Live) -> None:
     """Its mates have stopped before it did, so their copies are older. With its data back, it serves again."""
     first, second, last = live.brokers
     live.run(first.name, f"kafka-topics --create --topic={TOPIC} --replica-assignment=1:2:3")
@@ -117,7 +119,7 @@ def test_the_last_broker_in_sync_does_not_start_empty(live: Live) -> None:
     wait_for("all copies again", 180, partial(is_in_sync, first, {1, 2, 3}))
 
 
-def test_the_best_copy_leads_when_the_last_one_in_sync_is_lost(live):
+def elect_the_best_copy_when_the_last_one_in_sync_is_lost(live):
     """Without eligible leader replicas. The best copy is not the first one, also in a move, and Kafka elects as the model says."""
     first, second, last = live.brokers
     live.run(
@@ -188,14 +190,14 @@ def read_leader(asked: Node) -> int | None:
         return None
 
 
-def test_two_nodes_leave(live: Live, traffic: Traffic) -> None:
+def remove_two_nodes(live: Live) -> None:
     """One of them leads the quorum. The run is killed before it stops them, and the next run goes on."""
     refused = playbook("playbooks/remove.yml", "-e", "kafka_remove=node-5", env=MORE)
     assert refused.code != 0
     assert "node-5 cannot be removed: 4 controllers would stay. Keep an odd number: 3 or 5" in words(refused.output)
     wait_for("a leader among those that leave", 120, partial(depose_leader, live))
     before = Processes(live)
-    with traffic:
+    with Traffic(live, live.brokers[0].name) as traffic:
         kill_at(STOP, "playbooks/remove.yml", "-e", "kafka_remove=node-4,node-5")
         play = run("playbooks/remove.yml", "-e", "kafka_remove=node-4,node-5")
     assert set(voters(live)) == {1, 2, 3}
@@ -207,6 +209,7 @@ def test_two_nodes_leave(live: Live, traffic: Traffic) -> None:
     assert "node-5: kafka_replace: skipped" in words(again.output), again.output
     assert registered(live) == {1, 2, 3}
     wait_until_whole(live)
+    traffic.remove()
 
 
 def use_addresses(live: Live, folder: Path, *names: str) -> dict[str, str]:
@@ -216,7 +219,7 @@ def use_addresses(live: Live, folder: Path, *names: str) -> dict[str, str]:
     return {"ANSIBLE_INVENTORY": f"{os.environ['ANSIBLE_INVENTORY']},{folder}/moved.yml"}
 
 
-def test_one_controller_at_a_time_moves_to_another_address(live: Live, traffic: Traffic, tmp_path: Path) -> None:
+def move_one_controller_at_a_time_to_another_address(live: Live, tmp_path: Path) -> None:
     """Kafka 3.9 does not record the new address by itself. If two moved at once, the quorum would be lost."""
     move = partial(use_addresses, live, tmp_path)
     refused = playbook("site.yml", "--tags", "kafka", env=move("node-2", "node-3"))
@@ -225,7 +228,7 @@ def test_one_controller_at_a_time_moves_to_another_address(live: Live, traffic: 
         refused.output
     )
     before, env = recorded(live), move("node-2")
-    with traffic:
+    with Traffic(live, live.brokers[0].name) as traffic:
         play = playbook("site.yml", "--tags", "kafka", env=env)
     assert play.code == 0, play.output
     assert recorded(live) == {**before, 2: {live.run("node-2", "hostname -I").split()[0]}}
@@ -233,15 +236,17 @@ def test_one_controller_at_a_time_moves_to_another_address(live: Live, traffic: 
     again = playbook("site.yml", "--tags", "kafka", env=env)
     assert (again.code, again.total("changed")) == (0, 0), again.output
     wait_until_whole(live)
+    traffic.remove()
 
 
-def test_a_removed_node_is_added_again(live: Live, traffic: Traffic, tmp_path: Path) -> None:
+def add_a_removed_node_again(live: Live, tmp_path: Path) -> None:
     inventory = f"{use_addresses(live, tmp_path, 'node-2')['ANSIBLE_INVENTORY']},{ROOT}/molecule/lifecycle/more"
     before = Processes(live)
-    with traffic:
+    with Traffic(live, live.brokers[0].name) as traffic:
         play = playbook("playbooks/replace.yml", "-e", "kafka_replace=node-4", env={"ANSIBLE_INVENTORY": inventory})
     assert play.code == 0, play.output
     assert set(voters(live)) == registered(live) == {1, 2, 3, 4}
     assert before.restarted(Processes(live)) == {}
     traffic.check("a removed node is added again")
     figure(f"a removed node is added again: {play.wall:.0f} s")
+    traffic.remove()
