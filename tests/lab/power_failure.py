@@ -13,10 +13,8 @@ from tests.lab.change import docker, name_container
 from tests.lab.live import wait_for
 from tests.lab.wire import library
 
-# The stop comes first, so that systemd does not start the killed process again.
-POWER_OFF = (
-    "systemctl stop --no-block kafka.service; systemctl kill --signal=KILL kafka.service; systemctl stop kafka.service"
-)
+# The signal comes first, or the broker could begin a controlled shutdown. The stop cancels the restart, for which systemd waits 10 s.
+POWER_OFF = "systemctl kill --signal=KILL kafka.service; systemctl stop kafka.service"
 POWER_ON = "systemctl reset-failed kafka.service; systemctl start kafka.service"
 
 

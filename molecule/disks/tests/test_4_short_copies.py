@@ -97,8 +97,8 @@ def test_site_alone_leads_out_if_the_last_leader_only_lacks_its_last_writes(live
 
 
 def kill_broker(live, host):
-    """Kill a broker, and wait until it is fenced. POWER_OFF may leave it the time to begin a controlled shutdown."""
-    live.run(host, "systemctl kill --signal=KILL kafka.service; systemctl stop kafka.service")
+    """Kill a broker, and wait until it is fenced."""
+    live.run(host, POWER_OFF)
     node_id = live.nodes[host].node_id
     wait_for(f"{host} to be fenced", 60, lambda: node_id not in read_cluster(live.brokers[:1]).unfenced)
 
