@@ -98,3 +98,9 @@ class Watch:
                 for name in set(wires) - set(self.since):
                     if wires[name].log_levels(self.nodes[name].node_id).get(self.logger) == self.level:
                         self.since[name] = time.monotonic()
+
+
+def ensure_levels(live: Live, levels: dict[str, str], *arguments: str) -> None:
+    """Run the playbook, unless every node has these levels already."""
+    if effective(live, levels) != alike(live.nodes, levels):
+        assert log_levels(*arguments).code == 0

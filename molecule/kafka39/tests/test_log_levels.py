@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.node import AdminError
 from tests.lab.change import Processes, wait_until_whole, words
-from tests.lab.levels import alike, effective, lines, log_levels, report, set_by_hand
+from tests.lab.levels import alike, effective, ensure_levels, lines, log_levels, report, set_by_hand
 from tests.lab.live import Live, figure, playbook, wait_for
 from tests.lab.options import declare, override
 from tests.lab.temporary import CLEAR, NAMES, STATE, oversized, remembered, storm, wait_for_level
@@ -27,27 +27,21 @@ LOUD = ("root", "kafka", "org.apache.kafka", REQUESTS)
 LEFT = f"ls {STATE} 2>&- || true"
 
 
-def restore_levels(live: Live) -> None:
-    if effective(live, USUAL) != alike(live.nodes, USUAL):
-        assert log_levels().code == 0
-
-
 @pytest.fixture(scope="module", autouse=True)
 def restored(live: Live) -> Iterator[None]:
     """Other files find the levels of the inventory."""
     yield
-    restore_levels(live)
+    ensure_levels(live, USUAL)
 
 
 @pytest.fixture
 def three_levels(live: Live) -> None:
     """Both nodes have the three loggers at DEBUG."""
-    if effective(live, THREE) != alike(live.nodes, THREE):
-        assert log_levels(*declare(THREE)).code == 0
+    ensure_levels(live, THREE, *declare(THREE))
 
 
 def test_three_loggers_change_without_a_restart_and_their_lines_appear(live: Live) -> None:
-    restore_levels(live)
+    ensure_levels(live, USUAL)
     before = live.processes()
     play = log_levels(*declare(THREE))
     assert play.code == 0, play.output

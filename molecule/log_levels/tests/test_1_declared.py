@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.lab.change import Processes, words
-from tests.lab.levels import Watch, alike, effective, lines, log_levels, report
+from tests.lab.levels import Watch, alike, effective, ensure_levels, lines, log_levels, report
 from tests.lab.live import Live, figure, wait_for
 from tests.lab.options import declare, override
 from tests.lab.temporary import wait_for_level
@@ -21,12 +21,6 @@ BROKER, CONTROLLER = "broker-2", "controller-1"
 FILES = {RAFT: "server.log", REQUESTS: "kafka-request.log"}
 USUAL = {RAFT: "INFO", REQUESTS: "WARN", SERVER: "INFO"}
 STAT = "stat --format='%Y %i' /etc/kafka/log4j2.yaml"
-
-
-def ensure_levels(live: Live, levels: dict[str, str], *arguments: str) -> None:
-    """Run the playbook, unless every node has these levels already."""
-    if effective(live, levels) != alike(live.nodes, levels):
-        assert log_levels(*arguments).code == 0
 
 
 def has_temporary_level(live: Live) -> bool:
