@@ -132,7 +132,7 @@ def kill_with_one_node_started(installed: Installed) -> None:
 
 
 def kill_while_brokers_are_unfenced(installed: Installed) -> None:
-    """Every process has been started and nobody waited for it."""
+    """Kill the run after it has started Kafka on every node, while it waits until they are ready."""
     process = installed.start("kafka", "--tags=kafka")
     assert process.stdout is not None
     for line in process.stdout:
