@@ -11,6 +11,7 @@ from pathlib import Path
 from tests.lab.change import STARTED, Background, wait_until_whole, words
 from tests.lab.clients import AUTHORITY, CONTROLLERS, NODES, Client, Stream, write
 from tests.lab.live import Live, figure, playbook
+from tools.hosts.access import borrow_certificate
 
 BOOK = "playbooks/replace_authority.yml"
 
@@ -33,6 +34,12 @@ def find_issuers(live: Live) -> set[str]:
     }
 
 
+def trust_anew(live: Live, certificate: Path) -> None:
+    """Give the clients the new ca.crt, and drop the administrator's certificate that the tests have kept."""
+    write(live, AUTHORITY, certificate.read_text(encoding="utf-8"))
+    borrow_certificate(lambda path: live.run("node-1", f"cat {path}"))
+
+
 def test_the_authority_is_replaced_while_messages_flow(live: Live, authority: Path, shop: Client) -> None:
     """In three runs; clients get the new ca.crt after the first. The second is killed when one node has the new certificate."""
     certificate = authority / "ca.crt"
@@ -44,7 +51,7 @@ def test_the_authority_is_replaced_while_messages_flow(live: Live, authority: Pa
             run = playbook(BOOK)
         assert run.code == 0, run.output
         assert f"{live.cluster}: step {number} of 3: " in words(said + run.output)
-        write(live, AUTHORITY, certificate.read_text(encoding="utf-8"))
+        trust_anew(live, certificate)
         sent, seconds = sent + stream.count(), seconds + run.wall
         assert (find_issuers(live) == before) == (number == 1)
     assert certificate.read_text(encoding="utf-8").count("BEGIN") == 1
@@ -68,7 +75,7 @@ def test_the_way_out_of_an_expired_authority(live: Live, authority: Path, shop: 
     shutil.move(authority, tmp_path)
     run = playbook("site.yml")
     assert run.code == 0, run.output
-    write(live, AUTHORITY, certificate.read_text(encoding="utf-8"))
+    trust_anew(live, certificate)
     assert (bool(refused.code), "expired" in refused.output) == (True, True), refused.output
     wait_until_whole(live)
     assert find_issuers(live).isdisjoint(before)

@@ -102,8 +102,10 @@ def test_a_client_may_log_in_with_a_certificate(live: Live, authority: Path, tmp
     assert failed_logins(live) > before
 
 
-def test_lag_is_measured_with_a_certificate(live: Live) -> None:
-    command = "sh -c 'curl -s http://127.0.0.1:9308/metrics | grep -c shop-a; true'"
+def test_lag_is_measured_with_a_certificate(live: Live, shop: Client) -> None:
+    assert shop.produce("orders") == ""
+    assert len(shop.consume("orders", "shop-lag", 1)) == 1
+    command = "sh -c 'curl -s http://127.0.0.1:9308/metrics | grep -c shop-lag; true'"
     wait_for("the lag of the group", 60, lambda: int(live.run(live.monitors[0], command)) > 0)
 
 
