@@ -24,6 +24,12 @@ OPTIONS = "-t orders -m 120 -X socket.connection.setup.timeout.ms=120000"
 ACKS = "/run/acks"
 
 
+@pytest.fixture(scope="module", autouse=True)
+def first_log() -> str:
+    """What Ansible has logged of the first run, before the runs of the tests add to it."""
+    return Path(os.environ["ANSIBLE_LOG_PATH"]).expanduser().read_text(encoding="utf-8")
+
+
 @pytest.fixture
 def machine(live: Live) -> Machine:
     """The machine with its data disk, a right clock and a Kafka that serves, whatever another test has left behind."""
@@ -84,16 +90,17 @@ def find_damaged(found: dict[str, str], *versions: dict[str, str]) -> list[str]:
     return [path for path in versions[0] if found.get(path) not in [files[path] for files in versions if path in files]]
 
 
-def test_the_first_run_sets_up_the_defaults_without_a_false_warning(live: Live, machine: Machine) -> None:
+def test_the_first_run_sets_up_the_defaults_without_a_false_warning(
+    live: Live, machine: Machine, first_log: str
+) -> None:
     assert machine.run("systemd-detect-virt") == "qemu"
     assert machine.run(f"findmnt --noheadings --output=FSTYPE {MOUNT}") == "xfs"
     options = machine.run("cat /etc/kafka/jvm.options")
     assert f"-Xmx{read_defaults()['kafka_heap']}" in options
     assert "TieredStopAtLevel" not in options
     check_serving(live, machine)
-    log = Path(os.environ["ANSIBLE_LOG_PATH"]).expanduser().read_text(encoding="utf-8")
-    assert "Format new directories" in log
-    assert re.findall(r".*(?:spinning|noatime|(?i:install).*chrony).*", log) == []
+    assert "Format new directories" in first_log
+    assert re.findall(r".*(?:spinning|noatime|(?i:install).*chrony).*", first_log) == []
 
 
 @pytest.mark.usefixtures("machine")
