@@ -1,4 +1,4 @@
-"""A cluster that was set up by hand gets an inventory, and its nodes are taken over. The tests build on each other, in this order."""
+"""A cluster that was set up by hand gets an inventory, and its nodes are taken over."""
 
 from __future__ import annotations
 
@@ -27,19 +27,6 @@ ADOPT = ("playbooks/adopt.yml", "-e", "kafka_adopt_hosts=message_bus")
 QUESTION, ANSWER = "acme.reporter.password: null", f"acme.reporter.password: {SECRET}"
 TAGS = "host,exporters,kafka"
 NEW = SUPPORTED[-2]
-
-
-@pytest.fixture(scope="module")
-def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return the folder of the new inventory."""
-    return tmp_path_factory.mktemp("inventories") / "payments"
-
-
-@pytest.fixture(scope="module")
-def adopted(folder: Path) -> Iterator[Live]:
-    """Return the cluster as the new inventory describes it, once a person has answered."""
-    with use_inventory(folder):
-        yield Live()
 
 
 @contextmanager
@@ -84,7 +71,23 @@ def show_processes(hosts: list[str]) -> list[str]:
     return [docker("exec", name, *SHOW_PROCESS.split(), "message-bus.service") for name in containers]
 
 
-def test_the_inventory_is_written_without_the_password(folder: Path) -> None:
+def test_a_cluster_is_taken_over_and_its_quorum_becomes_dynamic(tmp_path: Path) -> None:
+    """One test, because a takeover and an upgrade cannot be undone."""
+    folder = tmp_path / "payments"
+    write_the_inventory_without_the_password(folder)
+    with use_inventory(folder):
+        adopted = Live()
+        plan_the_takeover_and_change_nothing(adopted)
+        roll_back_nodes_that_do_not_start(adopted)
+        take_the_nodes_over_while_messages_flow(adopted)
+        check_that_the_next_run_changes_nothing()
+        check_that_the_exported_topics_change_nothing()
+        restart_without_the_old_installation(adopted)
+        make_the_static_quorum_dynamic_while_messages_flow(adopted, folder)
+        uninstall_and_come_back_with_all_messages(adopted)
+
+
+def write_the_inventory_without_the_password(folder: Path) -> None:
     tool = "java -XX:TieredStopAtLevel=1 -cp /opt/kafka/libs/* org.apache.kafka.tools.TopicCommand --bootstrap-server bus-1:9092"
     topic = "--create --if-not-exists --topic invoices --partitions 2 --config retention.ms=86400000"
     docker("exec", name_container("bus-1"), *tool.split(), *topic.split())
@@ -101,7 +104,7 @@ def test_the_inventory_is_written_without_the_password(folder: Path) -> None:
     assert "already exists" in words(playbook(*ADOPT, "-e", f"kafka_adopt_inventory={folder}").output)
 
 
-def test_the_plan_shows_the_takeover_and_changes_nothing(adopted: Live) -> None:
+def plan_the_takeover_and_change_nothing(adopted: Live) -> None:
     before = find_processes(adopted)
     play = playbook("playbooks/plan.yml")
     assert (play.code, play.total("changed")) == (0, 0), play.output
@@ -114,7 +117,7 @@ def test_the_plan_shows_the_takeover_and_changes_nothing(adopted: Live) -> None:
     assert set(adopted.everywhere(ours).values()) == {""}
 
 
-def test_a_node_that_does_not_start_goes_back_to_its_old_unit(adopted: Live) -> None:
+def roll_back_nodes_that_do_not_start(adopted: Live) -> None:
     """First whichever has its turn, then the one whose old unit has the name of ours."""
     broken = json.dumps({"kafka_java_options": ["-javaagent:/etc/os-release"]})
     for limit in ((), ("--limit", "bus-3")):
@@ -133,7 +136,7 @@ def test_a_node_that_does_not_start_goes_back_to_its_old_unit(adopted: Live) -> 
     assert name == "bus-3"
 
 
-def test_nodes_are_taken_over_while_messages_flow(adopted: Live) -> None:
+def take_the_nodes_over_while_messages_flow(adopted: Live) -> None:
     traffic = Traffic(adopted, "bus-1")
     with traffic:
         killed = Background(tags=TAGS)
@@ -152,17 +155,17 @@ def test_nodes_are_taken_over_while_messages_flow(adopted: Live) -> None:
     assert adopted.run("bus-1", "systemctl is-enabled message-bus.service || true") == "disabled\n"
 
 
-def test_the_next_run_changes_nothing(adopted: Live) -> None:
+def check_that_the_next_run_changes_nothing() -> None:
     again = playbook("site.yml")
     assert (again.code, again.total("changed")) == (0, 0), again.output
 
 
-def test_the_exported_topics_change_nothing(adopted: Live) -> None:
+def check_that_the_exported_topics_change_nothing() -> None:
     applied = playbook("playbooks/topics.yml")
     assert (applied.code, applied.total("changed")) == (0, 0), applied.output
 
 
-def test_the_nodes_restart_without_the_old_installation(adopted: Live) -> None:
+def restart_without_the_old_installation(adopted: Live) -> None:
     check_neighbors(adopted)
     delete_old_installation(adopted, "/srv/message-bus")
     before = Processes(adopted)
@@ -186,7 +189,7 @@ def find_directories(live: Live) -> set[str]:
         return {voter.directory_id for voter in node.quorum().voters.values()}
 
 
-def test_the_static_quorum_becomes_dynamic_while_messages_flow(adopted: Live, folder: Path) -> None:
+def make_the_static_quorum_dynamic_while_messages_flow(adopted: Live, folder: Path) -> None:
     """Kafka can do that from 4.1 on, so the cluster is upgraded first."""
     early = playbook("playbooks/finalize.yml", "-e", "kafka_finalize=kraft.version")
     assert "Kafka 3.9.2 cannot make a static quorum dynamic. Upgrade to 4.1 or later first." in words(early.output)
@@ -214,7 +217,7 @@ def test_the_static_quorum_becomes_dynamic_while_messages_flow(adopted: Live, fo
     ) == {"0\n"}
 
 
-def test_an_uninstalled_cluster_comes_back_with_its_messages(adopted: Live) -> None:
+def uninstall_and_come_back_with_all_messages(adopted: Live) -> None:
     traffic = Traffic(adopted, "bus-1")
     with traffic:
         wait_until_whole(adopted)

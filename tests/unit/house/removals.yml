@@ -90,7 +90,7 @@ cases:
       - tests/unit/plugins/module_utils/_preflight/test_listeners.py::test_the_names_and_ports_of_an_adopted_cluster_stay_declared
   - variables: kafka_quorum_voters
     tests:
-      - molecule/adopt/tests/test_adopt.py::test_the_static_quorum_becomes_dynamic_while_messages_flow
+      - molecule/adopt/tests/test_adopt.py::test_a_cluster_is_taken_over_and_its_quorum_becomes_dynamic
   - variables: kafka_tls_mode
     tests:
       - tests/unit/plugins/modules/test_kafka_certificates.py::test_a_company_s_certificate_stays_when_the_mode_is_taken_out
