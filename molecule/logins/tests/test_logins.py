@@ -1,4 +1,4 @@
-"""A running cluster of Kafka 3.9 gets all mechanisms, and is upgraded with them. The tests build on each other, in this order."""
+"""A running cluster of Kafka 3.9 gets all mechanisms, is upgraded with them, and ends them again."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._base.identity import ADMIN_FILE
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.mechanisms import (
     MECHANISMS,
     SCRAM_256,
@@ -19,7 +20,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._base.mechanisms im
 from tests.lab.applications import run_applications
 from tests.lab.certificates import probe_metric, read_serials
 from tests.lab.change import SECRET, Processes, tells_the_secret, wait_until_whole, words
-from tests.lab.clients import AUTHORITY, Client, log_in, write
+from tests.lab.clients import AUTHORITY, CONTROLLERS, NODES, Client, log_in, write
 from tests.lab.issuer import AUDIENCE, NAME, Issuer, accepts_token, make_key, send_token
 from tests.lab.live import playbook, wait_for
 from tests.lab.next_steps import read_commands
@@ -31,10 +32,12 @@ RIGHTS = {"produce": ["shop-*"], "consume": {"topics": ["shop-*"], "groups": ["s
 MAIN, PUBLIC, PARTNERS, LEGACY = 9094, 9097, 9098, 9099
 TLS_FOLDER = Path(__file__).parents[1] / "inventory/.kafka_tls/orders"
 PUBLIC_CA = Identity("CN=Public CA")
+OF_13, OF_12 = "-tls1_3 -ciphersuites TLS_AES_128_GCM_SHA256", "-tls1_2 -cipher ECDHE-ECDSA-AES256-GCM-SHA384"
+OFFERS = (OF_13, OF_12, "-tls1_3 -ciphersuites TLS_AES_256_GCM_SHA384", "-tls1_2 -cipher ECDHE-ECDSA-AES128-GCM-SHA256")
 
 
 class Operator:
-    """The variables that the tests add to the inventory, and runs with them. No output may have a password."""
+    """The variables that the test adds to the inventory, and runs with them. No output may have a password."""
 
     def __init__(self, live, folder):
         self.live, self.folder, self.issuer = live, folder, Issuer(live, "shop@example.test")
@@ -120,7 +123,21 @@ def check_tokens(live, issuer):
         assert send_token(ip, port, sign()).session_lifetime_ms == lifetime
 
 
-def test_a_running_cluster_gets_all_mechanisms(live, operator):
+def check_that_a_listener_accepts_only_its_version_and_suite(live):
+    """The cluster has run with the inventory's TLS limits since its first start."""
+    for port, expected in ((MAIN, OF_13), (CONTROLLERS, OF_13), (NODES, OF_12)):
+        client = f"openssl s_client -connect node-3:{port} -cert {ADMIN_FILE}"
+        answers = {offer: live.run("node-1", f"{client} {offer} </dev/null 2>&1 || true") for offer in OFFERS}
+        accepted = [offer for offer, answer in answers.items() if f"Cipher is {offer.split()[-1]}" in answer]
+        assert accepted == [expected], port
+
+
+def check_that_the_performance_test_of_this_version_connects(live):
+    load = "--num-records 10 --record-size 10 --throughput -1 --producer-props acks=all"
+    assert "10 records sent" in live.run("node-1", f"kafka-producer-perf-test --topic orders {load}")
+
+
+def add_all_mechanisms(live, operator):
     operator.run("site", "--tags", "kafka", "--check", "--diff")
     before = Processes(live)
     operator.run("site", "-vvv", "--diff")
@@ -131,12 +148,12 @@ def test_a_running_cluster_gets_all_mechanisms(live, operator):
     assert log_in(live, "web", PASSWORD, "PLAIN").produce("orders") == ""
 
 
-def test_only_signed_tokens_for_this_cluster_are_accepted(live, operator):
+def check_that_only_signed_tokens_for_this_cluster_are_accepted(live, operator):
     check_tokens(live, operator.issuer)
     assert "authorization failed" in operator.issuer.make_client().produce("orders")
 
 
-def test_a_listener_has_its_own_address_and_certificate(live, operator):
+def check_that_a_listener_has_its_own_address_and_certificate(live, operator):
     assert "refused" in live.run("node-1", f"bash -c '</dev/tcp/127.0.0.1/{PUBLIC}' 2>&1 || true")
     before, node = Processes(live), read_serials(live, live.nodes, [MAIN])
     operator.renew()
@@ -148,7 +165,7 @@ def test_a_listener_has_its_own_address_and_certificate(live, operator):
     assert set(probe_metric(live, "node-1", "kafka_tls_listener_outdated")) == {0}
 
 
-def test_no_node_is_stopped_while_the_issuer_is_down(live, operator):
+def check_that_no_node_is_stopped_while_the_issuer_is_down(live, operator):
     before = Processes(live)
     operator.issuer.stop()
     try:
@@ -158,7 +175,7 @@ def test_no_node_is_stopped_while_the_issuer_is_down(live, operator):
     assert before.restarted(Processes(live)) == {}
 
 
-def test_passwords_change_and_the_cluster_is_upgraded_while_messages_flow(live, operator):
+def change_passwords_and_upgrade_while_messages_flow(live, operator):
     clients = {"java": operator.issuer.make_client(), "python": log_in(live, "shop", PASSWORD, "SCRAM-SHA-256")}
     with run_applications(log_in(live, "shop", PASSWORD, "PLAIN"), "shop", **clients):
         operator.variables["kafka_users"] |= {
@@ -182,13 +199,13 @@ def test_passwords_change_and_the_cluster_is_upgraded_while_messages_flow(live, 
     assert operator.run("site", "--tags", "kafka").total("changed") == 0
 
 
-def test_a_new_key_of_the_issuer_needs_no_run(live, operator):
+def check_that_a_new_key_of_the_issuer_needs_no_run(live, operator):
     operator.issuer.keys["second"] = make_key()
     operator.issuer.publish()
     wait_for("the new key", 30, lambda: accepts_token(live.brokers[0].ip, MAIN, operator.issuer.sign("second")))
 
 
-def test_a_rolling_restart_installs_a_new_file_of_keys(live, operator):
+def check_that_a_rolling_restart_installs_a_new_file_of_keys(live, operator):
     broker, operator.issuer.keys["third"] = live.brokers[0], make_key()
     (operator.folder / "keys.json").write_text(operator.issuer.key_set, encoding="utf-8")
     assert not accepts_token(broker.ip, PUBLIC, operator.issuer.sign("third", aud=None))
@@ -238,7 +255,7 @@ def delete_settings(operator, partner):
     assert "authorization failed" in partner.produce("orders")
 
 
-def test_each_ended_login_fails_while_messages_flow(live, operator, partner):
+def check_that_each_ended_login_fails_while_messages_flow(live, operator, partner):
     ops = log_in(live, "ops", PASSWORD, SCRAM_256)
     with run_applications(log_in(live, "shop", PASSWORD, SCRAM_256), "shop-late"):
         delete_users(operator, partner)
@@ -268,3 +285,17 @@ def test_each_ended_login_fails_while_messages_flow(live, operator, partner):
     said = words(operator.run("users").output)
     assert "are as declared; nothing was changed" in said
     assert "Note the exceptions" not in said
+
+
+def test_a_running_cluster_gets_all_logins_is_upgraded_and_ends_them(live, operator, partner):
+    """The steps need Kafka 3.9, the TLS limits or the logins, which later steps take away for good."""
+    check_that_a_listener_accepts_only_its_version_and_suite(live)
+    check_that_the_performance_test_of_this_version_connects(live)
+    add_all_mechanisms(live, operator)
+    check_that_only_signed_tokens_for_this_cluster_are_accepted(live, operator)
+    check_that_a_listener_has_its_own_address_and_certificate(live, operator)
+    check_that_no_node_is_stopped_while_the_issuer_is_down(live, operator)
+    change_passwords_and_upgrade_while_messages_flow(live, operator)
+    check_that_a_new_key_of_the_issuer_needs_no_run(live, operator)
+    check_that_a_rolling_restart_installs_a_new_file_of_keys(live, operator)
+    check_that_each_ended_login_fails_while_messages_flow(live, operator, partner)
