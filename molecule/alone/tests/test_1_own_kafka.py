@@ -1,4 +1,4 @@
-"""docs/monitor_existing_cluster.md, word for word, on a Kafka with TLS, logins and ACLs. The tests are its steps, in order."""
+"""docs/monitor_existing_cluster.md, word for word, on a Kafka with TLS, logins and ACLs."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import json
 import re
 import shlex
 import time
+from contextlib import contextmanager
 from urllib.parse import quote
 
 import pytest
@@ -58,11 +59,12 @@ def commands(folder, page, on):
     return others
 
 
-@pytest.fixture(autouse=True)
-def untouched(request, commands, on):
+@contextmanager
+def leave_untouched(on):
+    """Check that the steps in the context change nothing of the owner's Kafka."""
     before = on("bus-1", THEIRS)
     yield
-    assert "adds_the_line" in request.node.name or on("bus-1", THEIRS) == before
+    assert on("bus-1", THEIRS) == before
 
 
 def ask(on, query):
@@ -74,7 +76,7 @@ def find_value(on, query):
     return [float(sample["value"][1]) for sample in ask(on, query)]
 
 
-def test_a_wrong_inventory_and_check_mode_install_nothing(folder, commands, on):
+def check_that_a_wrong_inventory_and_check_mode_install_nothing(folder, commands, on):
     said = " ".join(folder.run(f"{commands[1]} -e kafka_node_id=2 -e jmx_exporter_port=19092", code=2).split())
     assert "bus-1: kafka_node_id = 2: the running Kafka has 1" in said
     assert "bus-1: jmx_exporter_port = 19092: is in use by Kafka" in said
@@ -86,18 +88,19 @@ def test_a_wrong_inventory_and_check_mode_install_nothing(folder, commands, on):
     assert [on(host, "ls /opt") for host in ("bus-1", "monitor-1")] == ["", ""]
 
 
-def test_the_first_run_installs_the_exporters(folder, commands, on):
+def install_the_exporters(folder, commands, on):
+    """Return the line that the run prints for the owner."""
     [line] = re.findall(r"^-javaagent:\S+$", folder.run(commands[0]), re.MULTILINE)
     assert re.sub(r"-[\d.]+/", "-1.6.0/", line) in (ROOT / "docs/monitor_existing_cluster.md").read_text(
         encoding="utf-8"
     )
     assert on("monitor-1", "ls /opt") == ""
-    (folder.path / "line").write_text(line)
+    return line
 
 
-def test_the_owner_adds_the_line(folder, on):
+def add_the_line_as_the_owner(on, line):
     drop_in = "/etc/systemd/system/message-bus.service.d"
-    text = f"[Service]\nEnvironment=KAFKA_OPTS={(folder.path / 'line').read_text()}\n"
+    text = f"[Service]\nEnvironment=KAFKA_OPTS={line}\n"
     on(
         "bus-1",
         f"mkdir {drop_in}; cat >{drop_in}/agent.conf; systemctl daemon-reload; systemctl restart message-bus",
@@ -107,7 +110,7 @@ def test_the_owner_adds_the_line(folder, on):
     wait_for("Kafka runs with the agent", 90, lambda: on("bus-1", state))
 
 
-def test_prometheus_has_metrics_lag_and_log_events(folder, commands, on):
+def check_that_prometheus_gets_metrics_lag_and_log_events(folder, commands, on):
     said = folder.run(commands[1])
     assert "-javaagent" not in said
     assert "Prometheus: http://monitor-1:9090" in " ".join(said.split())
@@ -126,13 +129,13 @@ def test_prometheus_has_metrics_lag_and_log_events(folder, commands, on):
     assert "w\\o" not in on("monitor-1", "ps -eo args; cat /etc/systemd/system/kafka_exporter*").replace("\\\\", "\\")
 
 
-def test_later_runs_and_the_plays_of_the_roles_change_nothing(folder, commands):
+def check_that_later_runs_and_the_plays_of_the_roles_change_nothing(folder, commands):
     assert folder.run(commands[1]).endswith(UNCHANGED)
     for role in ("jmx_exporter", "node_exporter", "mtail", "kafka_exporter"):
         assert folder.play(role).endswith(UNCHANGED)
 
 
-def test_no_alert_fires_falsely(on):
+def check_that_no_alert_fires_falsely(on):
     """All alerts, twenty times as fast. Those that wait for something missing hold for 15 minutes at most."""
     # Not the first seconds: at this pace, an alert can fire before the first scrape.
     [started] = find_value(on, 'process_start_time_seconds{job="prometheus"}')
@@ -149,3 +152,16 @@ def test_no_alert_fires_falsely(on):
         "KafkaLogDirFills",
     )
     assert {name for name in firing if not name.startswith(true)} == {"Watchdog"}
+
+
+def test_the_steps_of_the_page_monitor_a_kafka_and_leave_it_untouched(folder, commands, on):
+    with leave_untouched(on):
+        check_that_a_wrong_inventory_and_check_mode_install_nothing(folder, commands, on)
+    with leave_untouched(on):
+        line = install_the_exporters(folder, commands, on)
+    add_the_line_as_the_owner(on, line)
+    with leave_untouched(on):
+        check_that_prometheus_gets_metrics_lag_and_log_events(folder, commands, on)
+    with leave_untouched(on):
+        check_that_later_runs_and_the_plays_of_the_roles_change_nothing(folder, commands)
+        check_that_no_alert_fires_falsely(on)

@@ -32,23 +32,30 @@ def inventory(folder):
     (folder.path / "inventory/hosts.yml").write_text(INVENTORY)
 
 
-@pytest.mark.parametrize("role", PROOFS)
-def test_check_mode_changes_nothing(folder, on, role):
+def check_that_check_mode_changes_nothing(folder, on, role):
     on("bare-1", "touch /root/mark")
-    assert not folder.play(role, "--check --diff").endswith("nothing.\n")
-    assert on("bare-1", STATE) == ""
-    assert not (folder.path / "inventory/.kafka_tls").exists()
+    assert not folder.play(role, "--check --diff").endswith("nothing.\n"), role
+    assert on("bare-1", STATE) == "", role
+    assert not (folder.path / "inventory/.kafka_tls").exists(), role
 
 
-@pytest.mark.parametrize("role", PROOFS)
-def test_a_role_works_alone_and_then_changes_nothing(folder, on, role):
+def check_that_a_role_works_alone_and_then_changes_nothing(folder, on, role):
     folder.play(role)
     on("bare-1", PROOFS[role])
-    assert folder.play(role).endswith("Finished: changed nothing.\n")
+    assert folder.play(role).endswith("Finished: changed nothing.\n"), role
 
 
-def test_a_control_node_without_the_authority_replaces_no_certificate(folder, on):
+def check_that_a_control_node_without_the_authority_replaces_no_certificate(folder, on):
     before = on("bare-1", "sha256sum /etc/kafka_exporter/*.pem")
     said = folder.run("rm -r inventory/.kafka_tls/small; ansible-playbook -i inventory kafka_exporter.yml", code=2)
     assert "does not have the certificate authority" in " ".join(said.split())
     assert on("bare-1", "sha256sum /etc/kafka_exporter/*.pem") == before
+
+
+def test_each_role_works_on_a_bare_host(folder, on):
+    """The host is bare only once, so check mode comes first for all roles."""
+    for role in PROOFS:
+        check_that_check_mode_changes_nothing(folder, on, role)
+    for role in PROOFS:
+        check_that_a_role_works_alone_and_then_changes_nothing(folder, on, role)
+    check_that_a_control_node_without_the_authority_replaces_no_certificate(folder, on)
