@@ -1,4 +1,4 @@
-"""Hosts with dnf and with firewalls, from bare to uninstalled. The tests build on each other, in this order."""
+"""Hosts with dnf and with firewalls, from bare to uninstalled."""
 
 from __future__ import annotations
 
@@ -35,13 +35,13 @@ def is_all_scraped(hosts: Hosts) -> bool:
     return len(targets) >= 3 * len(NODES) and all(target["health"] == "up" for target in targets)
 
 
-@pytest.fixture(scope="module", autouse=True)
+@pytest.fixture(scope="module")
 def theirs(hosts: Hosts) -> dict[str, list[str]]:
     """All of each firewall that is not ours."""
     return {name: hosts.rules(name, ours=False) for name in (*ALL, "node-4")}
 
 
-def test_the_preflight_says_all_that_is_in_the_way(hosts: Hosts) -> None:
+def check_that_the_preflight_says_all_that_is_in_the_way(hosts: Hosts) -> None:
     wrong = {"host_packages": ["procps", "no-such-thing"], "host_package_names": {}, "kafka_firewall_enabled": False}
     hosts.run("node-3", "mount -t tmpfs -o noexec none /opt")
     try:
@@ -66,7 +66,7 @@ def test_the_preflight_says_all_that_is_in_the_way(hosts: Hosts) -> None:
     ]
 
 
-def test_check_mode_shows_packages_and_rules_and_changes_none(hosts: Hosts) -> None:
+def check_that_check_mode_shows_packages_and_rules_and_changes_none(hosts: Hosts) -> None:
     output = run("site.yml", "--check", "--diff")
     assert "install procps-ng, java-21-openjdk-headless" in output
     assert "ufw: open 9095/tcp to node-1, node-2" in output
@@ -74,7 +74,7 @@ def test_check_mode_shows_packages_and_rules_and_changes_none(hosts: Hosts) -> N
     assert hosts.run("node-1", "ls /usr/lib/jvm /opt/site 2>/dev/null; true") == ""
 
 
-def test_the_cluster_and_its_monitoring_work(hosts: Hosts) -> None:
+def set_up_the_cluster_and_its_monitoring(hosts: Hosts) -> None:
     assert "closes" not in run("site.yml").replace("closes 3000/tcp to all viewers", "")
     assert hosts.run("node-1", "python3 --version; command -v apt-get dpkg-query; true").startswith("Python 3.9.")
     # By the path of sudo, which lacks /usr/local/bin there.
@@ -84,7 +84,7 @@ def test_the_cluster_and_its_monitoring_work(hosts: Hosts) -> None:
     wait_for("a scrape of every target", 90, lambda: is_all_scraped(hosts))
 
 
-def test_each_host_reaches_only_what_it_needs(hosts: Hosts) -> None:
+def check_that_each_host_reaches_only_what_it_needs(hosts: Hosts) -> None:
     assert hosts.reachable("stranger", *ALL) == {**dict.fromkeys(NODES, CLIENTS), "monitor-1": set()}
     assert hosts.reachable("node-1", *ALL[1:]) == {
         **dict.fromkeys(NODES[1:], CLIENTS | INTERNAL),
@@ -93,11 +93,7 @@ def test_each_host_reaches_only_what_it_needs(hosts: Hosts) -> None:
     assert hosts.reachable("monitor-1", *NODES) == {name: {*CLIENTS, 9096, *METRICS} for name in NODES}
 
 
-def test_a_second_run_changes_nothing() -> None:
-    assert_settled()
-
-
-def test_a_roll_moves_a_port_and_closes_the_old_one_afterwards(hosts: Hosts) -> None:
+def move_a_port_and_close_the_old_one_afterwards(hosts: Hosts) -> None:
     assert "This run does not open ports on this host" in run("playbooks/rolling_restart.yml", *MOVED, succeeds=False)
     output = run("playbooks/kafka.yml", *MOVED, "--diff")
     assert output.index("open 9197/tcp") < output.rindex("Restart | Restart Kafka") < output.rindex("close 9097/tcp")
@@ -105,27 +101,42 @@ def test_a_roll_moves_a_port_and_closes_the_old_one_afterwards(hosts: Hosts) -> 
     assert [rule for name in NODES for rule in hosts.rules(name, ours=True) if "9097" in rule] == []
 
 
-def test_a_new_node_waits_for_its_ports_and_then_joins() -> None:
+def add_a_node_that_has_to_wait_for_its_ports() -> None:
     join = ("playbooks/kafka.yml", *MOVED, "--limit", "node-4")
     assert "This run does not open ports on this host" in run(*join, succeeds=False, env=MORE)
     run("playbooks/kafka.yml", *MOVED, "--tags", "firewall", env=MORE)
     run(*join, env=MORE)
 
 
-def test_a_node_that_is_only_deleted_from_the_inventory_is_not_cut_off(hosts: Hosts) -> None:
+def check_that_a_node_that_is_only_deleted_from_the_inventory_is_not_cut_off(hosts: Hosts) -> None:
     assert "the cluster still has node 4" in run("playbooks/kafka.yml", *MOVED, "--tags", "firewall", succeeds=False)
     assert hosts.reachable("node-4", *NODES) == dict.fromkeys(NODES, CLIENTS_LATER | INTERNAL)
 
 
-def test_a_node_that_leaves_takes_its_rules_along(hosts: Hosts) -> None:
+def remove_the_node_with_its_rules(hosts: Hosts) -> None:
     run("playbooks/remove.yml", *MOVED, "-e", "kafka_remove=node-4", env=MORE)
     assert hosts.rules("node-4", ours=True) == []
     assert hosts.reachable("node-4", *NODES) == dict.fromkeys(NODES, CLIENTS_LATER)
     assert_settled(*MOVED, "--tags", "firewall")
 
 
-def test_an_uninstall_leaves_the_firewalls_as_they_were(hosts: Hosts, theirs: dict[str, list[str]]) -> None:
+def check_that_an_uninstall_leaves_the_firewalls_as_they_were(hosts: Hosts, theirs: dict[str, list[str]]) -> None:
     run("playbooks/uninstall.yml", *MOVED, "-e", "kafka_uninstall=orders")
     assert [hosts.rules(name, ours=True) for name in NODES] == [[]] * len(NODES)
     assert {name: hosts.rules(name, ours=False) for name in theirs} == theirs
     assert hosts.run("node-1", "ls /usr/sbin/kafka-* 2>/dev/null; true") == ""
+
+
+def test_bare_hosts_get_a_cluster_behind_firewalls_and_lose_it_again(
+    hosts: Hosts, theirs: dict[str, list[str]]
+) -> None:
+    check_that_the_preflight_says_all_that_is_in_the_way(hosts)
+    check_that_check_mode_shows_packages_and_rules_and_changes_none(hosts)
+    set_up_the_cluster_and_its_monitoring(hosts)
+    check_that_each_host_reaches_only_what_it_needs(hosts)
+    assert_settled()
+    move_a_port_and_close_the_old_one_afterwards(hosts)
+    add_a_node_that_has_to_wait_for_its_ports()
+    check_that_a_node_that_is_only_deleted_from_the_inventory_is_not_cut_off(hosts)
+    remove_the_node_with_its_rules(hosts)
+    check_that_an_uninstall_leaves_the_firewalls_as_they_were(hosts, theirs)
