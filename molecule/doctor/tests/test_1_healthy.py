@@ -1,4 +1,4 @@
-"""The demo's cluster with its traffic, before anything is broken."""
+"""The demo's cluster with its traffic, while nothing is broken."""
 
 from __future__ import annotations
 
@@ -8,16 +8,40 @@ import stat
 import tarfile
 from pathlib import Path
 
+import pytest
+
 from tests.lab.doctor import ask_doctor, run_with_file
-from tests.lab.live import figure, look_again, playbook
+from tests.lab.live import figure, look_again, playbook, wait_for
 
 testinfra_hosts = ["ansible://broker-1"]
 ROOT = Path(__file__).resolve().parents[3]
+REPORTING = "demo-traffic@group-reporting"
+
+
+def restart_old_reporting(live):
+    """The slow group stays ever longer in each partition, until it counts as stuck in the others. Let it begin again before that."""
+    if int(live.run("monitor-1", f"ps -o etimes= -p $(systemctl show --value --property=MainPID {REPORTING})")) > 600:
+        reset = "kafka-consumer-groups --group=reporting --topic=orders --reset-offsets --to-latest --execute || true"
+        live.run("monitor-1", f"systemctl stop {REPORTING}")
+        wait_for("the new offsets", 60, lambda: "orders" in live.run("broker-1", reset).split())
+        live.run("monitor-1", f"systemctl start {REPORTING}")
+
+
+@pytest.fixture(scope="module", autouse=True)
+def settled(live):
+    """Wait until the group's messages have waited for a minute, and until Kafka has recovered from any faults."""
+
+    def is_settled():
+        visit = ask_doctor("-e", "kafka_doctor_minutes=1")
+        return visit.find("consumer_lagging") and not visit.report["problems"] and not visit.find("skew")
+
+    restart_old_reporting(live)
+    wait_for("a healthy cluster with a lagging group", 120, is_settled)
 
 
 @look_again
 def test_the_only_finding_is_the_lagging_group(live):
-    """It takes a few minutes until its messages have waited for one. On a busy machine, Kafka logs an error now and then."""
+    """On a busy machine, Kafka logs an error now and then."""
     visit = ask_doctor("-e", "kafka_doctor_minutes=1")
     assert (visit.report["problems"], visit.report["unchecked"]) == ([], [])
     # The disk is that of the machine that runs the test.

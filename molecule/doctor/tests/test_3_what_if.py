@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections import Counter
 
+import pytest
+
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.commit_log import find_group_partition
 from ansible_collections.kraftops.kafka.plugins.module_utils._admin.groups import GroupsNode
 from tests.lab.accidents import wait_until_whole
@@ -30,9 +32,17 @@ def test_a_groups_coordinator_is_computed_as_kafka_does(live):
         assert {leaders[find_group_partition(group, len(leaders))] for group in groups} <= {broker.node_id}
 
 
-def test_the_prediction_for_a_rack_comes_true(live):
+@pytest.fixture
+def fragile_topics(live):
+    """Topics with too few replicas. The offsets of their group go with them."""
     create = "kafka-topics --create --if-not-exists --topic={} --replica-assignment={}"
     live.run("broker-2", "; ".join(create.format(*item) for item in TOPICS.items()))
+    yield
+    live.run("broker-2", f"kafka-topics --delete --topic='{'|'.join(TOPICS)}'")
+
+
+@pytest.mark.usefixtures("fragile_topics")
+def test_the_prediction_for_a_rack_comes_true(live):
     wait_for(
         "a commit",
         30,
