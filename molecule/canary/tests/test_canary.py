@@ -78,6 +78,8 @@ def test_a_second_run_changes_nothing_and_shows_no_password(live: Live) -> None:
 
 def test_a_blocked_port_for_clients_is_named_and_stops_a_rolling_restart(live: Live) -> None:
     prometheus, before = Prometheus(live), Processes(live)
+    # Prometheus may still have a round that another test has made fail.
+    wait_for("no earlier alert", 120, lambda: not prometheus.query('ALERTS{alertname="KafkaCanaryFailing"}'))
     with block_clients(live, "node-2"):
         started = time.time()
         # The roll does not restart a working broker while another one fails.
@@ -106,9 +108,12 @@ def test_the_overview_shows_it_in_its_own_row_only(live: Live) -> None:
     boards = Boards(live)
     for panel in (panel for panel in CANARY if panel.title != "Failed probes"):
         wait_for(panel.title, 200, lambda title=panel.title: not boards.panel("kafka-overview", title).empty)
-    shown = json.dumps([panel.series for panel in boards.now("kafka-overview")])
-    assert '"topic": "orders"' in shown
-    assert TOPIC not in shown
+
+    def read_series() -> str:
+        return json.dumps([panel.series for panel in boards.now("kafka-overview")])
+
+    wait_for("the graphs of topics", 200, lambda: '"topic": "orders"' in read_series())
+    assert TOPIC not in read_series()
 
 
 def test_a_broker_that_leads_nothing_is_not_probed_until_a_run_gives_it_a_partition(live: Live) -> None:
