@@ -124,7 +124,7 @@ claims:
       other rules, targets and other people's stacks restart nothing; *long:* the controllers stop, one and all
   outage:
     cluster: K1
-    minutes: 20
+    minutes: 22
     affected_by: [templates/rules/offsets.yml, templates/dashboards/*, roles/kafka_exporter/*]
     shows: >-
       while a broker is paused, killed and disconnected, and five minutes later, the graphs of lag, messages in and partitions show what Kafka
@@ -163,7 +163,7 @@ claims:
       loses its disk for good, and gets its metadata back from the broker, which serves all the time
   combined:
     cluster: K2
-    minutes: 12
+    minutes: 9
     fresh: true
     affected_by:
       [galaxy.yml, roles/kafka_preflight/*, plugins/module_utils/_preflight/*, plugins/module_utils/_host/*,
@@ -174,7 +174,7 @@ claims:
       two cluster ids are refused; a replaced disk is formatted once confirmed; one new broker joins by `--limit`
   secure:
     cluster: K5
-    minutes: 19
+    minutes: 17
     affected_by:
       [playbooks/certificates.yml, playbooks/*_authority.yml, playbooks/reboot.yml, roles/kafka_tls/*, roles/kafka_users/*,
        plugins/plugin_utils/_authority.py, plugins/module_utils/_access/*]
@@ -187,7 +187,7 @@ claims:
       and hosts are rebooted, all while messages flow, and none is lost; the way out of an expired authority keeps messages and users
   five_controllers:
     cluster: K4
-    minutes: 11
+    minutes: 9
     fresh: true
     affected_by: [roles/kafka_roll/*, plugins/module_utils/_rolling/*, plugins/module_utils/_planning/bootstrap_servers.py]
     shows: >-
@@ -195,14 +195,14 @@ claims:
       broker knows moves or leaves only after that broker's restart, and the broker finds the next active one
   one_host:
     cluster: K40
-    minutes: 5
+    minutes: 4
     affected_by: [inventories/one_host/*, roles/kafka_uninstall/*, plugins/module_utils/_logging/*, plugins/module_utils/_inventory/components.py]
     shows: >-
       Kafka and the monitoring run on one host, whose log files are sized for a file system of 6.8 GiB; JSON logs are switched on and off
       without a restart; the advice of the alert about a scrape near its sample limit works; an uninstall keeps what the monitoring needs
   machine:
     cluster: K50
-    minutes: 30
+    minutes: 45
     only_long: true
     affected_by: [tools/hosts/machine.sh, tests/lab/machine.py]
     shows: >-
@@ -233,7 +233,7 @@ claims:
   lifecycle:
     cluster: K8
     core: oldest
-    minutes: 13
+    minutes: 13.5
     fresh: true
     affected_by:
       [playbooks/remove.yml, playbooks/replace.yml, playbooks/uninstall.yml, roles/kafka_removal/*, roles/kafka_uninstall/*,
@@ -245,14 +245,14 @@ claims:
       a controller moves to another address, two at once are refused
   recover:
     cluster: K9
-    minutes: 6
+    minutes: 4.5
     affected_by: [playbooks/backup.yml, playbooks/recover_quorum.yml, roles/kafka_backup/*, roles/kafka_recovery/*, plugins/module_utils/_recovery/*]
     shows: >-
       a backup, which only root can read, makes deleted topics and users again; two of three controllers lose their disks for good while
       messages flow: runs that are killed at five points are finished by the next, voters and topics are the same, and no message is lost
   adopt:
     cluster: K10
-    minutes: 17
+    minutes: 16.5
     fresh: true
     affected_by: [playbooks/adopt.yml, roles/kafka_adoption/*, plugins/module_utils/_adoption/*]
     shows: >-
@@ -278,7 +278,7 @@ claims:
       *long:* a third, with PKCS#12 and PEM stores, SCRAM and client certificates, is taken over; a lost broker is replaced, and controllers are added
   logins:
     cluster: K26
-    minutes: 12
+    minutes: 14.5
     fresh: true
     affected_by:
       [plugins/module_utils/_config/oauth*.py, plugins/module_utils/_config/security.py, plugins/module_utils/_access/*,
@@ -290,7 +290,7 @@ claims:
       password, mechanism, listener and super user that was ended is tried and fails
   alone:
     cluster: K17
-    minutes: 7
+    minutes: 6.5
     fresh: true
     affected_by:
       [README.md, docs/monitor_existing_cluster.md, playbooks/monitoring.yml, playbooks/stages/*_external.yml, roles/kafka_external/*, roles/*_exporter/*,
@@ -316,7 +316,7 @@ claims:
       what `molecule test` runs: set-up, Molecule's check of idempotence, a message, and a scrape of every node
   getting_started:
     cluster: K13
-    minutes: 6
+    minutes: 4
     fresh: true
     affected_by:
       [README.md, docs/getting_started.md, plugins/callback/*, plugins/plugin_utils/_output.py, plugins/module_utils/_run/closing.py,
@@ -377,7 +377,7 @@ claims:
       the recovery say so
   release:
     cluster: K16
-    minutes: 8
+    minutes: 10
     fresh: true
     affected_by:
       [meta/*.yml, tools/record/releases.py, plugins/module_utils/_deprecated/*, plugins/module_utils/_steps/*, plugins/doc_fragments/*,
@@ -412,7 +412,7 @@ claims:
       the same upgrade from version 0.2.0, whose plug-in and OAuth keys still work after a restart; Prometheus keeps its history
   release_0_3:
     cluster: K43
-    minutes: 4
+    minutes: 5
     fresh: true
     affected_by: *stored
     shows: >-
@@ -435,7 +435,7 @@ claims:
       the nodes do not trust yet is refused
   doctor:
     cluster: K21
-    minutes: 18
+    minutes: 17
     affected_by:
       [playbooks/doctor.yml, playbooks/what_if.yml, roles/kafka_doctor/*, roles/kafka_what_if/*, plugins/module_utils/_doctor/*,
        plugins/module_utils/_admin/groups.py, plugins/module_utils/_host/journal.py]
@@ -468,7 +468,7 @@ claims:
       cluster has no finding in four more runs; a controller that keeps pausing is named
   canary:
     cluster: K22
-    minutes: 7
+    minutes: 6.5
     affected_by:
       [playbooks/stages/set_up_canary.yml, playbooks/stages/tasks/take_turn.yml, roles/kafka_canary/*, roles/kafka_roll/*,
        plugins/module_utils/_canary/*, plugins/module_utils/_admin/client.py, plugins/modules/internal/kafka_canary*, templates/rules/canary.yml]
@@ -493,7 +493,7 @@ claims:
       first run stay short; the plan's advice about Prometheus' size works; *long:* one stalled group fires one alert
   systems:
     cluster: K23
-    minutes: 11
+    minutes: 12
     fresh: true
     affected_by:
       [plugins/module_utils/_firewall/*, plugins/module_utils/_host/operating_systems.py, plugins/module_utils/_host/packages.py,
@@ -518,7 +518,7 @@ claims:
       an upgrade and two steps towards TLS take four turns each
   tiered:
     cluster: K29
-    minutes: 14
+    minutes: 11.5
     fresh: true
     affected_by:
       [plugins/module_utils/*/*tiered_storage.py, plugins/module_utils/_inventory/host_plugins.py, plugins/module_utils/_artifact/*,
