@@ -1,4 +1,4 @@
-"""An old cluster with its inventory. Each file of tests has its own, and its tests build on each other in their order."""
+"""An old cluster with its inventory. Each file of tests has its own."""
 
 from __future__ import annotations
 

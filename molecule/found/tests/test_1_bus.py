@@ -15,7 +15,7 @@ KAFKA = ("--tags", "host,exporters,kafka")
 DYNAMIC = "listener.name.external.ssl.keystore.location"
 
 
-def test_a_store_that_is_newer_than_its_process_is_refused_until_a_restart(takeover):
+def write_the_inventory_once_no_store_is_newer_than_its_process(takeover):
     old = takeover.old
     takeover.create_topics()
     old.use_tool(
@@ -35,7 +35,7 @@ def test_a_store_that_is_newer_than_its_process_is_refused_until_a_restart(takeo
     assert "listener EXTERNAL on port 9094: SASL_SSL with PLAIN" in words(written.output)
 
 
-def test_the_plan_and_check_mode_change_nothing(takeover):
+def check_that_the_plan_and_check_mode_change_nothing(takeover):
     before = takeover.old.list_processes()
     assert "bus: 3 nodes to restart, one at a time" in words(takeover.run("plan").output)
     takeover.run("site", *KAFKA, "--check", "--diff")
@@ -43,7 +43,7 @@ def test_the_plan_and_check_mode_change_nothing(takeover):
     assert set(takeover.old.everywhere("stat --format=%a /etc/kafka /etc/kafka/*").values()) == {"750\n644\n644\n"}
 
 
-def test_an_inventory_that_would_remove_the_security_is_refused(takeover):
+def check_that_an_inventory_without_the_security_is_refused(takeover):
     assert "a takeover would remove TLS and logins" in takeover.refuse(
         "plan",
         kafka_security="plaintext",
@@ -54,14 +54,14 @@ def test_an_inventory_that_would_remove_the_security_is_refused(takeover):
     )
 
 
-def test_a_dynamic_store_is_refused_before_any_stop(takeover):
+def check_that_a_dynamic_store_is_refused_before_any_stop(takeover):
     entity = "--alter --entity-type brokers --entity-name 3"
     takeover.old.use_tool("kafka-configs", f"{entity} --add-config {DYNAMIC}={HOME}/bus-3.jks")
     assert f"bus-3: {DYNAMIC}: has a dynamic value" in takeover.refuse("site", *KAFKA, "-vvv", "--diff")
     takeover.old.use_tool("kafka-configs", f"{entity} --delete-config {DYNAMIC}")
 
 
-def test_nodes_are_taken_over_and_upgraded_while_messages_flow(takeover):
+def take_over_and_upgrade_while_messages_flow(takeover):
     old = takeover.old
     access = takeover.list_access()
     with run_applications(old.app, "app", place=CLIENTS):
@@ -91,13 +91,13 @@ def test_nodes_are_taken_over_and_upgraded_while_messages_flow(takeover):
     assert set(old.everywhere("find /etc/kafka/found -perm /o=rwx").values()) == {""}
 
 
-def test_the_lag_exporter_gets_no_acl_that_would_close_the_topics(takeover):
+def check_that_the_lag_exporter_gets_no_acl_that_would_close_the_topics(takeover):
     takeover.monitor(19094, "PLAIN", OF_APP)
     assert "User:lag" not in takeover.old.run("bus-1", "kafka-acls --list")
     assert len(probe_metric(takeover.old, "bus-1", "kafka_tls_certificate_expiry_timestamp_seconds")) == 2
 
 
-def test_the_daily_playbooks_work(takeover):
+def run_the_daily_playbooks(takeover):
     takeover.declare(kafka_topics=[{"name": "new", "partitions": 3}], kafka_log_levels={"kafka.server": "WARN"})
     before = takeover.old.list_processes()
     for book in ("topics", "log_levels", "status", "doctor", "balance", "certificates", "backup"):
@@ -108,9 +108,21 @@ def test_the_daily_playbooks_work(takeover):
     assert "has no steps towards the collection's" in takeover.refuse("security")
 
 
-def test_the_first_acl_on_a_topic_needs_a_confirmation(takeover):
+def check_that_the_first_acl_on_a_topic_needs_a_confirmation(takeover):
     takeover.declare(kafka_acls=[{"principal": "payroll", "operation": "write", "topic": "new"}])
     assert "-e kafka_confirm_security=bus" in takeover.refuse("users")
     assert takeover.old.app.produce("new") == ""
     takeover.run("users", "-e", "kafka_confirm_security=bus")
     assert "authorization failed" in takeover.old.app.produce("new")
+
+
+def test_a_cluster_with_jks_stores_is_taken_over_and_operated(takeover):
+    """One test, because a takeover cannot be undone."""
+    write_the_inventory_once_no_store_is_newer_than_its_process(takeover)
+    check_that_the_plan_and_check_mode_change_nothing(takeover)
+    check_that_an_inventory_without_the_security_is_refused(takeover)
+    check_that_a_dynamic_store_is_refused_before_any_stop(takeover)
+    take_over_and_upgrade_while_messages_flow(takeover)
+    check_that_the_lag_exporter_gets_no_acl_that_would_close_the_topics(takeover)
+    run_the_daily_playbooks(takeover)
+    check_that_the_first_acl_on_a_topic_needs_a_confirmation(takeover)

@@ -23,7 +23,7 @@ STORE = "/etc/kafka/found/key.p12"
 HAS_NEW_LEADER = """grep -E '"leaderId":[45],' /srv/messages/__cluster_metadata-0/quorum-state"""
 
 
-def test_nodes_are_taken_over_while_messages_flow(takeover):
+def take_over_while_messages_flow(takeover):
     old = takeover.old
     takeover.create_topics()
     resources = "--resource-pattern-type prefixed --topic app- --group app- --transactional-id app-"
@@ -48,20 +48,20 @@ def test_nodes_are_taken_over_while_messages_flow(takeover):
     assert "authorization failed" in old.app.produce("salaries")
 
 
-def test_the_lag_exporter_gets_a_user_and_its_permissions(takeover):
+def check_that_the_lag_exporter_gets_a_user_and_its_permissions(takeover):
     takeover.declare(kafka_users={"lag": {"password": OF_APP}})
     takeover.monitor(9092, "SCRAM-SHA-512", OF_APP)
     assert "authorization failed" in takeover.old.app.produce("salaries")
 
 
-def test_the_tools_work_on_the_dedicated_controller(takeover):
+def check_that_the_tools_work_on_the_dedicated_controller(takeover):
     takeover.declare(kafka_log_levels={"kafka.server": "WARN"})
     for book in ("log_levels", "status", "doctor"):
         takeover.run(book)
     assert "LeaderId" in takeover.old.run("ledger-1", "kafka-metadata-quorum describe --status")
 
 
-def test_a_renewed_store_restarts_only_its_node(takeover):
+def check_that_a_renewed_store_restarts_only_its_node(takeover):
     old, before = takeover.old, takeover.old.list_processes()
     delete_old_installation(old, HOME)
     old.run("ledger-1", f"rm {STORE}")
@@ -73,7 +73,7 @@ def test_a_renewed_store_restarts_only_its_node(takeover):
     assert ends > time.time() + 399 * 86400
 
 
-def test_a_property_changes_live(takeover):
+def change_a_property_live(takeover):
     before = takeover.old.list_processes()
     path = takeover.folder / "group_vars/kafka.yml"
     path.write_text(
@@ -85,7 +85,7 @@ def test_a_property_changes_live(takeover):
     assert takeover.old.list_processes() == before
 
 
-def test_a_lost_broker_is_replaced_once_its_secrets_are_back(takeover):
+def replace_a_lost_broker_once_its_secrets_are_back(takeover):
     old = takeover.old
     kept = old.app.read_numbers("app-kcat")
     old.run(
@@ -100,7 +100,7 @@ def test_a_lost_broker_is_replaced_once_its_secrets_are_back(takeover):
     assert old.app.read_numbers("app-kcat") == kept
 
 
-def test_controllers_are_added_with_stores_of_their_own(takeover):
+def add_controllers_with_stores_of_their_own(takeover):
     old, spare = takeover.old, {"ledger-4": "b", "ledger-5": "c"}
     hosts = {
         name: {
@@ -128,3 +128,14 @@ def test_controllers_are_added_with_stores_of_their_own(takeover):
     old.run("ledger-1", "systemctl start kafka")
     old.use_tool("kafka-topics", "--create --topic through-the-new-leader")
     old.everywhere("systemctl stop kafka", spare)
+
+
+def test_a_cluster_with_client_certificates_is_taken_over_and_operated(takeover):
+    """One test, because a takeover cannot be undone."""
+    take_over_while_messages_flow(takeover)
+    check_that_the_lag_exporter_gets_a_user_and_its_permissions(takeover)
+    check_that_the_tools_work_on_the_dedicated_controller(takeover)
+    check_that_a_renewed_store_restarts_only_its_node(takeover)
+    change_a_property_live(takeover)
+    replace_a_lost_broker_once_its_secrets_are_back(takeover)
+    add_controllers_with_stores_of_their_own(takeover)
