@@ -22,6 +22,7 @@ COMPACTED = "cleanup.policy=compact,segment.ms=10000,min.cleanable.dirty.ratio=0
 JAVA = "java -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '/opt/kafka_streams/kafka_streams-4.3.2/libs/*'"
 # Five minutes at the pace of the scenario: the step in which the alerts and the doctor count a group's progress.
 STEP = 15
+ABOUT_APPLICATIONS = 'alertname=~"KafkaConsumer.*|KafkaHangingTransactions"'
 SUBJECTS = ("consumergroup", "topic", "client_id", "instance")
 
 
@@ -30,7 +31,7 @@ class Company:
 
     def __init__(self, live):
         self.live, self.host, self.prometheus = live, live.brokers[0].name, Prometheus(live)
-        self.started = time.time()
+        self.started = self.healthy_since = time.time()
 
     def run(self, command):
         return self.live.run(self.host, command)
@@ -55,7 +56,7 @@ class Company:
         self.run(
             f"systemd-run --collect --unit={UNIT} {JAVA} /root/Applications.java /root/{UNIT}.properties {SWITCHES}"
         )
-        self.started = time.time()
+        self.started = self.healthy_since = time.time()
         for group in set(GROUPS) - {"glance", "batch"}:
             wait_for(f"{group} to work", 60, lambda group=group: self.count_steps(group) > 3)
         # From now on, this topic ends with aborted messages and markers.
@@ -82,18 +83,24 @@ class Company:
             self.switch_off(*on)
             self.switch_on(*off)
 
+    def recover(self):
+        """Wait until the alerts about a fault have ended, and begin the window again."""
+        about = f'ALERTS{{{ABOUT_APPLICATIONS},consumergroup!="glance"}}'
+        wait_for("healthy applications", 120, lambda: not self.list_alerts(about))
+        self.healthy_since = time.time()
+
     @property
     def window(self):
-        """The time since the start, as a range of PromQL."""
-        return f"{int(time.time() - self.started) + 1}s"
+        """The time since the start or the last fault, as a range of PromQL."""
+        return f"{int(time.time() - self.healthy_since) + 1}s"
 
     def count_steps(self, group):
-        """Return in how many steps since the start a group has moved."""
+        """Return in how many steps of the window a group has moved."""
         moving = f'kafka:group_topic:messages_consumed:rate5m:seen{{consumergroup="{group}",topic="{group}"}} > 0'
         return self.prometheus.number(f"count_over_time(({moving})[{self.window}:{STEP}s])")
 
     def count_commits(self, group):
-        """Return how often a group's offset has changed since the start."""
+        """Return how often a group's offset has changed in the window."""
         return self.prometheus.number(
             f'min(changes(kafka:group_partition:committed{{consumergroup="{group}"}}[{self.window}]))'
         )

@@ -13,3 +13,10 @@ def company(live):
     made.start()
     yield made
     made.stop()
+
+
+@pytest.fixture
+def recovery(company):
+    """For the tests that plant a fault."""
+    yield
+    company.recover()

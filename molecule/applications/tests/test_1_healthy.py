@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tests.lab.company import GROUPS
+from tests.lab.company import ABOUT_APPLICATIONS, GROUPS
 from tests.lab.doctor import ask_doctor
 from tests.lab.live import figure, look_again, wait_for
 
 testinfra_hosts = ["ansible://node-1"]
-ABOUT_APPLICATIONS = 'alertname=~"KafkaConsumer.*|KafkaHangingTransactions"'
 
 
 def test_every_kind_of_group_has_its_lag(company):

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import time
 
+import pytest
+
 from tests.lab.doctor import ask_doctor
 from tests.lab.live import figure, wait_for
 from tests.lab.recording import save_recording
 from tests.lab.wire import Wire
 
 testinfra_hosts = ["ansible://node-1"]
+pytestmark = pytest.mark.usefixtures("recovery")
 STOPPED = ("batch", "counts-classic", "counts-streams", "manual", "payments", "profiles", "queue")
 STALLED = "KafkaConsumerStalled"
 

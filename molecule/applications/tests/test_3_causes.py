@@ -11,7 +11,7 @@ from tests.lab.doctor import ask_doctor, plant
 from tests.lab.live import figure, look_again, playbook, wait_for
 
 testinfra_hosts = ["ansible://node-1"]
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("recovery")]
 STALLED = ("KafkaConsumerStalled", "critical", "billing")
 
 
