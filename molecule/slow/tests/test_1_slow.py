@@ -7,23 +7,15 @@ from contextlib import ExitStack
 
 import pytest
 
-from ansible_collections.kraftops.kafka.plugins.module_utils._doctor.rules_processes import START_SECONDS
 from tests.lab.doctor import ask_doctor, plant
-from tests.lab.live import figure, wait_for
+from tests.lab.live import figure
 from tests.lab.strain import PID, drop, limit, limit_writes, new_topic, running, writing
 
 testinfra_hosts = ["ansible://broker-1"]
+pytestmark = pytest.mark.usefixtures("warm")
 B1, B2, B3 = "broker-1", "broker-2", "broker-3"
 # The disk and the clock are those of the machine, and earlier faults leave errors in the logs.
 UNRELATED = ("disk_filling", "errors_logged", "clock_unsynchronised", "logins_failed", "requests_denied")
-
-
-@pytest.fixture(autouse=True)
-def warm(live):
-    def is_warm():
-        return min(map(int, live.everywhere(f"ps -o etimes= -p {PID}", live.nodes).values())) > START_SECONDS
-
-    wait_for("nodes that are old enough to be judged", 2 * START_SECONDS, is_warm)
 
 
 @pytest.fixture

@@ -57,6 +57,7 @@ def equal_shares(live):
     live.everywhere("systemctl set-property --runtime kafka CPUWeight=100", BROKERS)
 
 
+@pytest.mark.usefixtures("warm")
 def test_a_cluster_with_only_the_canary_is_measured_without_a_confirmation():
     play, report = run_with_file("load_test", *QUICK)
     assert (play.code, report["failures"]) == (0, [])
@@ -68,6 +69,7 @@ def test_a_cluster_with_only_the_canary_is_measured_without_a_confirmation():
     figure(f"load_test: {figures['bytes_per_second'] / 1e6:.0f} MB/s, limit: {figures['limit']['resource']}")
 
 
+@pytest.mark.usefixtures("warm")
 def test_traffic_needs_a_confirmation_and_a_throttled_broker_is_named(live, tmp_path):
     quota, file, traffic = "systemctl set-property --runtime kafka CPUQuota=", tmp_path / "load.json", Traffic(live)
     try:
