@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from contextlib import ExitStack
 
-from tests.lab.change import wait_until_whole
+from tests.lab.change import partitions, wait_until_whole
 from tests.lab.live import figure, wait_for
 from tests.lab.metrics import Prometheus
 from tests.lab.outage import pause
@@ -13,6 +13,13 @@ from tests.lab.outage import pause
 
 def list_nodes(prometheus, query):
     return {item["metric"]["instance"] for item in prometheus.query(query)}
+
+
+def restore_leaders(live):
+    """Otherwise, Kafka would move a third of the leaders back while another test runs."""
+    wait_until_whole(live)
+    live.run(live.brokers[0].name, "kafka-leader-election --election-type preferred --all-topic-partitions")
+    wait_for("the preferred leaders", 60, lambda: all(item.leader == item.replicas[0] for item in partitions(live)))
 
 
 def test_the_probe_finishes_and_every_witness_sees_every_node(live):
@@ -34,7 +41,7 @@ def test_of_three_nodes_whose_scrapes_time_out_only_the_frozen_one_pages(live):
 
     wait_for("a scrape of every node", 60, lambda: prometheus.number('sum(up{job="kafka"})') == 3)
     with ExitStack() as stack:
-        stack.callback(wait_until_whole, live)
+        stack.callback(restore_leaders, live)
         for name in slow:
             live.run(name, f"ip rule add {rule}")
             stack.callback(live.run, name, f"ip rule del {rule}")
