@@ -33,6 +33,8 @@ from tests.lab.traffic import Traffic
 RACKS = [["a-2", "a-3"], ["b-1", "b-2", "b-3"], ["c-1", "c-2", "c-3"]]
 # The first broker goes alone; then come a batch of three and one of two.
 SOME = ("--limit", "a-1,b-1,b-2,b-3,c-1,c-2")
+UPGRADED = {"kafka_version": "4.4.0"}
+SECURED = {**UPGRADED, "kafka_security": "tls+scram"}
 # When systemd last began to stop Kafka, and when Kafka then served again.
 DOWNTIME = """
 journalctl --quiet --unit=kafka.service --output=short-unix _PID=1 | awk '/Stopping kafka/ {last = $1} END {print last}'
@@ -40,10 +42,14 @@ date +%s -d "$(grep 'Kafka Server started' /var/log/kafka/server.log | tail -n 1
 """
 
 
-def change() -> tuple[int, tuple[str, str]]:
-    """Return a value that no earlier test has set, and the arguments that set it. It needs a restart of the brokers."""
+def change(live: Live) -> tuple[int, tuple[str, ...]]:
+    """Return a value that no earlier test has set, and the arguments that set it. It needs a restart of the brokers.
+
+    If a test has upgraded and secured the cluster, the arguments keep it that way.
+    """
     value = 501 + int(time.time()) % 100_000
-    return value, properties(broker={READ_ONLY: value})
+    kept = ("-e", json.dumps(SECURED)) if live.hosts["a-1"].file("/etc/kafka/tls").exists else ()
+    return value, (*properties(broker={READ_ONLY: value}), *kept)
 
 
 def find_changed(live: Live, value: int) -> set[str]:
@@ -88,7 +94,7 @@ def stop_ssh(name: str) -> Iterator[None]:
 
 
 def test_nine_brokers_take_four_turns(live, tmp_path):
-    value, arguments = change()
+    value, arguments = change(live)
     brokers = [broker.name for broker in live.brokers]
     with keep_writing(live, "a rack at a time"):
         plan = tmp_path / "plan.json"
@@ -106,14 +112,14 @@ def test_nine_brokers_take_four_turns(live, tmp_path):
 def test_without_batches_they_take_nine(live):
     brokers = [broker.name for broker in live.brokers]
     with keep_writing(live, "one at a time"):
-        done = site(*change()[1], "-e", "kafka_roll_batch_size=1")
+        done = site(*change(live)[1], "-e", "kafka_roll_batch_size=1")
         assert done.code == 0, done.output
     assert find_turns(live, brokers) == [[name] for name in brokers]
     figure(f"9 brokers one at a time: 9 turns, the whole run in {done.wall:.0f} s")
 
 
 def test_a_topic_inside_a_rack_splits_the_batch_even_after_the_plan(live):
-    arguments = (*change()[1], "--limit", "a-1,b-1,b-2,b-3")
+    arguments = (*change(live)[1], "--limit", "a-1,b-1,b-2,b-3")
     with keep_writing(live, "a topic inside a rack"):
         run = Background(*arguments)
         run.until(RESTART)
@@ -136,7 +142,7 @@ def test_a_topic_inside_a_rack_splits_the_batch_even_after_the_plan(live):
 @pytest.mark.parametrize("core", ["oldest", "newest"])
 def test_only_a_broker_that_cannot_start_is_rolled_back(live, core):
     """The versions of ansible-core differ in which hosts they send into a rescue."""
-    value, arguments = change()
+    value, arguments = change(live)
     folder = subprocess.check_output(
         [sys.executable, "tools/checks/core_versions.py", "--path", core], cwd=ROOT, text=True
     )
@@ -155,7 +161,7 @@ def test_only_a_broker_that_cannot_start_is_rolled_back(live, core):
 
 
 def test_a_broker_that_becomes_unreachable_stops_the_run(live):
-    value, arguments = change()
+    value, arguments = change(live)
     with keep_writing(live, "an unreachable broker"):
         run = Background(*arguments, *SOME)
         run.until("Batch | Note that the broker is ready")
@@ -171,7 +177,7 @@ def test_a_broker_that_becomes_unreachable_stops_the_run(live):
 
 
 def test_a_run_that_is_killed_inside_a_batch_is_finished_by_the_next(live):
-    value, arguments = change()
+    value, arguments = change(live)
     with keep_writing(live, "a killed run"):
         before, run = Processes(live), Background(*arguments, *SOME)
         run.until("Batch | Note that the broker is ready")
@@ -187,12 +193,12 @@ def test_a_run_that_is_killed_inside_a_batch_is_finished_by_the_next(live):
 
 @pytest.mark.long
 def test_an_upgrade_and_the_way_to_tls_take_four_turns_too(live):
-    """It comes last, because the cluster stays as it is then. After the second step, the nodes talk to each other with TLS."""
-    brokers, variables = [broker.name for broker in live.brokers], {"kafka_version": "4.4.0"}
+    """After the second step, the nodes talk to each other with TLS."""
+    brokers = [broker.name for broker in live.brokers]
     with keep_writing(live, "an upgrade and two steps towards TLS"):
-        for book, security in (("upgrade", "plaintext"), ("security", "tls+scram"), ("security", "tls+scram")):
+        for book, variables in (("upgrade", UPGRADED), ("security", SECURED), ("security", SECURED)):
             before = Processes(live)
-            done = playbook(f"playbooks/{book}.yml", "-e", json.dumps({**variables, "kafka_security": security}))
+            done = playbook(f"playbooks/{book}.yml", "-e", json.dumps(variables))
             assert done.code == 0, done.output
             assert before.restarted(Processes(live)) == dict.fromkeys(live.nodes, 1)
             assert find_turns(live, brokers) == [["a-1"], *RACKS]
