@@ -14,6 +14,7 @@ from tests.lab.change import (
     docker,
     leader_but,
     locks,
+    name_container,
     properties,
     wait_until_whole,
     words,
@@ -24,7 +25,6 @@ from tests.lab.next_steps import read_commands
 from tests.lab.power_failure import read_partition
 
 CHANGE = properties(controller={"queued.max.requests": 600})
-CONTAINER = "kraftops-five-controllers-"
 BROKER, KEY = "broker-3", "controller.quorum.bootstrap.servers"
 
 
@@ -33,10 +33,10 @@ def frozen(live: Live) -> Iterator[str]:
     """The controller that led the quorum until it froze."""
     wait_until_whole(live)
     name = active_controller(live)
-    docker("pause", f"{CONTAINER}{name}")
+    docker("pause", name_container(name))
     yield name
-    if docker("inspect", "--format={{.State.Paused}}", f"{CONTAINER}{name}") == "true":
-        docker("unpause", f"{CONTAINER}{name}")
+    if docker("inspect", "--format={{.State.Paused}}", name_container(name)) == "true":
+        docker("unpause", name_container(name))
 
 
 def test_controllers_freeze_move_and_leave(live: Live, frozen: str, monkeypatch, tmp_path) -> None:
@@ -67,7 +67,7 @@ def roll_beside_the_frozen_controller(live: Live, frozen: str) -> None:
 
 
 def restart_only_the_controller_that_is_back(live: Live, frozen: str) -> None:
-    docker("unpause", f"{CONTAINER}{frozen}")
+    docker("unpause", name_container(frozen))
     wait_until_whole(live)
     before, run = Processes(live), told(*SITE, *CHANGE)
     assert run.play.code == 0, run.play.output
