@@ -39,16 +39,16 @@ clusters:
   K21: {hosts: "`inventories/example` with the demo's traffic, Debian 13"}
   K22: {hosts: "`molecule/canary/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
   K24: {hosts: "`molecule/disks/inventory`, Debian 13, with TLS, logins and ACLs"}
-  K25: {hosts: "`molecule/applications/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K25: {hosts: "`molecule/applications/inventory`, Debian 13, with TLS, logins and ACLs", minutes: 5}
   K26: {hosts: "`molecule/logins/inventory`, Debian 13, with TLS, logins and ACLs"}
-  K27: {hosts: "`molecule/found/old`, Debian 13, secured without this collection"}
+  K27: {hosts: "`molecule/found/old`, Debian 13, secured without this collection", minutes: 1.5}
   K28: {hosts: "`molecule/racks/inventory`, Debian 13"}
   K29: {hosts: "`molecule/tiered/inventory`, Debian 13, with TLS, logins and ACLs"}
   K30: {hosts: "`molecule/first_release/inventory`, Debian 13"}
   K31: {hosts: "`molecule/second_release/inventory`, Debian 13, with TLS, logins and ACLs"}
   K32: {hosts: "`molecule/full/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
   K33: {hosts: "`molecule/smoke/inventory`, Debian 13, with TLS, logins and ACLs"}
-  K34: {hosts: "`inventories/example` with the canary and ChaCha20, Debian 13, hardened"}
+  K34: {hosts: "`inventories/example` with the canary and ChaCha20, Debian 13, hardened", minutes: 8.5}
   K35: {hosts: "`molecule/connect/inventory`, Debian 13, with TLS, logins and ACLs"}
   K36: {hosts: "`molecule/mirror/inventory`, Debian 13, with TLS, logins and ACLs"}
   K37: {hosts: "`molecule/workers/inventory`, Debian 12 and 13, with TLS, logins, ACLs and firewalls"}
@@ -264,8 +264,8 @@ claims:
       exported topics change nothing; the nodes restart after the old installation is deleted
   found:
     cluster: K27
-    minutes: 19
-    long_minutes: 14
+    minutes: 15.5
+    long_minutes: 11
     fresh: true
     affected_by:
       [plugins/module_utils/_adoption/*, plugins/module_utils/*/*found*.py, plugins/module_utils/_config/links.py,
@@ -444,8 +444,8 @@ claims:
       the host; no planted secret is in the bundle; what `what_if.yml` predicts for a rack is what Kafka reports when it has died
   applications:
     cluster: K25
-    minutes: 15
-    long_minutes: 23
+    minutes: 20
+    long_minutes: 28.5
     fresh: true
     affected_by:
       [templates/rules/consumers.yml, templates/rules/offsets.yml, plugins/module_utils/_doctor/*, plugins/module_utils/_admin/groups.py,
@@ -457,8 +457,8 @@ claims:
       alert and its finding; *long:* a transaction, a denial, quotas, rebalances, garbage collection, a damaged segment and a throttle each come first
   slow:
     cluster: K34
-    minutes: 18.5
-    long_minutes: 3.5
+    minutes: 27
+    long_minutes: 11.5
     affected_by:
       [plugins/module_utils/_doctor/*, plugins/module_utils/_usage/*, plugins/module_utils/_load_test/*, roles/kafka_load_test/*,
        templates/rules/producers.yml, templates/jmx/*]
