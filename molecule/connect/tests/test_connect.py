@@ -232,3 +232,5 @@ def test_fifty_connectors_are_applied_and_rolled(live):
         assert [found[name]["status"]["tasks"][0]["state"] for name in many] == ["RUNNING"] * 50
     finally:
         run_book("connect", changes={name: {"state": "absent"} for name in many})
+        # A deleted connector keeps its offsets, and the doctor would report its group as stalled.
+        live.run("node-1", "kafka-consumer-groups --delete " + " ".join(f"--group connect-{name}" for name in many))
