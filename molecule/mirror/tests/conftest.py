@@ -23,6 +23,8 @@ def name(live):
     yield unique
     for connector in ask_worker(live, WORKER, "/connectors"):
         ask_worker(live, WORKER, f"/connectors/{connector}", "DELETE")
+    # The offsets go with the topics. Groups that stayed behind would be stalled consumers in the eyes of the doctor.
+    live.everywhere(f"kafka-topics --delete --if-exists --topic '.*{unique}.*'", live.nodes)
 
 
 @pytest.fixture
