@@ -224,13 +224,20 @@ def test_a_broken_plugin_is_rolled_back(live, tmp_path):
 def test_fifty_connectors_are_applied_and_rolled(live):
     sink = "{{ connectors.archive | combine({'config': {'file': '/dev/null'}}, recursive=true) }}"
     many = {f"sink-{number}": sink for number in range(50)}
+    absent = {name: {"state": "absent"} for name in many}
     try:
         figure(f"50 connectors were created in {run_book('connect', changes=many).wall:.0f} s")
+        # A restarted worker forgets the statuses of some tasks whose connectors have once been deleted.
+        run_book("connect", changes=absent)
+        run_book("connect", changes=many)
         with rows(live, "a roll with 52 connectors"):
             run_book("connect", changes=many, kafka_connect_heap="400m")
-        found = ask_worker(live, "worker-1", "/connectors?expand=status")
-        assert [found[name]["status"]["tasks"][0]["state"] for name in many] == ["RUNNING"] * 50
+        running = set()
+        for host in live.workers:
+            for name, found in ask_worker(live, host, "/connectors?expand=status").items():
+                running.update(name for task in found["status"]["tasks"] if task["state"] == "RUNNING")
+        assert running >= set(many)
     finally:
-        run_book("connect", changes={name: {"state": "absent"} for name in many})
+        run_book("connect", changes=absent)
         # A deleted connector keeps its offsets, and the doctor would report its group as stalled.
         live.run("node-1", "kafka-consumer-groups --delete " + " ".join(f"--group connect-{name}" for name in many))

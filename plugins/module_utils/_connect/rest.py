@@ -7,6 +7,7 @@ from __future__ import annotations
 import json
 import ssl
 import urllib.error
+from contextlib import suppress
 from typing import Any, NamedTuple, Optional
 from urllib.parse import quote
 
@@ -15,6 +16,7 @@ from .._base.waiting import Wait
 from . import layout
 
 CONFLICT = 409
+OTHERS_TIMEOUT = 3  # in seconds; a worker has the statuses in its memory
 RUNNING, PAUSED, STOPPED, FAILED, UNASSIGNED = "RUNNING", "PAUSED", "STOPPED", "FAILED", "UNASSIGNED"
 
 
@@ -38,6 +40,9 @@ class Status(NamedTuple):
     def cause(self) -> str:
         """The innermost exception in the trace. It may quote a secret."""
         return self.trace.rpartition("\nCaused by: ")[2].partition("\n\t")[0].strip()
+
+
+NO_STATUS = Status(UNASSIGNED, "")
 
 
 class LiveConnector(NamedTuple):
@@ -118,10 +123,26 @@ class Rest:
 
     def read_connectors(self) -> dict[str, LiveConnector]:
         """Return all connectors. Connect leaves out a new one until it has a status."""
+        connectors = self._read_known()
+        # A worker that starts reads the partitions of the status topic in any order. If a connector was once deleted and then
+        # created again, the old deletion can erase the new statuses of its tasks. The worker that runs a task still has its status.
+        for url in self._list_others():
+            if not any(NO_STATUS in connector.tasks.values() for connector in connectors.values()):
+                break
+            with suppress(RestError):
+                _fill_statuses(connectors, Rest(url, min(self._timeout, OTHERS_TIMEOUT))._read_known())
+        return connectors
+
+    def _list_others(self) -> list[str]:
+        with suppress(RestError):
+            return [url for url in read_worker_file()["workers"].values() if url != self.url]
+        return []
+
+    def _read_known(self) -> dict[str, LiveConnector]:
         connectors = {}
         for name, found in self.call("GET", "/connectors?expand=info&expand=status").items():
             if found["info"] and found["status"]:
-                tasks = {task["task"]: Status(UNASSIGNED, "") for task in found["info"]["tasks"]}
+                tasks = {task["task"]: NO_STATUS for task in found["info"]["tasks"]}
                 # The status of a task that no longer exists can stay in the topic.
                 tasks.update(
                     {task["id"]: _read_status(task) for task in found["status"]["tasks"] if task["id"] in tasks}
@@ -141,6 +162,14 @@ class Rest:
         context = ssl.create_default_context(cafile=layout.TRUST_FILE)
         context.load_cert_chain(layout.CERTIFICATE_FILE)
         return context
+
+
+def _fill_statuses(connectors: dict[str, LiveConnector], known: dict[str, LiveConnector]) -> None:
+    for name in connectors.keys() & known.keys():
+        tasks = connectors[name].tasks
+        for number, status in known[name].tasks.items():
+            if tasks.get(number) == NO_STATUS:
+                tasks[number] = status
 
 
 def _read_status(found: dict[str, str]) -> Status:
