@@ -17,6 +17,7 @@
 budget: 75
 grace: 10
 
+# The minutes of a cluster are those of its set-up. A scenario's own minutes and long_minutes each include them, unless the cluster is shared.
 clusters:
   K1: {hosts: "`inventories/example`, Debian 13, with TLS, logins and ACLs; hardened: umask 077, `noexec`, needrestart, held packages, a busy dpkg",
        shared: true, minutes: 5}
@@ -42,14 +43,14 @@ clusters:
   K25: {hosts: "`molecule/applications/inventory`, Debian 13, with TLS, logins and ACLs", minutes: 5}
   K26: {hosts: "`molecule/logins/inventory`, Debian 13, with TLS, logins and ACLs"}
   K27: {hosts: "`molecule/found/old`, Debian 13, secured without this collection", minutes: 1.5}
-  K28: {hosts: "`molecule/racks/inventory`, Debian 13"}
+  K28: {hosts: "`molecule/racks/inventory`, Debian 13", minutes: 3}
   K29: {hosts: "`molecule/tiered/inventory`, Debian 13, with TLS, logins and ACLs"}
   K30: {hosts: "`molecule/first_release/inventory`, Debian 13"}
   K31: {hosts: "`molecule/second_release/inventory`, Debian 13, with TLS, logins and ACLs"}
-  K32: {hosts: "`molecule/full/inventory`, Debian 13, hardened, with TLS, logins and ACLs"}
+  K32: {hosts: "`molecule/full/inventory`, Debian 13, hardened, with TLS, logins and ACLs", minutes: 2.5}
   K33: {hosts: "`molecule/smoke/inventory`, Debian 13, with TLS, logins and ACLs"}
   K34: {hosts: "`inventories/example` with the canary and ChaCha20, Debian 13, hardened", minutes: 8.5}
-  K35: {hosts: "`molecule/connect/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K35: {hosts: "`molecule/connect/inventory`, Debian 13, with TLS, logins and ACLs", minutes: 2.5}
   K36: {hosts: "`molecule/mirror/inventory`, Debian 13, with TLS, logins and ACLs"}
   K37: {hosts: "`molecule/workers/inventory`, Debian 12 and 13, with TLS, logins, ACLs and firewalls"}
   K38: {hosts: "`molecule/release_0_2/inventory`, Debian 13, with TLS, logins and ACLs"}
@@ -478,7 +479,7 @@ claims:
       a partition; switched off it is gone, and no node restarts
   full:
     cluster: K32
-    minutes: 16
+    minutes: 11.5
     long_minutes: 25
     affected_by:
       [roles/kafka_exporter/*, plugins/module_utils/_lag/*, plugins/module_utils/_admin/client*, plugins/module_utils/_admin/groups.py,
@@ -505,8 +506,8 @@ claims:
       rules along when it leaves; after an uninstall the firewalls are as they were
   racks:
     cluster: K28
-    minutes: 25
-    long_minutes: 29
+    minutes: 19
+    long_minutes: 22
     fresh: true
     affected_by:
       [playbooks/stages/change.yml, playbooks/stages/tasks/*, roles/kafka_roll/*, plugins/module_utils/_rolling/*,
@@ -530,8 +531,8 @@ claims:
       commands switch tiered storage off under traffic, with only the confirmed loss
   connect:
     cluster: K35
-    minutes: 18
-    long_minutes: 12
+    minutes: 14.5
+    long_minutes: 10.5
     affected_by: [plugins/module_utils/_connect/*, roles/kafka_connect/*, templates/*/connect.yml]
     shows: >-
       every row goes from PostgreSQL through Debezium into a file, through a roll, a killed run, a killed worker, a database restart and new
