@@ -51,8 +51,8 @@ clusters:
   K33: {hosts: "`molecule/smoke/inventory`, Debian 13, with TLS, logins and ACLs"}
   K34: {hosts: "`inventories/example` with the canary and ChaCha20, Debian 13, hardened", minutes: 8.5}
   K35: {hosts: "`molecule/connect/inventory`, Debian 13, with TLS, logins and ACLs", minutes: 2.5}
-  K36: {hosts: "`molecule/mirror/inventory`, Debian 13, with TLS, logins and ACLs"}
-  K37: {hosts: "`molecule/workers/inventory`, Debian 12 and 13, with TLS, logins, ACLs and firewalls"}
+  K36: {hosts: "`molecule/mirror/inventory`, Debian 13, with TLS, logins and ACLs", minutes: 3}
+  K37: {hosts: "`molecule/workers/inventory`, Debian 12 and 13, with TLS, logins, ACLs and firewalls", minutes: 3.5}
   K38: {hosts: "`molecule/release_0_2/inventory`, Debian 13, with TLS, logins and ACLs"}
   K39: {hosts: "`molecule/found_0_2/old`, Debian 13, secured without this collection"}
   K40: {hosts: "`inventories/one_host`, Debian 13, with TLS, logins and ACLs"}
@@ -335,7 +335,7 @@ claims:
       `monitoring_tls` is switched off and on
   accidents:
     cluster: K15
-    minutes: 25
+    minutes: 29.5
     fresh: true
     affected_by:
       [playbooks/remove.yml, playbooks/replace.yml, playbooks/uninstall.yml, playbooks/recover_partitions.yml, roles/kafka_removal/*,
@@ -541,8 +541,8 @@ claims:
       connectors come through a roll
   mirror:
     cluster: K36
-    minutes: 24
-    long_minutes: 11
+    minutes: 23
+    long_minutes: 15
     affected_by:
       [plugins/module_utils/_connect/*, plugins/module_utils/_switch_over/*, roles/kafka_switch_over/*, plugins/module_utils/_admin/codecs.py,
        plugins/module_utils/_admin/batches.py, plugins/module_utils/_admin/mirror_node.py]
@@ -553,7 +553,7 @@ claims:
       that is declared again moves no group; *long:* a prefix, a cancelled switch-over, one without a ledger, the way back, and 1,000 topics
   workers:
     cluster: K37
-    minutes: 15
+    minutes: 12
     long_minutes: 14
     fresh: true
     affected_by: [roles/kafka_connect/*, roles/kafka_uninstall/*, playbooks/replace_authority.yml, plugins/module_utils/_firewall/*]
