@@ -151,7 +151,7 @@ claims:
       with a fourth broker: topics lie over all racks, every mistake is refused, 1,000 of them are unchanged in 5 s; a topic is created while
       a broker is down; skew is named, also as metrics and alerts, and restored while messages flow; throttles that were left behind; every
       reason to refuse or stop; an interrupted move is reported, cancelled or resumed; a drain to zero replicas; a new broker is filled;
-      no throttle is left
+      no throttle is left; the doctor's command evens out a skewed load, and a second run moves nothing
   kafka39:
     cluster: K3
     minutes: 6

@@ -59,6 +59,8 @@ class ActionModule(ActionBase):
         self._moved = False
         self._done = Done()
         self._paused: list[str] = []
+        # All plans of an execution use its first measurement, so that noise cannot make one take back another.
+        self._measured: dict[str, dict[str, int]] = {}
         wanted = {name: self._truth(name) for name in ("execute", "cancel")}
         try:
             if self._task.check_mode or not any(wanted.values()):
@@ -98,11 +100,15 @@ class ActionModule(ActionBase):
         if is_over():
             raise StoppedError("the run has ended in the meantime")
         answer: BalanceResult = self._execute_module(
-            module_name=MODULE, module_args={**self._task.args, "step": step, **arguments}, task_vars=self._vars
+            module_name=MODULE,
+            module_args={**self._task.args, **(self._measured if step == "look" else {}), "step": step, **arguments},
+            task_vars=self._vars,
         )
         if answer.get("failed") or answer.get("unreachable"):
             raise StoppedError(f"{step}: {answer.get('msg', 'the host does not answer')}", *read_steps(answer))
         self._paused += answer.get("paused", [])
+        if "rates" in answer:
+            self._measured = {"rates": answer["rates"]}
         return answer.copy()
 
     def _say(self, text: str) -> None:
@@ -129,12 +135,14 @@ class ActionModule(ActionBase):
             self._finish()
             self._moved = True
             self._done.others.append("removed the throttles of an earlier run")
-        for _round in range(ROUNDS):
+        for attempt in range(ROUNDS):
             report = self._step("look")
             if report["impossible"]:
                 raise StoppedError("; ".join(report["impossible"]), *read_steps(report))
             if not report["planned"]:
                 return
+            for line in () if attempt else report.get("traffic", ()):
+                self._say(line)
             parts = list(plan_batches(report["plan"], max(int(self._task.args.get("batch", 20)), 1)))
             for number, work in enumerate(parts, 1):
                 self._carry_out(work, f"batch {number} of {len(parts)}")

@@ -43,6 +43,17 @@ options:
     type: int
     default: 0
   tolerance: {description: Maximum deviation of a broker from its fair share in percent., type: float, default: 10.0}
+  traffic_seconds:
+    version_added: 0.4.0
+    description:
+      - For how many seconds to measure what each partition receives. The plan then also evens out the traffic, by leaders before data.
+      - With V(0), or in a nearly idle cluster, the plan ignores the traffic.
+    type: int
+    default: 0
+  rates:
+    version_added: 0.4.0
+    description: Bytes per second by partition, in place of a measurement. The action plugin sets it, so that an execution measures once.
+    type: dict
   throttle:
     description: Maximum bytes per second that each broker sends and receives for moves, such as C(50MB).
     type: str
@@ -79,6 +90,12 @@ plan:
   description: C(elections) and C(reorders), which move no data, C(moves), C(disk_moves), and the C(bytes) to copy.
   returned: success
   type: dict
+rates: {description: "The bytes per second of each partition that has received data, such as C(orders-3).", returned: success, type: dict}
+traffic:
+  description: The traffic of each broker now and after the plan, as text; empty if the plan ignores the traffic.
+  returned: success
+  type: list
+  elements: str
 leftovers: {description: Leftovers of earlier moves., returned: success, type: list, elements: str}
 done:
   description: The completed actions as text.
@@ -95,7 +112,7 @@ next_steps:
 """
 
 
-from typing import TypedDict
+from typing import Optional, TypedDict
 
 from ..module_utils._admin.failures import add_next_steps
 from ..module_utils._admin.module import BOOTSTRAP, KafkaModule
@@ -108,8 +125,11 @@ from ..module_utils._balance.metrics import measure_layout
 from ..module_utils._balance.network import Links
 from ..module_utils._balance.next_steps import PLAN_AGAIN, RAISE_THROTTLE, find_next_steps
 from ..module_utils._balance.plan import apply_plan, plan_moves
+from ..module_utils._balance.rates import measure_rates
 from ..module_utils._balance.report import batch_of, describe_leftovers, describe_limits, plain_plan, under_way
 from ..module_utils._balance.text import describe_imbalance, describe_plan, describe_refusals, describe_remainder
+from ..module_utils._balance.traffic import add_rates
+from ..module_utils._balance.traffic_text import Traffic, describe_traffic
 from ..module_utils._base.errors import InputError
 from ..module_utils._base.next_step import DIAGNOSE, NextStep, list_steps
 from ..module_utils._base.units import read_throttle
@@ -130,6 +150,8 @@ class BalanceOptions(TypedDict):
     topics: list[TopicEntry]
     replication_factor: int
     tolerance: float
+    traffic_seconds: int
+    rates: Optional[dict[str, int]]
     throttle: str
     exporters: dict[str, str]
     step: str
@@ -160,9 +182,9 @@ def wishes_of(params: BalanceOptions, layout: Layout) -> Wishes:
     )
 
 
-def report(params: BalanceOptions, state: ClusterState, throttle: int) -> BalanceResult:
+def report(params: BalanceOptions, state: ClusterState, throttle: int, rates: dict[str, int]) -> BalanceResult:
     """Return the measures and the plan."""
-    layout = state.layout
+    layout = add_rates(state.layout, rates)
     declared = {
         str(topic.get("name")): count
         for topic in params["topics"]
@@ -170,8 +192,11 @@ def report(params: BalanceOptions, state: ClusterState, throttle: int) -> Balanc
     }
     wishes, short = add_factors(wishes_of(params, layout), layout, declared, params["replication_factor"])
     plan = plan_moves(layout, wishes)
-    now, then = measure_layout(layout, wishes), measure_layout(apply_plan(layout, plan), wishes)
-    faults, doing = describe_imbalance(now), describe_plan(plan, layout, throttle)
+    planned = apply_plan(layout, plan)
+    now, then = measure_layout(layout, wishes), measure_layout(planned, wishes)
+    traffic_now = Traffic(layout, wishes)
+    traffic = describe_traffic(traffic_now, Traffic(planned, wishes), wishes)
+    faults, doing = [*traffic_now.list_excesses(), *describe_imbalance(now)], describe_plan(plan, layout, throttle)
     left = describe_leftovers(state, params["cluster"])
     lines = [*left, *describe_limits(state, layout, wishes), *short]
     lines += faults or ["the cluster is balanced"]
@@ -179,7 +204,8 @@ def report(params: BalanceOptions, state: ClusterState, throttle: int) -> Balanc
     unsafe = judge_action(steps.describe_moves(plan.moves), state.known)
     lines += [
         *describe_pauses(plan.moves, state.known),
-        *describe_remainder(then),
+        *traffic,
+        *describe_remainder(then, has_traffic=bool(traffic)),
         *(f"refused: {refusal}" for refusal in unsafe),
     ]
     ways_out = list_steps(find_next_steps(plan, unsafe))
@@ -197,6 +223,8 @@ def report(params: BalanceOptions, state: ClusterState, throttle: int) -> Balanc
         "under_way": under_way(state),
         "throttled": bool(state.rates or state.throttled),
         "throttle": throttle,
+        "rates": rates,
+        "traffic": traffic,
     }
 
 
@@ -275,6 +303,20 @@ def refuse_batch(why: str, step: NextStep) -> BalanceResult:
     return {"refused": why, "problems": [], "next_steps": list_steps([step])}
 
 
+def read_rates(module: KafkaModule) -> dict[str, int]:
+    """Return the bytes per second by partition, as given or as measured now."""
+    params: BalanceOptions = module.params
+    seconds, given = params["traffic_seconds"], params["rates"]
+    if seconds < 0:
+        raise InputError(f"traffic_seconds {seconds}: must be 0 or more")
+    if given is None:
+        return measure_rates(module.read_bootstrap(), seconds) if seconds else {}
+    for name, rate in given.items():
+        if not str(rate).isdecimal():
+            raise InputError(f"rates: {name} has {rate}, but must have a whole number of bytes per second")
+    return {name: int(rate) for name, rate in given.items()}
+
+
 def balance(module: KafkaModule) -> BalanceResult:
     """Report and plan, or do the requested step."""
     params: BalanceOptions = module.params
@@ -282,7 +324,9 @@ def balance(module: KafkaModule) -> BalanceResult:
     if params["step"] != "look" and not module.check_mode:
         return {"changed": True, **take_step(module)}
     names = {int(node): str(name) for node, name in params["names"].items()}
-    return report(params, read_cluster(module.read_bootstrap(), names), throttle)
+    # The placement is read after the measurement, so that the plan starts from the current one.
+    rates = read_rates(module)
+    return report(params, read_cluster(module.read_bootstrap(), names), throttle, rates)
 
 
 def main() -> None:
@@ -300,6 +344,8 @@ def main() -> None:
         "topics": {"type": "list", "elements": "dict", "default": []},
         "replication_factor": {"type": "int", "default": 0},
         "tolerance": {"type": "float", "default": 10.0},
+        "traffic_seconds": {"type": "int", "default": 0},
+        "rates": {"type": "dict"},
         "throttle": {"type": "str", "default": "50MB"},
         "batch": {"type": "int", "default": 20},
         "network": {"type": "int", "default": 50},

@@ -7,6 +7,7 @@ usage: tools/bench/balance.py [--partitions 20000] [--brokers 50] [--tolerance 0
 Each shape runs in a process of its own. Exits 1 when a plan takes more than 60 s of processor time or 1 GB, leaves a
 partition off the rack rule, is less even than theirs in replicas, bytes or leaders, or copies more than a third of their
 bytes, unless that much must be moved whatever the plan.
+A last shape has skewed traffic: its busiest broker must end within 15 % of the mean, and a second plan must be empty.
 Without --kafka (4.0 or later; needs a JDK) nothing is compared.
 """
 
@@ -31,6 +32,7 @@ sys.path.insert(0, str(ROOT / ".collections"))
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance.assignment import Assignment
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance.cluster import (
+    MIB,
     Broker,
     Disk,
     Layout,
@@ -45,6 +47,7 @@ GIB = 1 << 30
 MOST_SECONDS, MOST_BYTES = 60.0, GIB
 MOST_OF_GENERATE = 1 / 3
 MOST_OF_NEEDED = 1.05
+MOST_TRAFFIC, NOISE = 0.15, 0.05
 SEED = 7
 RACKS = "abc"
 
@@ -158,6 +161,50 @@ def jbod(brokers: int, partitions: int, dice: random.Random) -> Shape:
         for partition in shape.layout.partitions
     )
     return Shape("JBOD, new disks", Layout(known, placed), Wishes())
+
+
+def loaded(layout: Layout, dice: random.Random) -> Layout:
+    """Give half of the topics traffic, which differs widely by topic and by partition; a broker gets 10 MiB/s on average."""
+    topics = sorted({partition.topic for partition in layout.partitions})
+    usual = {topic: dice.lognormvariate(0, 1.5) * (index % 2 == 0) for index, topic in enumerate(topics)}
+    weights = [usual[partition.topic] * dice.lognormvariate(0, 1) for partition in layout.partitions]
+    scale = 10 * MIB * len(layout.brokers) / sum(weights)
+    rated = (partition._replace(rate=int(weight * scale)) for partition, weight in zip(layout.partitions, weights))
+    return layout._replace(partitions=tuple(rated))
+
+
+def remeasured(layout: Layout, noise: float, dice: random.Random) -> Layout:
+    """Return the cluster as another measurement sees it: each rate is off by up to that part."""
+    rated = (item._replace(rate=int(item.rate * dice.uniform(1 - noise, 1 + noise))) for item in layout.partitions)
+    return layout._replace(partitions=tuple(rated))
+
+
+def busiest(layout: Layout) -> tuple[float, float]:
+    """How far the busiest broker is above the mean: in bytes from producers, and in all bytes in and out with replication."""
+    produced, carried = dict.fromkeys(layout.brokers, 0), dict.fromkeys(layout.brokers, 0)
+    for placed in layout.partitions:
+        produced[placed.leader] += placed.rate
+        carried[placed.leader] += placed.rate * (len(placed.replicas) - 1)
+        for node in placed.replicas:
+            carried[node] += placed.rate
+    first, second = (max(load.values()) * len(load) / sum(load.values()) - 1 for load in (produced, carried))
+    return first, second
+
+
+def measure_traffic(brokers: int, partitions: int) -> bool:
+    """Plan a cluster with a skewed load twice, from noisy measurements; return whether all limits are kept."""
+    dice = random.Random(SEED)  # noqa: S311 a benchmark
+    layout = loaded(filled(thirds(brokers), partitions, dice), dice)
+    started = time.process_time()
+    made = plan_moves(remeasured(layout, NOISE, dice), Wishes())
+    seconds = time.process_time() - started
+    after = apply_plan(layout, made)
+    again = plan_moves(remeasured(after, NOISE, dice), Wishes())
+    print(f"skewed traffic: {seconds:.1f} s of processor time; {len(made.moves)} moves, {len(made.reorders)} reorders")
+    for who, (produced, carried) in {"now": busiest(layout), "plan": busiest(after)}.items():
+        print(f"  {who:9} busiest broker above the mean: from producers {produced:.1%}, with replication {carried:.1%}")
+    print(f"  a second plan has {len(again.moves)} moves, {len(again.reorders)} reorders")
+    return seconds <= MOST_SECONDS and max(busiest(after)) <= MOST_TRAFFIC and again.empty
 
 
 def imbalance(layout: Layout, wishes: Wishes) -> tuple[float, float, float, int]:
@@ -289,6 +336,7 @@ def main() -> int:
             wishes = Wishes(given.tolerance, shape.wishes.drain)
             with multiprocessing.get_context("fork").Pool(1) as pool:
                 good &= pool.apply(measure, (Shape(shape.name, shape.layout, wishes), libs))
+    good &= measure_traffic(given.brokers, given.partitions)
     return 0 if good else 1
 
 

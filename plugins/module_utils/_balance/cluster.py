@@ -51,6 +51,8 @@ class Placed(NamedTuple):
     """The directory of the replica on each broker, as far as known."""
     behind: tuple[int, ...] = ()
     """The replicas that are not in sync."""
+    rate: int = 0
+    """The bytes per second that producers write to it; 0 if that was not measured."""
 
     @property
     def name(self) -> str:

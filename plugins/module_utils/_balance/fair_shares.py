@@ -57,7 +57,7 @@ def rack_parts(rule: RackRule, factor: int) -> dict[str, float]:
     return share_total(float(factor), low, high, {rack: float(count) for rack, count in rule.brokers.items()})
 
 
-def _shared(layout: Layout, wishes: Wishes, weights: Iterable[int]) -> dict[int, float]:
+def share_weights(layout: Layout, wishes: Wishes, weights: Iterable[int]) -> dict[int, float]:
     """Return the share of each participating broker, given the weight of each partition."""
     rule, taking = rack_rule(layout, wishes), taking_part(layout, wishes)
     by_factor: dict[int, float] = defaultdict(float)
@@ -92,12 +92,12 @@ def leader_shares(held: Mapping[int, int], total: float) -> dict[int, float]:
 def fair_shares(layout: Layout, wishes: Wishes) -> Shares:
     """Return all fair shares."""
     taking = set(taking_part(layout, wishes))
-    replicas = _shared(layout, wishes, [1] * len(layout.partitions))
+    replicas = share_weights(layout, wishes, [1] * len(layout.partitions))
     led = sum(placed.leader in taking or placed.leader in wishes.drain for placed in layout.partitions)
     sizes = [placed.bytes for placed in layout.partitions]
     # A balanced broker holds its share of replicas, and cannot lead more than that.
     held = {node: int(value + 1) for node, value in replicas.items()}
-    return Shares(replicas, _shared(layout, wishes, sizes), leader_shares(held, float(led)))
+    return Shares(replicas, share_weights(layout, wishes, sizes), leader_shares(held, float(led)))
 
 
 def most_leaders(partitions: int, brokers: int) -> int:

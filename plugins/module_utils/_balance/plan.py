@@ -13,8 +13,10 @@ from .cluster import Layout, Placed, Wishes
 from .disks import Directories, Resident
 from .distribution_goals import even_out
 from .hard_goals import drain_brokers, set_replicas, spread_racks
-from .leaders import Leaders, even_leaders
-from .topic_leaders import even_topics
+from .traffic_goal import count_leaders, pursue_goals
+from .weighed import CAUTIOUS, THOROUGH, WeighedAssignment
+
+ROUNDS = 5
 
 
 class Move(NamedTuple):
@@ -86,12 +88,19 @@ class Plan:
 
 def plan_moves(layout: Layout, wishes: Wishes) -> Plan:
     """Return the plan for a cluster. It does not depend on the order of the input."""
-    assignment = Assignment(layout, wishes)
+    if not any(placed.rate for placed in layout.partitions):
+        return _make_plan(Assignment(layout, wishes))
+    plan = _make_plan(WeighedAssignment(layout, wishes, CAUTIOUS), rounds=1)
+    return _make_plan(WeighedAssignment(layout, wishes, THOROUGH)) if plan.reorders or plan.moves else plan
+
+
+def _make_plan(assignment: Assignment, rounds: int = ROUNDS) -> Plan:
     undrained, factorless, unspread = drain_brokers(assignment), set_replicas(assignment), spread_racks(assignment)
-    even_out(assignment)
-    leaders = Leaders(assignment)
-    even_leaders(leaders)
-    even_topics(leaders)
+    if isinstance(assignment, WeighedAssignment):
+        pursue_goals(assignment, rounds)
+    else:
+        even_out(assignment)
+        count_leaders(assignment)
     directories, disk_moves = _directories(assignment)
     reorders: list[Move] = []
     moves: list[Move] = []
@@ -104,7 +113,7 @@ def plan_moves(layout: Layout, wishes: Wishes) -> Plan:
     return Plan(
         _elections(assignment, {(move.topic, move.number) for move in [*reorders, *moves]}),
         tuple(sorted(reorders, key=lambda move: (move.topic, move.number))),
-        tuple(_in_order(layout, wishes, moves)),
+        tuple(_in_order(assignment.layout, assignment.wishes, moves)),
         tuple(disk_moves),
         tuple(sorted(undrained)),
         tuple(sorted(unspread)),

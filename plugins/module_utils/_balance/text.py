@@ -74,8 +74,11 @@ def _describe_topic(topic: UnevenTopic) -> str:
     return f"{topic['broker']} leads {led} (fair share {topic['fair']:g})"
 
 
-def describe_remainder(then: Measures) -> list[str]:
+def describe_remainder(then: Measures, has_traffic: bool = False) -> list[str]:
     """Describe the imbalance of leaders that remains after the plan; `then` is the result of `measure_layout` for that state."""
+    if has_traffic:
+        left = [*map(_describe_deviation, then["off"]), *map(_describe_topic, then["topics"])]
+        return shorten_lines([f"{line}, even after the plan, which puts the traffic first" for line in left], "cases")
     brokers = [
         f"{_describe_deviation(deviation)}, even after the plan: no order of replicas spreads leaders better"
         for deviation in then["off"]

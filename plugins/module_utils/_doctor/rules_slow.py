@@ -115,8 +115,12 @@ def find_disk_slow(case: Case) -> Iterator[Finding]:
 def find_load_uneven(case: Case) -> Iterator[Finding]:
     """Find hot topics and partitions."""
     how = describe_quota_change(case, "producer_byte_rate")
-    advice = f"Spread the messages over more keys and partitions, limit the client {how}, or even out the leaders"
-    return describe_cause(case, "load_uneven", advice, f"{PLAYBOOK}balance")
+    advice = (
+        f"If one partition has most of the traffic, spread its messages over more keys, or limit the client {how}. "
+        "Otherwise, even out the traffic. This command measures it, and shows the plan"
+    )
+    # The variable overrides an inventory that has switched the measurement off.
+    return describe_cause(case, "load_uneven", advice, f"{PLAYBOOK}balance -e kafka_balance_traffic_seconds=30")
 
 
 @make_rule(Stage.PROCESS, "KafkaHostNetworkSaturated")

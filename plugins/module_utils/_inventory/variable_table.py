@@ -150,6 +150,7 @@ PARSERS: Mapping[str, Parse] = {
     "kafka_balance_network": _parsers.at_least(0, 100),
     "kafka_balance_throttle": _parsers.parse_throttle,
     "kafka_balance_tolerance": _parsers.number_between(0, 100),
+    "kafka_balance_traffic_seconds": _parsers.at_least(0, 3600),
     "kafka_break_lock": _parsers.parse_switch,
     "kafka_change_roles": _parsers.parse_names,
     "kafka_confirm_data_loss": _parsers.parse_names,

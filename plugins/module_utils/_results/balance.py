@@ -154,6 +154,8 @@ class BalanceResult(TaskResult, total=False):
     under_way: PlainBatch
     throttled: bool
     throttle: int
+    rates: dict[str, int]
+    traffic: list[str]
     # The steps begin, finish and cancel.
     refused: str
     problems: list[str]

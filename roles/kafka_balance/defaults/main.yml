@@ -15,6 +15,9 @@ kafka_balance_exclude_topics: []
 # Maximum deviation of a broker from its fair share of replicas and bytes, in percent.
 kafka_balance_tolerance: 10.0
 
+# For how many seconds to measure what each partition receives, to even out the traffic too. With 0, the plan ignores the traffic.
+kafka_balance_traffic_seconds: 20
+
 # Maximum bytes per second that each broker sends and receives for moves.
 kafka_balance_throttle: 50MB
 

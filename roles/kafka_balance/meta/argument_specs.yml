@@ -30,6 +30,10 @@ argument_specs:
         description: Maximum deviation of a broker from its fair share of replicas and bytes, in percent.
         type: float
         default: 10.0
+      kafka_balance_traffic_seconds:
+        description: For how many seconds to measure what each partition receives, to even out the traffic too. With 0, the plan ignores the traffic.
+        type: int
+        default: 20
       kafka_balance_throttle:
         description: Maximum bytes per second that each broker sends and receives for moves; a number, or text such as 50MB.
         type: raw

@@ -21,6 +21,7 @@
     topics: "{{ [] if __kafka_drain is defined else kafka_topics }}"
     replication_factor: "{{ 0 if __kafka_drain is defined else __kafka_cluster.replication_factor }}"
     tolerance: "{{ kafka_balance_tolerance }}"
+    traffic_seconds: "{{ kafka_balance_traffic_seconds }}"
     throttle: "{{ kafka_balance_throttle }}"
     batch: "{{ kafka_balance_batch }}"
     network: "{{ kafka_balance_network }}"

@@ -24,6 +24,7 @@ class Host:
         self.under_way: dict[str, Any] = {"moves": [], "disk_moves": [], "elections": []}
         self.throttled = False
         self.steps: list[str] = []
+        self.rates: list[Any] = []
         self.said: list[str] = []
         self.works: list[dict[str, Any]] = []
         self.answers: dict[str, dict[str, Any]] = {}
@@ -63,6 +64,7 @@ def call(monkeypatch: pytest.MonkeyPatch, host: Host) -> Callable[..., dict[str,
     def run(check: bool = False, **arguments: Any) -> dict[str, Any]:
         def execute(_self: Any, module_name: str, module_args: dict[str, Any], task_vars: Any) -> dict[str, Any]:
             assert (module_name, task_vars) == ("kraftops.kafka.kafka_partition_balance", {})
+            host.rates.append(module_args.get("rates"))
             return host.answer(module_args["step"], module_args.get("work", {}))
 
         monkeypatch.setattr(ActionBase, "run", lambda *_arguments: {})
@@ -96,6 +98,16 @@ def test_batches(call: Any, host: Host) -> None:
         "the cluster is balanced",
     ]
     assert host.said[1] == "  batch 2 of 3: 2 of 2 partitions, 100 bytes of 200 bytes"
+
+
+def test_an_execution_measures_once_and_shows_the_traffic_before_it_moves(call: Any, host: Host) -> None:
+    look = {**host.answer("look", {}), "rates": {"t-0": 5}, "traffic": ["broker-1 receives"]}
+    host.answers["look"] = {**look, "planned": True, "plan": {**NOTHING, "moves": [MOVE]}}
+    host.steps.clear()
+    call(execute=True)
+    given = [rates for step, rates in zip(host.steps, host.rates) if step == "look"]
+    assert given == [None, *[{"t-0": 5}] * 4]
+    assert (host.said[0], host.said.count("  broker-1 receives")) == ("  broker-1 receives", 1)
 
 
 def test_an_even_cluster(call: Any, host: Host) -> None:

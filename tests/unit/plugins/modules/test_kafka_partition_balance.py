@@ -17,8 +17,10 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._admin.topics impor
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance import collect as _balance_look
 from ansible_collections.kraftops.kafka.plugins.module_utils._balance import execute as _balance_steps
+from ansible_collections.kraftops.kafka.plugins.module_utils._balance import rates as _balance_rates
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.endpoint import Endpoint
 from ansible_collections.kraftops.kafka.plugins.modules import kafka_partition_balance
+from tests.unit.plugins.clock import Clock
 
 Run = Callable[..., dict[str, Any]]
 GIB = 1 << 30
@@ -152,6 +154,44 @@ def test_report(balance: Run) -> None:
     assert {tuple(move["after"]) != tuple(move["before"]) for move in result["plan"]["moves"]} == {True}
     assert result["measures"]["planned"]["worst"]["replicas"] < result["measures"]["now"]["worst"]["replicas"]
     assert result["plan"]["bytes"] == len(result["plan"]["moves"]) * GIB
+
+
+@pytest.fixture
+def clock(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> Clock:
+    monkeypatch.setattr(_balance_rates, "MovesNode", cluster)
+    return Clock(monkeypatch, _balance_rates)
+
+
+def test_traffic_is_measured_in_check_mode_despite_retention_and_a_missed_sample(
+    balance: Run, cluster: Cluster, clock: Clock, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def stored(_node: Node, wanted: Any = None) -> list[Stored]:
+        if wanted and clock.now == 4:
+            raise AdminError("no answer")
+        sizes = {("orders", 0): GIB + 10**6 * clock.now - (GIB if clock.now > 12 else 0), ("orders", 1): 50 * clock.now}
+        return [Stored("/d", -1, -1, {name: int(sizes.get(name, 0)) for name in wanted or cluster.partitions}, {})]
+
+    monkeypatch.setattr(Node, "stored", stored)
+    result = balance(check=True, traffic_seconds=24)
+    assert (result["rates"], clock.now) == ({"orders-0": 10**6, "orders-1": 50}, 24)
+    assert "broker-1 receives 976.6 KiB/s from producers (fair share 244.2 KiB/s)" in result["uneven"]
+    assert set(result["traffic"]) < set(result["lines"])
+    assert "the partition orders-0, which receives 976.6 KiB/s, is too much for any one broker" in result["traffic"][-1]
+
+
+def test_a_nearly_idle_cluster_is_watched_briefly_and_planned_by_count(
+    balance: Run, cluster: Cluster, clock: Clock
+) -> None:
+    by_count = balance()
+    result = balance(traffic_seconds=24)
+    assert (result["lines"], clock.now) == (by_count["lines"], 6)
+    result = balance(traffic_seconds=24, rates={"orders-0": 40_000})
+    assert (result["lines"], result["plan"], clock.now) == (by_count["lines"], by_count["plan"], 6)
+
+
+def test_invalid_options_of_the_traffic(balance: Run) -> None:
+    assert "traffic_seconds -1: must be 0 or more" in balance(traffic_seconds=-1)["msg"]
+    assert "rates: orders-0 has much, but must" in balance(rates={"orders-0": "much"})["msg"]
 
 
 def test_even(balance: Run, cluster: Cluster) -> None:

@@ -39,6 +39,7 @@ def test_load_is_a_risk_until_the_node_suffers():
         [watch, HOT, serve(B1, remote=300), serve(B2, remote=300), call("fall_behind", B3, "orders")]
     )["problems"]
     assert cause["rule"] == "load_uneven"
+    assert cause["command"].endswith("kraftops.kafka.balance -e kafka_balance_traffic_seconds=30")
     assert (
         cause["effects"]
         == [effect["what"] for effect in effects]
