@@ -108,7 +108,9 @@ def _find_step(assignment: WeighedAssignment, broker: int, length: int, moves_da
         longer = []
         for step in _thin_out(steps, CONTINUED):
             changed = assignment.compare(step).items()
-            _excess, busiest = max((assignment.excess(key, more), key[1]) for key, more in changed if more)
+            excesses = [(assignment.excess(key, more), key[1]) for key, more in changed if more]
+            # An exchange of partitions with equal rates changes no load.
+            _excess, busiest = max(excesses, default=(0.0, broker))
             onward = _list_changes(assignment, busiest, moves_data, broker)
             longer += [[*step, change] for change in onward if change[0] not in dict(step)]
         steps = sorted(longer, key=judge, reverse=True)
