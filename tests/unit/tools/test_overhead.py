@@ -8,6 +8,7 @@ import pytest
 
 from tools.bench.overhead import figures
 from tools.bench.overhead.figures import AGENT, COMPILERS, KAFKA, LAG, PRODUCER, Round
+from tools.bench.overhead.rounds import INTERVALS
 
 
 def test_only_the_producers_reports_count() -> None:
@@ -34,29 +35,31 @@ def test_threads_are_taken_out_of_their_unit_even_if_they_come_and_go() -> None:
     assert figures.subtract_readings(before, after) == {KAFKA: 6.0, AGENT: 1.0, COMPILERS: 2.0}
 
 
-def test_each_probe_runs_as_often_as_its_timer_would() -> None:
-    due = Counter(name for number in range(16) for name in figures.list_due({"a": 60, "b": 120}, number, 15))
-    assert due == {"a": 4, "b": 2}
+@pytest.mark.parametrize("seconds", [1, 2, 40])
+def test_each_timer_fires_as_often_as_on_a_host(seconds: int) -> None:
+    due = Counter(name for start in range(5, 245, seconds) for name in figures.list_due(INTERVALS, start, seconds))
+    assert due == {"scrape": 16, "kafka-probe": 4, "kafka-log-check": 2}
 
 
 def test_the_total_includes_a_slow_round_that_the_median_hides() -> None:
-    base = [Round(10, 1.0, {})] * 3
-    text = figures.compare_throughput([*base[:2], Round(10, 0.7, {})], base)
-    assert text == "10.0 % of the throughput in total; by round, median 0.0 % (0.0 to 30.0)"
+    base = [Round(1, 1.0, {})] * 16
+    text = figures.format_ratio([*base[:15], Round(1, 0.2, {})], base, figures.compute_speed)
+    assert text == "0.950 ± 0.118 (by eighth of the run, 0.600 to 1.000)"
 
 
 def test_the_cost_of_tls_is_apart_from_that_of_monitoring() -> None:
     others = {PRODUCER: 5.0, COMPILERS: 7.0, LAG: 9.0}
     monitoring = {AGENT: 0.3, "kafka_probe": 0.9, "systemd-journald": 0.3}
     rounds = {
-        "bare": [Round(10, 2.0, {KAFKA: 10.0, "systemd-journald": 0.3, **others})],
-        "plain": [Round(10, 1.6, {KAFKA: 12.0, **monitoring, **others})],
-        "tls": [Round(10, 0.8, {KAFKA: 12.0, **monitoring, **others})],
+        "bare": [Round(10, 2.0, {KAFKA: 10.0, "systemd-journald": 0.3, **others})] * 8,
+        "plain": [Round(20, 3.2, {KAFKA: 24.0, **monitoring, **others})] * 8,
+        "tls": [Round(20, 1.6, {KAFKA: 24.0, **monitoring, **others})] * 8,
     }
     report = " ".join(" ".join(figures.format_report(rounds, hosts=3)).split())
-    assert "plain: median 160.0 MB/s" in report
-    assert "kafka_probe 0.000 0.00 % 0.562 3.00 % 1.125 3.00 %" in report
-    assert "(goal: at most 5 %) 20.0 % of the throughput" in report
-    assert "4.00 % of a core per host, which is 10.0 % of Kafka's CPU time" in report
-    assert "ACLs cost 50.0 % of the throughput" in report
-    assert report.endswith("2.00 times Kafka's CPU time per GB")
+    of_monitoring, of_tls = report.split("tls against plain")
+    assert "plain: 160.0 MB/s" in report
+    assert "kafka_probe 0.000 0.00 % 0.281 1.50 % 0.563 1.50 %" in report
+    assert "plain against bare throughput: 0.800 ± 0.000" in of_monitoring
+    assert "+1.50 % of a core per host" in of_monitoring
+    assert "throughput: 0.500" in of_tls
+    assert "CPU time per GB: 2.000" in of_tls

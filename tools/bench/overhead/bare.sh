@@ -1,15 +1,16 @@
 #!/bin/sh
-# Start a bare Kafka node on a host plain-N, beside the collection's node and from the same jars.
+# Start a bare Kafka node on a host plain-N or tls-N, beside the collection's node and from the same jars.
 # An archive that was built from Maven has no bin/ or config/, so this passes the JVM options of kafka-server-start.sh itself.
 set -eu
 host=$(uname -n)
+group=${host%-*}
 libs=$(echo /opt/kafka/kafka-*/libs)
 cd /var/lib/bare
 
 cat >server.properties <<END
 process.roles=broker,controller
 node.id=${host##*-}
-controller.quorum.voters=1@plain-1:19093,2@plain-2:19093,3@plain-3:19093
+controller.quorum.voters=1@$group-1:19093,2@$group-2:19093,3@$group-3:19093
 controller.listener.names=CONTROLLER
 listeners=PLAINTEXT://:19092,CONTROLLER://:19093
 advertised.listeners=PLAINTEXT://$host:19092,CONTROLLER://$host:19093

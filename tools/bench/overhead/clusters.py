@@ -1,7 +1,8 @@
-"""Set up the benchmark's three clusters and their producers."""
+"""Set up the benchmark's clusters and their producers."""
 
 from __future__ import annotations
 
+import functools
 import shutil
 import subprocess
 import sys
@@ -24,7 +25,7 @@ FOLDER = CACHE / "run" / NAME
 RECORD_BYTES = 1000
 PROBES: dict[str, int] = {
     probe["name"]: probe["seconds"]
-    for probe in yaml.safe_load((ROOT / "roles/kafka/vars/main.yml").read_text("utf-8"))["__kafka_probes"]
+    for probe in yaml.safe_load((ROOT / "roles/kafka/vars/main.yml").read_text("utf-8"))["__kafka_usual_probes"]
 }
 JAVA = 'java -Xmx512m -Dlog4j2.configurationFile=/etc/kafka/tools-log4j2.yaml -cp "$(echo /opt/kafka/kafka-*/libs)/*"'
 # A node keeps about 400 MB, however long the run is.
@@ -32,7 +33,6 @@ TOPIC = """--topic bench --partitions 6 --replication-factor 3 --config min.insy
     --config segment.bytes=64000000 --config retention.bytes=1000000 --config file.delete.delay.ms=500"""
 # The timeouts must outlast the rounds of the other variants.
 PRODUCER_SETTINGS = """acks=all
-batch.size=65536
 request.timeout.ms=900000
 delivery.timeout.ms=1800000
 max.block.ms=900000
@@ -59,11 +59,35 @@ class Variant:
         """The name of the producer's unit, and of its files in /run."""
         return f"producer_{self.name}"
 
+    @property
+    def is_ours(self) -> bool:
+        """Whether the collection has set it up."""
+        return self.unit == "kafka"
+
 
 PLAIN = Variant("plain", ("plain-1", "plain-2", "plain-3"), "kafka", 9092)
 TLS = Variant("tls", ("tls-1", "tls-2", "tls-3"), "kafka", 9094)
 BARE = Variant("bare", PLAIN.hosts, "bare", 19092)
-VARIANTS, NODES = (BARE, PLAIN, TLS), PLAIN.hosts + TLS.hosts
+CONTROL = Variant("control", TLS.hosts, "bare", 19092)
+VARIANTS, NODES = (BARE, PLAIN, TLS, CONTROL), PLAIN.hosts + TLS.hosts
+
+
+@functools.cache
+def find_init(host: str) -> str:
+    """Return the id of a host's first process on this machine."""
+    return docker("inspect", "--format", "{{.State.Pid}}", f"kraftops-{NAME}-{host}").strip()
+
+
+@functools.cache
+def find_address(host: str) -> str:
+    """Return a host's IP address."""
+    template = "{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}"
+    return docker("inspect", "--format", template, f"kraftops-{NAME}-{host}").strip()
+
+
+def name_slice(probe: str) -> str:
+    """Return the slice of a probe. The cgroup of a service that has ended is removed with its CPU time, but that of its slice stays."""
+    return f"system-{probe.replace('-', '_')}.slice"
 
 
 def run_script(host: str, script: str, stdin: str = "") -> str:
@@ -77,8 +101,8 @@ def run_everywhere(hosts: Sequence[str], script: str) -> None:
         list(pool.map(lambda host: run_script(host, script), hosts))
 
 
-def set_up() -> None:
-    """Provide the clusters, with everything periodic stopped. What an earlier run has kept is reused."""
+def set_up(variants: Sequence[Variant]) -> None:
+    """Run these clusters and no others, with everything periodic stopped. What an earlier run has kept is reused."""
     if not (FOLDER / "installed").exists():
         subprocess.run([ROOT / "tools/prepare"], check=True)
         subprocess.run([ROOT / "tools/containers", "up", f"--inventory={HERE}/hosts.yml", f"--name={NAME}"], check=True)
@@ -88,20 +112,34 @@ def set_up() -> None:
         (FOLDER / "installed").touch()
     run_script(MONITOR, "systemctl stop prometheus alertmanager")
     for probe in PROBES:
-        # The cgroup of a service that has ended is removed with its CPU time, but that of its slice stays.
         script = f"""systemctl stop {probe}.timer {probe}.service
             mkdir -p /run/systemd/system/{probe}.service.d
-            printf '[Service]\\nSlice=system-{probe.replace("-", "_")}.slice\\n' >/run/systemd/system/{probe}.service.d/slice.conf"""
+            printf '[Service]\\nSlice={name_slice(probe)}\\n' >/run/systemd/system/{probe}.service.d/slice.conf
+            systemctl daemon-reload
+            systemctl start {name_slice(probe)}"""
         run_everywhere(NODES, script)
-    run_everywhere(NODES, "systemctl daemon-reload")
-    _mount_memory(BARE.hosts, "/var/lib/bare")
-    run_everywhere(BARE.hosts, (HERE / "bare.sh").read_text("utf-8"))
+    for variant in VARIANTS:
+        if variant not in variants:
+            # Without a quorum, the last nodes would wait minutes for a controlled shutdown.
+            run_everywhere(
+                variant.hosts,
+                f"systemctl stop --no-block {variant.unit} && systemctl kill --signal=KILL {variant.unit} || true",
+            )
+        elif variant.is_ours:
+            run_everywhere(variant.hosts, "systemctl start kafka")
+        else:
+            _mount_memory(variant.hosts, "/var/lib/bare")
+            run_everywhere(variant.hosts, (HERE / "bare.sh").read_text("utf-8"))
 
 
-def start_producer(variant: Variant) -> None:
-    """Create the topic, and start a producer that is frozen until its first round."""
-    settings, server = PRODUCER_SETTINGS, f"--bootstrap-server {Endpoint(variant.hosts[0], variant.port)}"
-    topics = f"{JAVA} org.apache.kafka.tools.TopicCommand {server}" if variant is BARE else "kafka-topics"
+def start_producer(variant: Variant, batch_bytes: int) -> None:
+    """Create the topic, and start a producer."""
+    settings = f"{PRODUCER_SETTINGS}batch.size={batch_bytes}\n"
+    server = f"--bootstrap-server {Endpoint(variant.hosts[0], variant.port)}"
+    topics = "kafka-topics" if variant.is_ours else f"{JAVA} org.apache.kafka.tools.TopicCommand {server}"
+    election = (
+        "kafka-leader-election" if variant.is_ours else f"{JAVA} org.apache.kafka.tools.LeaderElectionCommand {server}"
+    )
     if variant is TLS:
         settings += LOGIN.format((FOLDER / "bench.password").read_text("utf-8").strip())
     # With --record-size, the producer would spend much of the machine on random bytes.
@@ -109,19 +147,12 @@ def start_producer(variant: Variant) -> None:
         printf '%0{RECORD_BYTES}d' 0 >{variant.producer}.payload
         if systemctl is-active --quiet {variant.producer}; then systemctl stop {variant.producer}; fi
         {topics} --create --if-not-exists {TOPIC}
+        until {election} --election-type preferred --all-topic-partitions; do sleep 1; done
         systemd-run --quiet --collect --unit={variant.producer} --same-dir --service-type=exec \
             --property=StandardOutput=truncate:/run/{variant.producer}.log \
             {JAVA} org.apache.kafka.tools.ProducerPerformance {server} --topic bench --num-records 2000000000 --throughput -1 \
-            --reporting-interval 50 --payload-file {variant.producer}.payload --command-config {variant.producer}.properties
-        systemctl kill --signal=STOP {variant.producer}"""
+            --reporting-interval 50 --payload-file {variant.producer}.payload --command-config {variant.producer}.properties"""
     run_script(variant.hosts[0], script, stdin=settings)
-
-
-def signal_monitoring(variant: Variant, signal: str) -> None:
-    """Freeze (STOP) or thaw (CONT) the services that work even if nothing scrapes them."""
-    if variant is not BARE:
-        run_everywhere(variant.hosts, f"systemctl kill --signal={signal} kafka_mtail")
-        run_script(MONITOR, f"systemctl kill --signal={signal} kafka_exporter-{variant.name}")
 
 
 def _mount_memory(hosts: Sequence[str], path: str) -> None:

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+import math
 import re
 import statistics
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import pairwise
 
 KAFKA, AGENT, COMPILERS = "Kafka, with its logging", "JMX agent", "JIT compilers"
 PRODUCER, LAG = "producer", "lag exporter"
+# A ratio's error comes from the spread of so many consecutive parts of the run. Student's t for them gives 95 % confidence.
+PARTS, STUDENT = 8, 2.365
 # The kernel keeps 15 characters of a thread's name.
 THREADS = {
     "prometheus-http": AGENT,
@@ -52,9 +56,12 @@ def subtract_readings(before: Reading, after: Reading) -> dict[str, float]:
     return dict(used)
 
 
-def list_due(periods: Mapping[str, int], number: int, seconds: int) -> list[str]:
-    """Return the probes whose timers would fire in this round, if only the variant's own rounds counted as time."""
-    return [name for name, period in periods.items() if number * seconds % period < seconds]
+def list_due(periods: Mapping[str, int], start: int, seconds: int) -> list[str]:
+    """Return the timers that would fire in a round, each as often as it would, if only the variant's own rounds counted as time."""
+    due = []
+    for second in range(start, start + seconds):
+        due += [name for name, period in periods.items() if second % period == 0]
+    return due
 
 
 def add_rounds(rounds: Sequence[Round]) -> Round:
@@ -66,20 +73,33 @@ def add_rounds(rounds: Sequence[Round]) -> Round:
     return Round(sum(measured.seconds for measured in rounds), sum(measured.gigabytes for measured in rounds), cpu)
 
 
-def compare_throughput(rounds: Sequence[Round], base: Sequence[Round]) -> str:
-    """Say how much less the rounds have written than their neighbors. Most rounds have no probe, so the median alone would flatter."""
-    costs = [100 * (1 - own.gigabytes / other.gigabytes) for own, other in zip(rounds, base)]
-    total = 100 * (1 - add_rounds(rounds).gigabytes / add_rounds(base).gigabytes)
-    return f"{total:.1f} % of the throughput in total; by round, {_format_spread(costs, '%')}"
+def compute_speed(total: Round) -> float:
+    """Return the MB per second."""
+    return 1000 * total.gigabytes / total.seconds
+
+
+def compute_cost(total: Round) -> float:
+    """Return Kafka's CPU seconds per GB."""
+    return total.cpu[KAFKA] / total.gigabytes
+
+
+def format_ratio(rounds: Sequence[Round], base: Sequence[Round], figure: Callable[[Round], float]) -> str:
+    """Return the ratio of a figure over all rounds, with its error. Most rounds have no scrape or probe, so a median would flatter."""
+    ratios = []
+    for number in range(PARTS):
+        part = slice(number * len(rounds) // PARTS, (number + 1) * len(rounds) // PARTS)
+        ratios.append(figure(add_rounds(rounds[part])) / figure(add_rounds(base[part])))
+    total = figure(add_rounds(rounds)) / figure(add_rounds(base))
+    error = STUDENT * statistics.stdev(ratios) / math.sqrt(PARTS)
+    return f"{total:.3f} ± {error:.3f} (by eighth of the run, {min(ratios):.3f} to {max(ratios):.3f})"
 
 
 def format_report(rounds: Mapping[str, Sequence[Round]], hosts: int) -> list[str]:
-    """Return the throughput of the variants bare, plain and tls, their CPU time by part, and the two costs."""
-    lines = []
-    for name, own in rounds.items():
-        speeds = [1000 * measured.gigabytes / measured.seconds for measured in own]
-        lines.append(f"{name}: {_format_spread(speeds, 'MB/s')}")
+    """Return the throughput of the variants and their CPU time by part, and compare each variant with the one before it."""
     totals = {name: add_rounds(own) for name, own in rounds.items()}
+    if silent := [name for name, total in totals.items() if not total.gigabytes]:
+        return [f"No write was acknowledged by: {', '.join(silent)}. Use --keep, and read the producer's log in /run."]
+    lines = [f"{name}: {compute_speed(total):.1f} MB/s" for name, total in totals.items()]
     lines += ["", f"{'CPU-s per GB, and % of a core per host':40}" + "".join(f"{name:>20}" for name in totals)]
     overall = add_rounds(list(totals.values())).cpu
     for part in sorted((part for part in overall if overall[part]), key=lambda part: -overall[part]):
@@ -88,26 +108,18 @@ def format_report(rounds: Mapping[str, Sequence[Round]], hosts: int) -> list[str
             used, copies = total.cpu.get(part, 0), 1 if part in (PRODUCER, LAG) else hosts
             line += f"{used / total.gigabytes:11.3f}{100 * used / total.seconds / copies:7.2f} %"
         lines.append(line)
-    plain = totals["plain"]
-    added = _sum_beside_kafka(plain) - _sum_beside_kafka(totals["bare"])
-    of_core, of_kafka = 100 * added / plain.seconds / hosts, 100 * added / plain.cpu[KAFKA]
-    per_gigabyte = {name: total.cpu[KAFKA] / total.gigabytes for name, total in totals.items()}
-    return [
-        *lines,
-        "",
-        "Agent, exporters, probes and logs cost (goal: at most 5 %)",
-        f"  {compare_throughput(rounds['plain'], rounds['bare'])}",
-        f"  {of_core:.2f} % of a core per host, which is {of_kafka:.1f} % of Kafka's CPU time",
-        f"  and, apart from that, {per_gigabyte['plain'] / per_gigabyte['bare']:.2f} times Kafka's CPU time per GB",
-        "TLS, logins and ACLs cost",
-        f"  {compare_throughput(rounds['tls'], rounds['plain'])}",
-        f"  {per_gigabyte['tls'] / per_gigabyte['plain']:.2f} times Kafka's CPU time per GB",
-    ]
+    for base, name in pairwise(rounds):
+        added = _count_cores_beside_kafka(totals[name]) - _count_cores_beside_kafka(totals[base])
+        lines += [
+            "",
+            f"{name} against {base}",
+            f"  throughput: {format_ratio(rounds[name], rounds[base], compute_speed)}",
+            f"  Kafka's CPU time per GB: {format_ratio(rounds[name], rounds[base], compute_cost)}",
+            f"  agent, exporters, probes and logs: {100 * added / hosts:+.2f} % of a core per host",
+        ]
+    return lines
 
 
-def _sum_beside_kafka(total: Round) -> float:
-    return sum(seconds for part, seconds in total.cpu.items() if part not in (KAFKA, COMPILERS, PRODUCER, LAG))
-
-
-def _format_spread(values: Sequence[float], unit: str) -> str:
-    return f"median {statistics.median(values):.1f} {unit} ({min(values):.1f} to {max(values):.1f})"
+def _count_cores_beside_kafka(total: Round) -> float:
+    used = sum(seconds for part, seconds in total.cpu.items() if part not in (KAFKA, COMPILERS, PRODUCER, LAG))
+    return used / total.seconds
