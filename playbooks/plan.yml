@@ -18,6 +18,7 @@
   ansible.builtin.import_playbook: stages/plan_changes.yml
   vars:
     __kafka_upgrade: true
+    __kafka_explain: true
 
 - name: Compare the monitoring hosts
   ansible.builtin.import_playbook: stages/compare_monitoring.yml

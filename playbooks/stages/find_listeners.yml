@@ -8,7 +8,7 @@
   tasks:
     - name: Listeners | Read this host
       kraftops.kafka.host_info:
-        # The default size of the log files depends on their file system, and must come out as it does in the preflight.
+        # The default sizes of the heap and the log files depend on this file system, and must come out as they do in the preflight.
         log_dir: "{{ __kafka_model.nodes[inventory_hostname].app_log_dir }}"
       register: __kafka_report
       ignore_unreachable: true

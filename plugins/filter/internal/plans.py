@@ -53,6 +53,7 @@ def cluster_plans(
     old_clients: str = "",
     change_roles: list[str] | str | None = None,
     upgrade: bool | str = False,
+    explain: bool | str = False,
 ) -> RunPlan:
     """Plan the changes of all clusters, from what the role kafka_plan has read from the `hosts`.
 
@@ -65,6 +66,7 @@ def cluster_plans(
     old_clients: the cluster whose upgrade may cut off clients that are too old for the new version.
     change_roles: the combined nodes that may become brokers.
     upgrade: whether the run may change the release line of Kafka, or go back to an older patch.
+    explain: show the values that were chosen for every node, and not only for those where one of them changes.
 
     These keys of the result need an explanation:
 
@@ -94,6 +96,7 @@ def cluster_plans(
             "old_clients": old_clients,
             "change_roles": change_roles,
             "upgrade": upgrade,
+            "explain": explain,
         }
     )
     results, plans = read_results(hostvars, hosts), []

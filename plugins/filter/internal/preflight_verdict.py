@@ -65,6 +65,8 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._results.preflight 
     PreflightResult,
     SecurityProgress,
 )
+from ansible_collections.kraftops.kafka.plugins.module_utils._tuning.text import advise_tuning
+from ansible_collections.kraftops.kafka.plugins.module_utils._tuning.tune import tune_nodes
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._deprecated_calls import accept_others
 
 
@@ -86,14 +88,14 @@ class Verdict:
     ) -> None:
         """Read the answers of all hosts."""
         self.replaced, self.take_over = replaced, take_over
-        self.model = model
-        self.leaving = {name for name, node in self.model.nodes.items() if {name, str(node.node_id)} & set(leaving)}
+        self.leaving = {name for name, node in model.nodes.items() if {name, str(node.node_id)} & set(leaving)}
         self.questions: dict[str, FormatQuestion] = {}
         answers, self.outside = gather_answers(read_results(hostvars, model.nodes))
         # Clusters without a node in the run are none of its business: their hosts may be down.
         chosen = {model.nodes[name].cluster for name in answers if name not in self.outside}
         self.answers = {name: answer for name, answer in answers.items() if model.nodes[name].cluster in chosen}
         reports = find_reports(self.answers)
+        self.model = tune_nodes(model, reports)
         self.alone = left_alone([model.nodes[name] for name in self.answers], reports, {*replaced, *self.leaving})
         self.reports = {name: report for name, report in reports.items() if name not in self.alone}
         processes = {name: find_predecessor(report) for name, report in self.reports.items()}
@@ -119,6 +121,8 @@ class Verdict:
         staying = {name: report for name, report in self.reports.items() if name not in self.leaving}
         self.add(judge_logs(self.model, staying))
         self.warnings += advise_maintenance(self.alone)
+        if self.take_over:
+            self.warnings += advise_tuning(self.model.nodes[name] for name in staying if name not in self.outside)
         self.add(check_machines({**monitors, **self.reports}))
         self.add(check_monitors(self.model, monitors, find_causes(self.monitors)))
 

@@ -48,6 +48,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._results.host_repor
 )
 from ansible_collections.kraftops.kafka.plugins.module_utils._results.next_steps import PlainNextStep
 from ansible_collections.kraftops.kafka.plugins.module_utils._run.lock_majority import judge_answers, replaced_locks
+from ansible_collections.kraftops.kafka.plugins.module_utils._tuning.tune import tune_nodes
 from ansible_collections.kraftops.kafka.plugins.plugin_utils._deprecated_calls import accept_answered
 
 
@@ -218,11 +219,12 @@ def current_model(model: Any, hostvars: Any, secure: Any = False) -> dict[str, A
     The result has the addresses by which the nodes can be reached now, and the listeners that they have after the run. With `secure`,
     the run takes the next step between plaintext and TLS.
 
-    A node whose file system is too small for log files of the default size gets a size that fits.
+    The nodes get the values that fit their hosts. One whose file system is too small for log files of the default size
+    gets a size that fits.
     """
     typed = from_plain(model)
     reports = find_reports(gather_answers(read_results(hostvars, typed.nodes))[0])
-    typed = fit_log_sizes(typed, reports)
+    typed = fit_log_sizes(tune_nodes(typed, reports), reports)
     courses = {
         name: plan_course(cluster, select_reports(reports, cluster.nodes), bool(untag_value(secure)))
         for name, cluster in typed.clusters.items()

@@ -6,6 +6,7 @@ from __future__ import annotations
 from .._base.problems import Findings, list_hosts
 from .._base.versions import minor_of
 from .._model.model import Cluster, Model, Node
+from .._model.settings import HEAP
 from .listeners import build_listeners
 from .security import security_properties
 from .tiered_storage import tiered_properties
@@ -24,6 +25,7 @@ def complete_properties(model: Model, host: str) -> tuple[dict[str, str], Findin
     node = model.nodes[host]
     cluster = model.clusters[node.cluster]
     merged = {
+        **{item["name"]: item["value"] for item in node.tuned if item["name"] != HEAP},
         **tiered_properties(model, node),
         **node.properties,
         **share_properties(model, cluster, findings),

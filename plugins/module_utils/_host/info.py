@@ -15,7 +15,7 @@ import socket
 import struct
 import sys
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from typing import TYPE_CHECKING, Optional
 
 # kafka-probe imports this file every minute, and building these types would take a tenth of its time.
@@ -35,6 +35,7 @@ if TYPE_CHECKING:
 LARGEST_ERROR = 16_000_000
 ESTABLISHED, LISTEN = "01", "0A"
 RUNTIME_UNITS = "/run/systemd/system"
+MEMINFO = "/proc/meminfo"
 
 
 def read_text(path: str) -> str:
@@ -71,10 +72,20 @@ def operating_system() -> OsRelease:
     }
 
 
+def read_total_memory() -> int:
+    """Return the memory of the machine."""
+    match = re.search(r"^MemTotal:\s+(\d+) kB", read_text(MEMINFO), re.MULTILINE)
+    return int(match.group(1)) * 1024 if match else 0
+
+
+def shares_machine(mountpoints: Collection[str]) -> bool:
+    """Return whether this is a container that sees all the memory of its machine. LXC mounts a meminfo with the container's own."""
+    return bool(find_container()) and MEMINFO not in mountpoints and memory_bytes() == read_total_memory()
+
+
 def memory_bytes() -> int:
     """Return the memory that processes here can use: the machine's, or the control group's if that is less."""
-    match = re.search(r"^MemTotal:\s+(\d+) kB", read_text("/proc/meminfo"), re.MULTILINE)
-    total = int(match.group(1)) * 1024 if match else 0
+    total = read_total_memory()
     limits = [
         read_text("/sys/fs/cgroup/memory.max").strip(),
         read_text("/sys/fs/cgroup/memory/memory.limit_in_bytes").strip(),
@@ -171,6 +182,12 @@ def read_map_count() -> int:
     """Return vm.max_map_count; 0 if it cannot be read."""
     text = read_text("/proc/sys/vm/max_map_count").strip()
     return int(text) if text.isdecimal() else 0
+
+
+def read_buffer_limits() -> dict[str, int]:
+    """Return the kernel's limits for the socket buffers that a program sets. Older kernels hide them from containers."""
+    texts = {name: read_text(f"/proc/sys/net/core/{name}").strip() for name in ("rmem_max", "wmem_max")}
+    return {f"net.core.{name}": int(text) for name, text in texts.items() if text.isdecimal()}
 
 
 def read_sockets(state: str) -> Iterator[tuple[int, list[str]]]:

@@ -309,7 +309,15 @@ def _node(reader: HostReader, roles: list[str]) -> Node:
         program_dir=reader.get("kafka_program_dir"),
         plugin_dirs=reader.get("kafka_plugin_dirs"),
         java_options={name: select_options(reader.get(name)) for name in ("kafka_gc_options", JAVA_OPTIONS)},
+        network_sysctl=_read_network_sysctl(reader),
+        heap_declared=reader.has("kafka_heap"),
+        tuning=reader.get("kafka_tuning"),
     )
+
+
+def _read_network_sysctl(reader: HostReader) -> dict[str, str]:
+    settings = {name.replace("/", "."): str(value) for name, value in reader.get("host_sysctl").items()}
+    return {name: value for name, value in settings.items() if name.startswith("net.core.")}
 
 
 def _read_role_ports(reader: HostReader, roles: list[str]) -> dict[str, int]:

@@ -109,6 +109,7 @@ MODEL_VARIABLES: Mapping[str, Parse] = {
     "kafka_tls_dir": values.parse_folder,
     "kafka_tls_mode": values.one_of("own", "csr", "files"),
     "kafka_tls_names": values.parse_names,
+    "kafka_tuning": values.one_of("auto", "fit", "none"),
     "kafka_version": values.parse_version,
     "monitoring_tls": values.yes_or_no,
     "monitoring_tls_dir": values.parse_folder,

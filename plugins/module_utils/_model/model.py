@@ -17,7 +17,17 @@ from .._results.host_report import DeclaredSystem
 from .connect import ConnectGroup, Connection, Connector, Mirror, Worker
 from .external import ExternalCluster, ExternalNode
 from .service import Service
-from .settings import ConsumerPolicy, FirewallSettings, ListenerSettings, LocalLogin, OAuthSettings, Plugin
+from .settings import (
+    AUTO,
+    FIT,
+    ChosenValue,
+    ConsumerPolicy,
+    FirewallSettings,
+    ListenerSettings,
+    LocalLogin,
+    OAuthSettings,
+    Plugin,
+)
 
 UNKNOWN_ID = -1
 # The value of kafka_security for a cluster that keeps the listeners and the security of another installation.
@@ -85,6 +95,18 @@ class Node:
     plugin_dirs: list[str] = field(default_factory=list)
     java_options: dict[str, list[str]] = field(default_factory=dict)
     """By variable, the JVM options that the preflight tries. They include no property, and so no secret."""
+    network_sysctl: dict[str, str] = field(default_factory=dict)
+    """The entries of host_sysctl below net.core."""
+    heap_declared: bool = True
+    tuning: str = AUTO
+    """Its kafka_tuning. Once the host is read, AUTO remains only on a node that was set up without the variable; see _tuning/tune.py."""
+    chosen: list[ChosenValue] = field(default_factory=list)
+    """The values that would fit its host, once that is read."""
+
+    @property
+    def tuned(self) -> list[ChosenValue]:
+        """The chosen values that the node uses."""
+        return self.chosen if self.tuning == FIT else []
 
     @property
     def is_broker(self) -> bool:
@@ -300,6 +322,10 @@ _ONLY_FOR_PYTHON = {
     "ports",
     "found_properties",
     "java_options",
+    "network_sysctl",
+    "heap_declared",
+    "tuning",
+    "chosen",
     "oauth",
     "connect",
 }

@@ -6,6 +6,11 @@ from __future__ import annotations
 
 from typing import Any, TypedDict
 
+# The values of kafka_tuning.
+AUTO, FIT, UNTUNED = "auto", "fit", "none"
+# The only chosen value that is no property.
+HEAP = "kafka_heap"
+
 
 class OAuthSettings(TypedDict, total=False):
     """The value of kafka_oauth. A `_file` is on the control node, and a `_path` is its copy on the hosts."""
@@ -72,3 +77,13 @@ class ConsumerPolicy(TypedDict, total=False):
     max_pause: int
     severity: str
     ignore: bool
+
+
+class ChosenValue(TypedDict):
+    """The heap or a property that the collection has chosen for a node."""
+
+    name: str
+    value: str
+    reason: str
+    gain: str
+    """What it brings, compared with the default; empty if it is the default."""

@@ -131,7 +131,7 @@ def find_node_differences(node: NodeState, cluster: Cluster) -> list[Difference]
         lines = [Difference(node.host, "server.properties", ABSENT, "written", RESTART, reason, RESTART)]
     else:
         lines = fixed_changes(node, cluster)
-        for key in node.spoken_of():
+        for key in (*node.spoken_of(), *sorted(node.yielded)):
             if not is_fixed(key):
                 lines += find_changes(node, cluster, key)
         lines += find_unmanaged(node, cluster)

@@ -21,6 +21,7 @@ from .._results.health import ClusterInfoResult, TieredUse
 from .._results.plan import ClusterPlan, RunPlan, StagedFile
 from .._rolling.order import find_ill
 from .change_plan import ChangePlan, plan_changes
+from .chosen_values import describe_chosen, find_set_by_hand, yield_to
 from .components import find_components, format_components
 from .controller_addresses import describe_moved, find_unsafe_moves
 from .difference import RESTART, Difference
@@ -136,11 +137,13 @@ def _cluster_state(
         node = read_node_state(planner_input(model, host, desired[host], result, disks[host]))
         nodes.append(replace(node, healthy=node.healthy and node.roll_node.node_id not in unhealthy))
     unread = [host for host in cluster.nodes if host not in results]
+    elsewhere = [NodeState(host, model.nodes[host].role, cluster.version, desired[host]) for host in unread]
+    by_hand = find_set_by_hand(nodes)
     leader = (summary.get("quorum") or {}).get("leader_id")
     return ClusterState(
         name,
-        nodes,
-        elsewhere=[NodeState(host, model.nodes[host].role, cluster.version, desired[host]) for host in unread],
+        yield_to(by_hand, model, nodes),
+        elsewhere=yield_to(by_hand, model, elsewhere),
         active=next((host for host in results if model.nodes[host].node_id == leader), None),
         elr=bool(features.get(ELR_FEATURE)),
         metadata_level=int(features.get(METADATA, 0)),
@@ -199,6 +202,8 @@ def _describe_plan(
     if other_work and not plan.differs:
         plain["lines"] = []
     plain["lines"] += _format_served(state, options) + _format_reach(plan, state)
+    if not options.settle:
+        plain["lines"] += describe_chosen(model, state.nodes, plan.phase.differences, options.explain)
     if plan.refused:
         plain["lines"] += other_work
     else:

@@ -74,6 +74,8 @@ class NodeState:
     """The time of the open request for a restart or reboot, if the node has had its turn since."""
     has_plugins: bool = False
     """Whether kafka_plugins adds to its class path."""
+    yielded: frozenset[str] = frozenset()
+    """The chosen properties that give way to a dynamic value that was set by hand. They are only written to the file."""
 
     @property
     def roll_node(self) -> RollNode:
@@ -100,7 +102,7 @@ class NodeState:
     def spoken_of(self) -> list[str]:
         """Return the properties that this collection manages on the node; synonyms by their main name."""
         stated_somewhere = {*self.desired, *(self.file or {}), *(self.loaded or {})}
-        return sorted({head_of(key) for key in stated_somewhere} | self.owned)
+        return sorted(({head_of(key) for key in stated_somewhere} | self.owned) - self.yielded)
 
     def file_differs(self, key: str, members: Iterable[str]) -> bool:
         """Return whether the file differs from the desired one, in any spelling of a property."""

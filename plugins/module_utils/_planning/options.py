@@ -26,6 +26,7 @@ class Options:
     upgrade: bool = False
     old_clients: str = ""
     change_roles: frozenset[str] = frozenset()
+    explain: bool = False
 
 
 def read_options(given: Mapping[str, Any], cluster: str = "") -> Options:
@@ -40,4 +41,5 @@ def read_options(given: Mapping[str, Any], cluster: str = "") -> Options:
         upgrade=boolean(given.get("upgrade", False), strict=False),
         old_clients=str(given.get("old_clients") or ""),
         change_roles=frozenset(select_confirmed("kafka_change_roles", given.get("change_roles"))),
+        explain=boolean(given.get("explain", False), strict=False),
     )

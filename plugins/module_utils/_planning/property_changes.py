@@ -45,6 +45,8 @@ def find_changes(node: NodeState, cluster: Cluster, key: str) -> Lines:
     prop = Property(node, cluster, key)
     if ignored_by(key, node.role, node.known_version):
         return _file_only(prop, "only brokers use it; this controller's file is updated without a restart")
+    if key in node.yielded:
+        return _file_only(prop, "only written to the file, because a dynamic value was set by hand")
     if prop.scope is None or prop.desired is None:
         lines = _read_at_start(prop)
     elif not node.running:

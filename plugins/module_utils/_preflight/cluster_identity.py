@@ -23,6 +23,7 @@ from .._base.problems import Obstacle, Problem
 from .._guard.start_refusals import advise_replacement
 from .._host.storage import list_records
 from .._model.model import Node
+from .._model.settings import AUTO
 from .._results.directories import DirectoryRecord, Manifest
 from .._results.host_report import HostReport
 from .._results.installations import OtherProcess
@@ -327,7 +328,7 @@ def planned_record(disk: Disk) -> DirectoryRecord:
 
 def planned_manifest(item: Member, cluster_id: str, voters: str) -> Manifest:
     """Return the manifest that a node must have before anything else on it changes."""
-    return {
+    manifest: Manifest = {
         "cluster_id": cluster_id,
         "cluster_name": item.node.cluster,
         "node_id": item.node.node_id,
@@ -335,6 +336,9 @@ def planned_manifest(item: Member, cluster_id: str, voters: str) -> Manifest:
         "started": item.started,
         "directories": {**list_records(item.manifest), **{disk.path: planned_record(disk) for disk in item.disks}},
     }
+    if item.node.tuning != AUTO:
+        manifest["tuning"] = item.node.tuning
+    return manifest
 
 
 @dataclass(frozen=True)

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from .._base.problems import Advice, Problem
 from .._base.text import count_things
-from .._base.units import format_size
+from .._base.units import format_size, write_java_size
 from .._base.versions import LINES, minor_of
 from .._host.operating_systems import read_system
 from .._model.model import Cluster, Model, Node
@@ -23,6 +23,7 @@ from .host_names import check_names
 from .listeners import check_listeners
 from .old_files import check_old_files
 from .services import check_ports, find_installed
+from .socket_buffers import check_buffers
 from .system import check_host
 from .users import check_kafka_user, check_other_users
 
@@ -101,7 +102,12 @@ def check_memory(node: Node, report: HostReport) -> list[Problem]:
     if has_memory(count_memory(report), heap + BESIDE_HEAP):
         return []
     why = f"this host has {format_size(total)} of memory, and the JVM and the system need {format_size(BESIDE_HEAP)} besides the heap"
-    return [Problem(node.name, "kafka_heap", node.heap, why, "Lower kafka_heap, or give the host more memory")]
+    fix = f"give the host {format_size(heap + BESIDE_HEAP)} of memory"
+    # A broker's log cleaner takes 128 MiB.
+    smallest = (256 if node.is_broker else 128) << 20
+    fitting = (count_memory(report) + KERNEL_RESERVE - BESIDE_HEAP) // smallest * smallest
+    fix = f"Set it to at most {write_java_size(fitting)}, or {fix}" if fitting > 0 else f"No heap fits: {fix}"
+    return [Problem(node.name, "kafka_heap", node.heap, why, fix)]
 
 
 def clock_bounds(report: HostReport) -> tuple[float, float]:
@@ -198,7 +204,7 @@ def check_node(
     problems += [
         Problem(node.name, "kafka_app_log_dir", logs, why, fix) for why, fix in explain_hidden(logs, "/var/log/kafka")
     ]
-    warnings += storage_advice(node, report) + hardware_advice(node, report)
+    warnings += storage_advice(node, report) + hardware_advice(node, report) + list(check_buffers(node, report))
     users = [service.user for service in services]
     of_users = check_kafka_user(node, report), check_other_users(node.name, users, report)
     for refused, warned in (*of_users, check_old_files(node, report)):

@@ -312,7 +312,9 @@ def find_manifest(quorum: Quorum) -> dict[str, str]:
     manifest = next(filter(None, manifests), None)
     if manifest is None:
         return {}
-    return {key: manifest[key] for key in ("cluster_id", "cluster_name", "initial_controllers") if key in manifest}
+    return {
+        key: manifest[key] for key in ("cluster_id", "cluster_name", "initial_controllers", "tuning") if key in manifest
+    }
 
 
 def find_identity(quorum: Quorum, member: Member) -> VoterIdentity:

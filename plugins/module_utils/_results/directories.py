@@ -38,6 +38,7 @@ class Manifest(_Manifest, total=False):
     """A node's own record of what was formatted where."""
 
     removed: bool
+    tuning: str
 
 
 class _Directory(TypedDict):

@@ -235,6 +235,8 @@ class RareFacts(TypedDict, total=False):
     topic_sizes: dict[str, dict[str, int]]
     max_map_count: int
     crash_kernel_bytes: int
+    is_shared: bool
+    buffer_limits: dict[str, int]
     cloud_init_names: list[str]
     found: KeptFiles
     old_files: OldFiles

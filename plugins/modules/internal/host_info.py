@@ -148,6 +148,8 @@ report:
     cpus: {description: Available processors., type: int}
     max_map_count: {description: The live value of C(vm.max_map_count)., type: int, returned: if it can be read}
     memory_bytes: {description: Available memory in bytes., type: int}
+    is_shared: {description: This is a container without a memory limit., returned: if so, type: bool}
+    buffer_limits: {description: The live C(net.core.rmem_max) and C(net.core.wmem_max)., returned: if they can be read, type: dict}
     crash_kernel_bytes: {description: Memory that is set aside for kdump., returned: if there is any, type: int}
     cloud_init_names: {description: The O(names) that cloud-init will erase from F(/etc/hosts)., returned: if there are any, type: list}
     container: {description: "Kind of container, empty on a machine.", type: str}
@@ -325,6 +327,8 @@ def read_settings(names: list[str]) -> RareFacts:
         facts["max_map_count"] = map_count
     if crash_size := _node_report.read_crash_size():
         facts["crash_kernel_bytes"] = crash_size
+    if limits := _node_report.read_buffer_limits():
+        facts["buffer_limits"] = limits
     if erased := _node_report.find_cloud_init_names(names):
         facts["cloud_init_names"] = erased
     return facts
@@ -354,6 +358,8 @@ def report(module: AnsibleModule) -> ModuleReport:
     rare = read_rare_facts(module, system, java_home, held, hardening)
     if not running and (sizes := read_short_disks(module.params["directories"])):
         rare["topic_sizes"] = sizes
+    if _node_report.shares_machine(table):
+        rare["is_shared"] = True
     return {
         "os": release,
         **rare,

@@ -68,7 +68,12 @@ kafka_metadata_log_dir: /var/lib/kafka/metadata
 kafka_app_log_dir: /var/log/kafka
 
 # Initial and maximum size of the Java heap. The rest of the memory is page cache, which is more important for brokers.
+# If the inventory does not set it, kafka_tuning may choose a larger one.
 kafka_heap: 1g
+
+# Whether the heap, threads and socket buffers fit each host, unless the inventory sets them (docs/tuning.md): fit, or none for Kafka's
+# defaults. With auto, a new cluster gets fit, and an existing one keeps what it has.
+kafka_tuning: auto
 
 # --- Kafka's own properties, by Kafka's own names. ---
 # kafka_properties applies to all nodes; the properties for controllers and for brokers take precedence. Properties that the collection

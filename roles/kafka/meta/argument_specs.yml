@@ -126,9 +126,18 @@ argument_specs:
         type: str
         default: /var/log/kafka
       kafka_heap:
-        description: Initial and maximum size of the Java heap. The rest of the memory is page cache, which is more important for brokers.
+        description: >-
+          Initial and maximum size of the Java heap. The rest of the memory is page cache, which is more important for brokers.
+          If the inventory does not set it, O(kafka_tuning) may choose a larger one.
         type: str
         default: 1g
+      kafka_tuning:
+        description: >-
+          Whether the heap, threads and socket buffers fit each host, unless the inventory sets them (docs/tuning.md): V(fit), or V(none)
+          for Kafka's defaults. With V(auto), a new cluster gets V(fit), and an existing one keeps what it has.
+        type: str
+        choices: [auto, fit, none]
+        default: auto
       kafka_properties:
         description: >-
           Kafka's properties for all nodes, such as C({log.retention.hours: 72}). Properties that the collection computes are refused.

@@ -21,6 +21,7 @@
     - name: Doctor | Read this host
       kraftops.kafka.host_info:
         directories: "{{ __preflight.directories }}"
+        log_dir: "{{ __preflight.log_dir }}"
         ports: "{{ __preflight.ports }}"
         names: "{{ __preflight.names + __kafka_model.monitoring_nodes.values() | map(attribute='address') | list }}"
       vars:

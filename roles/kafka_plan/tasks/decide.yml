@@ -8,7 +8,7 @@
            everything=__kafka_request is defined or lookup('kraftops.kafka.confirmed', 'kafka_restart_all'),
            resume=__kafka_request | default('restart'),
            set_up=__kafka_set_up | default(true),
-           upgrade=__kafka_upgrade | default(false),
+           upgrade=__kafka_upgrade | default(false), explain=__kafka_explain | default(false),
            old_clients=lookup('kraftops.kafka.confirmed', 'kafka_confirm_old_clients'),
            change_roles=lookup('kraftops.kafka.confirmed', 'kafka_change_roles'),
            digest_key=lookup('kraftops.kafka.digest_key')) }}

@@ -72,6 +72,7 @@ argument_specs:
           - no_reserve
           - node_skipped
           - noexec
+          - not_tuned
           - numeric_rack
           - numeric_secret
           - old_firewall_rules
@@ -97,6 +98,7 @@ argument_specs:
           - small_heap
           - small_page_cache
           - smaller_log_files
+          - socket_buffer_limit
           - spinning_disk
           - undeclared_user
           - uneven_racks

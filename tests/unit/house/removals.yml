@@ -112,6 +112,9 @@ cases:
     tests:
       - tests/unit/plugins/modules/test_disk_reserve.py::test_the_reserve_is_allocated_resized_and_removed
       - molecule/full_disks/tests/test_brake.py::test_a_brake_that_leaves_the_inventory_is_lifted
+  - variables: kafka_tuning
+    tests:
+      - tests/unit/plugins/module_utils/_tuning/test_tune.py::test_a_node_keeps_its_tuning_when_the_variable_is_removed
   - variables: kafka_metadata_log_dir
     tests:
       - tests/unit/plugins/module_utils/_preflight/test_moved_directories.py::test_the_metadata_log_moves_and_is_not_formatted

@@ -18,7 +18,7 @@ FLOORS = (
     ("_host", "_lag"),
     ("_connect", "_firewall", "_space", "_usage"),
     ("_logging", "_preflight", "_recovery", "_run"),
-    ("_doctor", "_load_test", "_steps", "_switch_over"),
+    ("_doctor", "_load_test", "_steps", "_switch_over", "_tuning"),
     ("_planning",),
     ("_access", "_topics"),
     ("_inventory",),

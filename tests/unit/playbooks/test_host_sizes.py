@@ -86,3 +86,29 @@ def test_kernel_settings_are_added_to_the_defaults(validate, tmp_path):
         [loaded] = [step["sysctl"]["settings"] for step in steps if "sysctl" in step]
         [declared] = [step["leftovers"]["declared"] for step in steps if "leftovers" in step]
         assert ({name: str(value) for name, value in loaded.items()}, sorted(declared)) == (expected, sorted(expected))
+
+
+def test_an_older_cluster_is_told_what_it_would_gain_and_the_plan_explains_the_switch(replay):
+    large = {
+        "cpus": 16,
+        "container": "",
+        "is_shared": False,
+        "manifest": {"tuning": "auto"},
+        "buffer_limits": {"net.core.wmem_max": 4096},
+    }
+    changes = [Record("host_info", ["broker-*"], {"report": large})]
+    declared = {"broker-3": {"kafka_host_properties": {"socket.send.buffer.bytes": 8192}}}
+    kept = replay("playbooks/plan.yml", changes=changes, hosts=declared)
+    assert kept.code == 0, kept.output
+    said = " ".join(kept.output.split())
+    assert "kafka_tuning = auto: keeps the defaults" in said
+    assert "broker-3: socket.send.buffer.bytes = 8192: the kernel cuts it down" in said
+    assert "[chosen]" not in said
+
+    declared["broker-3"]["host_sysctl"] = {"net/core/wmem_max": 8192}
+    switched = replay("playbooks/plan.yml", "-e", "kafka_tuning=fit", changes=changes, hosts=declared)
+    assert switched.code == 0, switched.output
+    said = " ".join(switched.output.split())
+    assert "broker-1, broker-2, broker-3: num.io.threads = 16 [chosen] one for each of the 16 cores." in said
+    assert "[not_tuned]" not in said
+    assert "[socket_buffer_limit]" not in said

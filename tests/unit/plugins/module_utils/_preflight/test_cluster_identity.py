@@ -66,6 +66,7 @@ def test_manifest_of_a_blank_node(fleet: Any) -> None:
         "initial_controllers": decision["manifest"]["initial_controllers"],
         "started": False,
         "directories": {METADATA: {**record, "directory_id": ""}},
+        "tuning": "fit",
     }
 
 

@@ -131,7 +131,7 @@ def test_memory(fleet: Any, memory: int, good: bool) -> None:
     fleet.reports[NAME]["memory_bytes"] = memory
     line = (
         f"{NAME}: kafka_heap = 1g: this host has 1.7 GiB of memory, and the JVM and the system need 1 GiB besides the heap. "
-        "Lower kafka_heap, or give the host more memory."
+        "Set it to at most 768m, or give the host 2 GiB of memory."
     )
     assert findings(fleet) == ([] if good else [line])
 
