@@ -2,12 +2,10 @@
 - name: Read what the nodes have
   ansible.builtin.import_tasks: read_nodes.yml
 
-- name: Read what a change would delete
-  ansible.builtin.import_tasks: read_data.yml
-
-- name: Read the state of the cluster
-  ansible.builtin.include_tasks: read_cluster.yml
-  when: inventory_hostname == __kafka_observer
+# One task for both, because even a skipped task costs a process for each host. The answer to an earlier plan must be replaced.
+- name: Read what a change would delete, and the state of the cluster
+  ansible.builtin.include_tasks: read_more.yml
+  when: inventory_hostname == __kafka_observer or __kafka_data is defined or __kafka_asks_data | bool
 
 - name: Compute the plan
   ansible.builtin.import_tasks: decide.yml
