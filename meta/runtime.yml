@@ -256,6 +256,7 @@ plugin_routing:
     plan_summary: {redirect: kraftops.kafka.internal._plan_summary}
     preflight: {redirect: kraftops.kafka.internal._preflight}
     preflight_questions: {redirect: kraftops.kafka.internal._preflight_questions}
+    preload_model: {redirect: kraftops.kafka.internal._preload_model}
     prometheus_rules: {redirect: kraftops.kafka.internal._prometheus_rules}
     recovery_plan: {redirect: kraftops.kafka.internal._recovery_plan}
     removal_plan: {redirect: kraftops.kafka.internal._removal_plan}

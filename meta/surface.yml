@@ -218,6 +218,7 @@ internal:
     - plan_summary
     - preflight
     - preflight_questions
+    - preload_model
     - prometheus_rules
     - recovery_plan
     - removal_plan

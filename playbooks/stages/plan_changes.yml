@@ -2,7 +2,7 @@
 # Find out what differs on each node and how to change it. Reads every node, and changes nothing. Used by plan.yml, and by site.yml with and
 # without check mode.
 - name: Compare the hosts with the inventory
-  hosts: kafka_checked
+  hosts: "{{ 'kafka_checked' | kraftops.kafka.preload_model(groups, hostvars | default({})) }}"
   become: true
   gather_facts: false
   strategy: linear

@@ -2,7 +2,7 @@
 # Read and check every node, regardless of tags and limit. Changes nothing. Also checks monitoring hosts if preflight_monitoring.yml has
 # read them.
 - name: Read the Kafka hosts
-  hosts: kafka
+  hosts: "{{ 'kafka' | kraftops.kafka.preload_model(groups, hostvars | default({})) }}"
   gather_facts: false
   strategy: linear
   become: true

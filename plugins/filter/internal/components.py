@@ -208,6 +208,19 @@ def written_as(
         raise AnsibleFilterError(str(problem)) from None
 
 
+def preload_model(group: str, groups: Any, hostvars: Any) -> str:
+    """Return the name of a group, after parsing the model that its hosts have.
+
+    In a play's `hosts`, this happens in Ansible's main process, whose workers inherit the result. Otherwise each would parse the model
+    again, and a run would take quadratic time.
+    """
+    for host in groups.get(group, ()):
+        if model := find_decision(read_results(hostvars, [host]), "model"):
+            from_plain(model)
+            break
+    return group
+
+
 class FilterModule:
     """The filter plugin for Ansible."""
 
@@ -218,6 +231,7 @@ class FilterModule:
             "_differing_components": differing_components,
             "_differing_hosts": differing_hosts,
             "_installed_items": installed_items,
+            "_preload_model": preload_model,
             "_server_properties": accept_interim(server_properties),
             "_tagged_components": tagged_components,
             "_tools": tools,

@@ -1,0 +1,1 @@
+_preload_model.yml
