@@ -65,8 +65,8 @@ class LookupModule(LookupBase):
         home = PurePosixPath(str(directory))
         library = {home / path: text for path, text in find_library(map(str, terms)).items()}
         folders: set[PurePosixPath] = set()
-        for path in library:
-            folders.update(folder for folder in path.parents if folder.is_relative_to(home))
+        for parent in {path.parent for path in library}:
+            folders.update(folder for folder in (parent, *parent.parents) if folder.is_relative_to(home))
         return [
             {
                 "directories": [{"path": str(folder)} for folder in sorted(folders)],

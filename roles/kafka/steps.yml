@@ -71,7 +71,7 @@
 
 - name: Write the commands of the collection
   stage: commands
-  cache: [__kafka_node, __kafka_textfile_dir]
+  cache: [__kafka_node, __kafka_monitor, __kafka_textfile_dir]
   vars:
     # The commands import modules of the collection, which are installed beside them.
     __kafka_library: >-
@@ -111,6 +111,7 @@
 - name: Format new directories
   stage: format
   when: __kafka_with_storage | default(true)
+  cache: [__kafka_node]
   kafka_storage:
     stage: formatted
     decision: "{{ __kafka_format }}"
@@ -133,6 +134,7 @@
 
 - name: Run the periodic probes
   stage: probes
+  cache: [__kafka_node, __kafka_textfile_dir]
   systemd_units:
     units:
       - {name: "{{ item.name }}.timer", loop: "{{ __kafka_probes }}"}

@@ -17,7 +17,7 @@ from ...module_utils._results.components import ComparedComponent, ComponentInfo
 from ...module_utils._steps.artifact_install import ARGUMENTS, InstallOptions
 from ...module_utils._steps.compare import add_details
 from ...plugin_utils._artifact_plan import plan_artifact
-from ...plugin_utils._preload import preload_steps
+from ...plugin_utils._preload import preload_comparison
 from ...plugin_utils._role_steps import RoleStep, RoleSteps
 from ...plugin_utils._supplied import Read, read_public
 from ...plugin_utils._vault import make_reader
@@ -25,7 +25,7 @@ from ...plugin_utils._yaml import load_yaml
 
 DEFAULTS = {name: option["default"] for name, option in ARGUMENTS.items() if "default" in option}
 
-preload_steps()
+preload_comparison()
 
 
 class ComparisonOptions(TypedDict, total=False):

@@ -17,7 +17,7 @@ from ...module_utils._results.host_report import CertificateOnHost, CertificateT
 from ...plugin_utils._authority import read_authority
 from ...plugin_utils._chain import describe_installed
 from ...plugin_utils._listener_certificates import inspect_listener
-from ...plugin_utils._preload import preload_plugins
+from ...plugin_utils._preload import preload_run
 from ...plugin_utils._role_steps import list_packages
 from ...plugin_utils._supplied import inspect_certificate
 from ...plugin_utils._vault import make_reader
@@ -25,7 +25,7 @@ from ...plugin_utils._vault import make_reader
 # The parts of Ansible's error that the preflight uses to find the cause.
 SAID = ("msg", "module_stderr", "module_stdout", "rc")
 
-preload_plugins()
+preload_run()
 
 
 class ActionModule(ActionBase):

@@ -45,6 +45,14 @@ def untag_value(value: Any, templated: bool = False) -> Any:
     return _container(value, templated)
 
 
+def skip_templates(value: Any) -> Any:
+    """Return a container that has no templates, such as a module's result, in a form that is faster to read.
+
+    From ansible-core 2.19 on, each access to an item of the original passes through the template engine.
+    """
+    return value._non_lazy_copy() if hasattr(value, "_non_lazy_copy") else value
+
+
 def _text(value: str, templated: bool) -> str:
     """Return exactly str; ansible-core below 2.19 leaves a template unchanged if it cannot resolve it."""
     text = str.__str__(value)

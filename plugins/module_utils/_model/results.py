@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any, Generic, Literal, Optional, TypeVar, overload
 
-from .._base.untag import untag_value
+from .._base.untag import skip_templates, untag_value
 from .._results.certificate_requests import RequestLoop
 from .._results.components import ComponentInfoResult, ComponentResult
 from .._results.config_files import ConfigFilesResult
@@ -172,7 +172,7 @@ class HostResults:
     def read(self, name: str) -> Any:
         """Return the result of a name, as plain data."""
         if name not in self._read:
-            result = self._variables.get(PREFIX + name) or {}
+            result = skip_templates(self._variables.get(PREFIX + name) or {})
             # The result of an empty loop has this deprecated key, and Ansible warns whenever it is read.
             self._read[name] = untag_value({key: result[key] for key in result if key != "skipped_reason"})
         return self._read[name]
