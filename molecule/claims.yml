@@ -59,6 +59,7 @@ clusters:
   K41: {hosts: "`molecule/intermediate/inventory`, Debian 13, with TLS, logins and ACLs"}
   K42: {hosts: "`molecule/full_disks/inventory`, Debian 13, with TLS, logins and ACLs, on disks of 500 MiB"}
   K43: {hosts: "`molecule/release_0_3/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K44: {hosts: "`molecule/tuning/inventory`, Debian 13"}
   K50: {hosts: "`molecule/machine/inventory`: Debian 13 under qemu, with 2 GiB, chrony and XFS on a second disk, and a container that monitors it"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
@@ -201,6 +202,14 @@ claims:
     shows: >-
       Kafka and the monitoring run on one host, whose log files are sized for a file system of 6.8 GiB; JSON logs are switched on and off
       without a restart; the advice of the alert about a scrape near its sample limit works; an uninstall keeps what the monitoring needs
+  tuning:
+    cluster: K44
+    minutes: 8
+    affected_by: [plugins/module_utils/_tuning/*, plugins/module_utils/_planning/chosen_values.py]
+    shows: >-
+      the nodes of a new cluster use the heap and the properties that the plan explains; a consumer reads from its own rack; only the node whose
+      memory has changed restarts; a value that was set by hand stays; a cluster with the old defaults keeps them until `kafka_tuning` says
+      otherwise, and loses no message in the switch
   machine:
     cluster: K50
     minutes: 45

@@ -13,8 +13,9 @@ LIMIT = "systemctl show --value --property=StartLimitIntervalUSec kafka.service"
 def test_the_nodes_get_their_reserve_and_lose_their_start_limit_without_a_restart(live, tmp_path):
     assert set(live.everywhere(LIMIT, live.nodes).values()) == {"10min\n"}
 
-    _run, restarted = check_upgrade(live, tmp_path, RELEASE)
+    run, restarted = check_upgrade(live, tmp_path, RELEASE)
 
     assert restarted == set()
+    assert "[not_tuned]" in run.output
     assert set(live.everywhere(LIMIT, live.nodes).values()) == {"0\n"}
     live.everywhere("test -s /var/lib/kafka/data/kraftops-reserve", live.nodes)
