@@ -52,7 +52,7 @@ test: ## lint, types, unit tests, and the main job on one small real cluster
 more: ## the slower checks, the main tests on seven hosts, and the other scenarios that fit into 75 minutes
 	@bash -ec 'tools/test checks package main; tools/test playbooks sanity more --spent $$SECONDS'
 
-long: ## all that `make test` leaves out, also the oldest and newest ansible-core; takes hours, and continues where it stopped
+long: ## all that `make test` leaves out, also older versions of ansible-core; takes hours, and continues where it stopped
 	@KRAFTOPS_MATRIX=full tools/test checks package main playbooks sanity long $(if $(MINUTES),--minutes $(MINUTES))
 
 soak: ## random operations and accidents on a real cluster; SEED=7 STEPS=12 replays some

@@ -23,6 +23,7 @@ build_ignore:
   - .gitignore
   - .mypy_cache
   - .pytest_cache
+  - .python-version
   - .ruff_cache
   - .yamllint
   - "*.tar.gz"

@@ -10,7 +10,7 @@
 #   converge      true: the scenario adds hosts to the shared cluster, so it sets the cluster up again
 #   fresh         true: the scenario is about a first start or an irreversible step, so each repetition needs new containers
 #   only_long     true: only `make long` runs the scenario, whatever has changed
-#   core          oldest or newest: the end of the supported ansible-core that runs the scenario's playbooks
+#   core          oldest or middle: an older ansible-core, which runs the scenario's playbooks in place of the newest one
 #   shows         what a person may rely on
 
 # A scenario is begun only if it is expected to end within `budget` minutes of the run, and is stopped `grace` minutes after them. CI kills a run at 90.
@@ -233,7 +233,7 @@ claims:
       features until it is removed; they are finalized when told, and then a rollback is refused
   migrate:
     cluster: K7
-    core: newest
+    core: middle
     minutes: 15
     affected_by: [playbooks/security.yml, plugins/module_utils/_config/listeners.py, plugins/module_utils/_preflight/security.py]
     shows: >-
@@ -330,7 +330,7 @@ claims:
     fresh: true
     affected_by:
       [README.md, docs/getting_started.md, plugins/callback/*, plugins/plugin_utils/_output.py, plugins/module_utils/_run/closing.py,
-       tools/pins/newest.txt]
+       tools/requirements.txt]
     shows: >-
       the README's quick start and `docs/getting_started.md` work word for word, from the tarball: first start, vault, first message,
       log level; on the newest ansible-core, as a user who is not root; the output is short and readable, and ends with what an application needs
@@ -523,7 +523,7 @@ claims:
        plugins/filter/internal/*batch*.py, plugins/modules/internal/kafka_restart_batches.py]
     shows: >-
       nine brokers in three racks restart in four turns while messages flow, and none is lost; a topic inside a rack splits the batch, even if
-      it is created after the plan; a broker that cannot start is rolled back alone, on the oldest and the newest ansible-core; an unreachable
+      it is created after the plan; a broker that cannot start is rolled back alone, on three versions of ansible-core; an unreachable
       one stops the run; a run that is killed inside a batch is finished by the next; *long:* without batches, they take nine turns;
       an upgrade and two steps towards TLS take four turns each
   tiered:

@@ -20,7 +20,7 @@ from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.catalogue
 Say = Callable[[str], None]
 # What each recipe runs, and Debian's package of it.
 NEEDS = {"maven": {"mvn": "maven"}, "go": {"go": "golang-go"}, "cargo": {"cargo": "cargo"}, "pip": {}}
-OLDEST_GO = (1, 26)
+OLDEST_GO = (1, 27)
 _running: set[subprocess.Popen[bytes]] = set()
 
 

@@ -38,6 +38,13 @@ jobs:
           fetch-depth: 0 # the tests compare with earlier releases
           persist-credentials: false
 
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
+
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: "25"}
+
       - name: Allow seven hosts with systemd
         run: sudo sysctl fs.inotify.max_user_instances=1024
 

@@ -1,5 +1,5 @@
 ---
-- name: Give each container 8 GiB of memory, in the way that LXC shows a container its own
+- name: Show each container 8 GiB of memory, in the way that LXC does, and 16 cores
   hosts: kafka
   become: true
   gather_facts: false
@@ -8,6 +8,12 @@
       ansible.builtin.shell:
         cmd: "sed 's/^MemTotal:.*/MemTotal: 8100000 kB/' /proc/meminfo >/run/meminfo && mount --bind /run/meminfo /proc/meminfo"
         creates: /run/meminfo
+
+    - name: Converge | Let Python count 16 cores, whatever this machine has
+      ansible.builtin.copy:
+        content: "import os; os.sched_getaffinity = lambda pid: set(range(16))\n"
+        dest: /usr/lib/python3/dist-packages/cores.pth
+        mode: "0644"
 
 - name: Set up the cluster
   ansible.builtin.import_playbook: ../../site.yml

@@ -117,6 +117,8 @@ def run_module(
         with pytest.raises(SystemExit):
             main()
         result: dict[str, Any] = json.loads(capsys.readouterr().out)
+        # Since ansible-core 2.22, this key tells the control node what to hide. The control node takes it out too.
+        result.pop("_ansible_new_secrets", None)
         return result
 
     return run

@@ -5,6 +5,7 @@ No host is there: the recorded answers of three brokers (tests/lab/answers.py) s
 
 from __future__ import annotations
 
+import copy
 import json
 import os
 import re
@@ -92,7 +93,7 @@ def multiply_records(records: list[dict[str, Any]], brokers: list[str]) -> Itera
 
 def add_brokers(answer: dict[str, Any], brokers: list[str]) -> dict[str, Any]:
     """Return an answer that knows all of them: their addresses, or the members of the cluster."""
-    answer = json.loads(json.dumps(answer))
+    answer = copy.deepcopy(answer)
     if "names" in answer.get("report", {}):
         known = answer["report"]["names"]
         known.update(dict.fromkeys(brokers, known[RECORDED[0]]))

@@ -1,9 +1,9 @@
-"""The oldest and the newest supported ansible-core: unit tests, syntax of all playbooks, the check of all inventories.
+"""The older supported versions of ansible-core: unit tests, syntax of all playbooks, the check of all inventories.
 
-python tools/checks/core_versions.py [oldest|newest …]     # the unit tests, which take minutes, only on these; default: on both
-python tools/checks/core_versions.py --path oldest         # print a folder for PATH with the ansible-playbook of that end
+python tools/checks/core_versions.py [oldest|middle …]     # the unit tests, which take minutes, only on these; default: on both
+python tools/checks/core_versions.py --path oldest         # print a folder for PATH with the ansible-playbook of that version
 
-The environments lie in the cache, keyed by their pins.
+The environments lie in the cache, keyed by their pins. All other tests run on the newest version.
 """
 
 from __future__ import annotations
@@ -56,15 +56,11 @@ ANSWERS = {
 
 @dataclass(frozen=True)
 class Core:
-    """One end of what is supported."""
+    """One of the supported versions."""
 
     name: str
     python: str  # on the control node
-
-    @property
-    def requirements(self) -> Path:
-        """Where its version is pinned."""
-        return ROOT / f"tools/pins/{self.name}.txt"
+    requirements: Path  # where the version is pinned
 
     @property
     def version(self) -> str:
@@ -73,8 +69,9 @@ class Core:
         return next(line.partition("==")[2] for line in lines if line.startswith("ansible-core=="))
 
 
-NEWEST = Core("newest", "3.13")
-CORES = (Core("oldest", "3.10"), NEWEST)
+NEWEST = Core("newest", (ROOT / ".python-version").read_text().strip(), ROOT / "tools/requirements.txt")
+MIDDLE = Core("middle", "3.13", ROOT / "tools/pins/middle.txt")
+CORES = (Core("oldest", "3.10", ROOT / "tools/pins/oldest.txt"), MIDDLE)
 
 
 def run(command: Sequence[str]) -> subprocess.CompletedProcess[str]:
@@ -146,9 +143,9 @@ def link_ansible_playbook(core: Core) -> Path:
 
 
 def main() -> int:
-    """Run both ends, also when the first has failed."""
+    """Run both versions, also when the first has failed."""
     if sys.argv[1:2] == ["--path"]:
-        print(link_ansible_playbook({core.name: core for core in CORES}[sys.argv[2]]))
+        print(link_ansible_playbook({core.name: core for core in (*CORES, NEWEST)}[sys.argv[2]]))
         return 0
     names = sys.argv[1:] or [core.name for core in CORES]
     passed = [check(core, core.name in names) for core in CORES]

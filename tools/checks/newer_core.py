@@ -25,7 +25,7 @@ def compare_with_index() -> str:
     return (
         f"NEWER ansible-core: {found[1]} exists, but the tests end at {NEWEST.version}. Pin it in "
         f"{NEWEST.requirements.relative_to(ROOT)}. If it needs a Python after {NEWEST.python}, also change "
-        "tools/checks/core_versions.py."
+        ".python-version."
     )
 
 

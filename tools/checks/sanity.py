@@ -31,7 +31,7 @@ HOME = CACHE / "sanity"
 FOREIGN_SHEBANGS = "tools"
 # Those of ansible-test's own tests that need a program that it does not bring along.
 PROGRAMS = {"pslint": ("pwsh", (".ps1", ".psm1", ".psd1")), "shellcheck": ("shellcheck", (".sh",))}
-HOST_PYTHONS = ("3.9", "3.10", "3.11", "3.12", "3.13")
+HOST_PYTHONS = ("3.9", "3.10", "3.11", "3.12", "3.13", "3.14", "3.15")
 
 BOOTSTRAP = """\
 # Made by tools/checks/sanity.py: what ansible-test calls to get pip into an empty virtual environment.

@@ -16,14 +16,14 @@ def install(folder: str = FOLDER) -> None:
     """Look into the folder before a file of a zip archive is compiled; add to it where this user may."""
     compile_source = zipimport._compile_source  # type: ignore[attr-defined]
 
-    def find_or_compile(path: str, source: bytes) -> object:
+    def find_or_compile(path: str, source: bytes, *module: str) -> object:  # Python 3.15 adds the module's name
         kept = os.path.join(folder, _imp.source_hash(0, source).hex())
         try:
             with open(kept, "rb") as file:
                 code = marshal.load(file)  # noqa: S302 (root wrote it, in this container)
             _imp._fix_co_filename(code, path)  # type: ignore[attr-defined]
         except (OSError, ValueError, EOFError, TypeError):
-            code = compile_source(path, source)
+            code = compile_source(path, source, *module)
             write(kept, marshal.dumps(code))
         return code
 

@@ -11,7 +11,7 @@ from tools.hosts.docker_cli import CACHE
 from tools.install.cache_folder import fill_once
 
 TOOLS = Path(__file__).resolve().parents[1]
-VERSIONS = {"nodejs": "24.16.0", "shellcheck": "0.11.0"}
+VERSIONS = {"nodejs": "26.10.0", "shellcheck": "0.11.0"}
 
 
 def install(name: str, version: str) -> Path:

@@ -43,7 +43,7 @@ TELLING = {
 # What is another one on every machine, and matters to nobody.
 NOISE = {"pid", "started_monotonic", "start_time_monotonic"}
 # What no task reads, and is long or another one on every machine.
-UNREAD = {"ansible_kernel", "ansible_kernel_version", "cache_update_time", "diff", "exception"}
+UNREAD = {"_ansible_new_secrets", "ansible_kernel", "ansible_kernel_version", "cache_update_time", "diff", "exception"}
 SYSTEMD_STATUS = ("systemd_service", "status")
 # Folders of this machine, and those of its containers' file systems.
 OWN_PATH = re.compile(rf"{re.escape(str(ROOT))}|{re.escape(str(Path.home()))}|/var/lib/docker/\S+")

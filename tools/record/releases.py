@@ -20,6 +20,7 @@ from typing import Any
 
 import yaml
 
+from tools.checks.core_versions import MIDDLE, environment
 from tools.hosts.docker_cli import CACHE
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -132,7 +133,7 @@ def read_names(collections: Path) -> Names:
         *(f"dashboard {json.loads(path.read_bytes())['uid']}" for path in root.glob("templates/dashboards/*.json")),
     ]
     declared = read_documented(collections) | read_signatures(collections)
-    names = follow_redirects(root, declared) | {name: {} for name in bare}
+    names: Names = follow_redirects(root, declared) | {name: {} for name in bare}
     return {name: {key: words for key, words in names[name].items() if words} for name in sorted(names)}
 
 
@@ -179,7 +180,8 @@ def start_playbook(collections: Path, *arguments: str) -> subprocess.Popen[bytes
         "ANSIBLE_COLLECTIONS_PATH": str(collections),
         "ANSIBLE_CONFIG": str(collections / IN_COLLECTIONS / "ansible.cfg"),
     }
-    command = [str(Path(sys.executable).parent / "ansible-playbook"), *arguments, *choose_old_exporter()]
+    # Releases before 0.3.0 do not work with ansible-core 2.22.
+    command = [str(environment(MIDDLE) / "ansible-playbook"), *arguments, *choose_old_exporter()]
     return subprocess.Popen(command, cwd=collections, env={**os.environ, **settings}, stdin=subprocess.DEVNULL)
 
 

@@ -14,13 +14,13 @@ GROUPS = ("lint", "unit", "molecule")  # those of `make test`
 CHECKS, PACKAGE = "checks", "package"
 PLAYBOOKS, SANITY, MORE, LONG = "playbooks", "sanity", "more", "long"
 SHARED = os.environ.get("KRAFTOPS_CLUSTER", "molecule")  # the name of the shared cluster's containers
-# The turns at which the unit tests also run on the newest or the oldest ansible-core. Every run has them on the version in between.
-CORE_TURNS, CORES = 9, {2: "newest", 5: "oldest"}
+# The turns at which the unit tests also run on an older ansible-core. Every run has them on the newest one.
+CORE_TURNS, CORES = 9, {2: "middle", 5: "oldest"}
 # Steps of one lane never run at the same time. On two cores, two busy scenarios each take nearly three times as long.
 CLAIMS, DOCKER, PYTEST = "claims", "docker", "pytest"
 PLAYBOOK_TESTS = "tests/unit/playbooks"
 # By how many minutes the checks delay the scenarios that follow them. They run side by side, so their own times are longer.
-DELAYS = {"playbook tests": 16, "ansible-test sanity": 6, "oldest core": 15, "newest core": 15}
+DELAYS = {"playbook tests": 16, "ansible-test sanity": 6, "oldest core": 15, "middle core": 15}
 # antsibull-docs looks for Ansible's commands in PATH.
 LINT_DOCS = (
     'PATH="$(tools/venv)/bin:$PATH" exec antsibull-docs lint-collection-docs'
@@ -124,7 +124,7 @@ def _pytest_step(name: str, group: str, *arguments: str) -> Step:
 
 
 def _sanity_steps(turn: int, every_version: bool) -> list[Step]:
-    """Return ansible-test sanity, and the unit tests on the oldest or the newest ansible-core when it is their turn."""
+    """Return ansible-test sanity, and the unit tests on an older ansible-core when it is its turn."""
     cores = [core for at, core in CORES.items() if every_version or at == turn % CORE_TURNS]
     check = venv_command("python", "tools/checks/core_versions.py")
     sanity = venv_command("python", "tools/checks/sanity.py", *(["--every-python"] if every_version else []))

@@ -139,7 +139,7 @@ def test_a_topic_inside_a_rack_splits_the_batch_even_after_the_plan(live):
     assert "b-2: alone, because b-2 shares in-rack-0 with b-1" in plan.output, plan.output
 
 
-@pytest.mark.parametrize("core", ["oldest", "newest"])
+@pytest.mark.parametrize("core", ["oldest", "middle", "newest"])
 def test_only_a_broker_that_cannot_start_is_rolled_back(live, core):
     """The versions of ansible-core differ in which hosts they send into a rescue."""
     value, arguments = change(live)

@@ -52,7 +52,8 @@ def traffic(live):
 
 def test_the_nodes_use_what_the_plan_explains(live):
     assert read_heaps(live) == [2, 2, 2]
-    assert read_values(live) == {FETCHERS: {"2"}, BUFFER: {"-1"}}
+    assert read_values(live) == {FETCHERS: {"4"}, BUFFER: {"-1"}}
+    assert set(effective(live, "num.io.threads").values()) == {"16"}
     said = words(playbook("playbooks/plan.yml").output)
     assert "node-1, node-2, node-3: kafka_heap = 2g [chosen] a quarter of the 8 GiB of memory" in said
     assert "no differences" in said
@@ -94,7 +95,7 @@ def test_a_value_that_was_set_by_hand_stays(live):
     assert (restarted, read_values(live)[FETCHERS]) == ({}, {"3"})
     assert f"{FETCHERS}: 3 [none] unmanaged dynamic override" in said
     run_site(live, "-e", "kafka_foreign_overrides=remove")
-    assert read_values(live)[FETCHERS] == {"2"}
+    assert read_values(live)[FETCHERS] == {"4"}
 
 
 @pytest.mark.usefixtures("traffic")
@@ -114,4 +115,4 @@ def test_a_cluster_with_the_old_defaults_keeps_them_until_it_follows_the_advice(
     said, restarted = run_site(live)
     assert "[not_tuned]" not in said
     assert (restarted, read_heaps(live)) == ({}, [2, 2, 2])
-    assert read_values(live) == {FETCHERS: {"2"}, BUFFER: {"-1"}}
+    assert read_values(live) == {FETCHERS: {"4"}, BUFFER: {"-1"}}

@@ -149,13 +149,10 @@ def with_batches(turns: RollTurns, choice: BatchChoice, answer: BatchesResult, f
         lines.append(
             f"  Ansible works on {forks} hosts at a time, so a batch restarts in waves. Use --forks {largest} to avoid that."
         )
-    return {
-        **turns,
-        "last": [*(host for host in turns["last"] if host not in together), *together],
-        "together": together,
-        "batches": all_batches,
-        "lines": [*turns["lines"], *lines],
-    }
+    turns["last"] = [*(host for host in turns["last"] if host not in together), *together]
+    turns["together"], turns["batches"] = together, all_batches
+    turns["lines"] = [*turns["lines"], *lines]
+    return turns
 
 
 def batch_verdict(members: Any, answer: Any) -> dict[str, list[str]]:

@@ -374,7 +374,7 @@ def _parse_connect(group: dict[str, Any]) -> ConnectGroup:
     mirrors = {}
     for name, fields in group["mirrors"].items():
         mirrors[name] = Mirror(**fields | {side: Connection(**fields[side]) for side in ("source", "target")})
-    typed = {
+    typed: dict[str, Any] = {
         "connection": Connection(**group["connection"]),
         "connectors": {name: Connector(**fields) for name, fields in group["connectors"].items()},
         "mirrors": mirrors,

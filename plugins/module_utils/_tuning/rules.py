@@ -85,10 +85,10 @@ def _choose_threads(cores: int, disks: int) -> Iterator[ChosenValue]:
 
 
 def _choose_fetchers(node: Node, cores: int, heap: int, sources: int) -> Iterator[ChosenValue]:
-    wanted = min(max(cores // 4, 2), MOST_FETCHERS)
+    wanted = min(cores // 4, MOST_FETCHERS)
     fetch_bytes = whole_number(node.properties.get(FETCH_LIMIT)) or DEFAULT_FETCH_BYTES
     fitting = heap // 4 // (sources * fetch_bytes) if sources else 0
-    reason = f"a quarter of the cores, within 2 to {MOST_FETCHERS}"
+    reason = f"a quarter of the cores, up to {MOST_FETCHERS}"
     if fitting < wanted:
         reason = (
             f"with more, the fetches from {count_things(sources, 'other broker')} could take over a quarter of the heap"

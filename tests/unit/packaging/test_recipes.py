@@ -221,7 +221,7 @@ def test_installs_what_is_missing(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.parametrize(
     ("printed", "toolchain"),
-    [("go version go1.24.4 linux/amd64", "auto"), ("go version go1.26.8 linux/amd64", "local")],
+    [("go version go1.24.4 linux/amd64", "auto"), ("go version go1.27.5 linux/amd64", "local")],
 )
 def test_old_go(monkeypatch: pytest.MonkeyPatch, printed: str, toolchain: str) -> None:
     """An old go may fetch the toolchain that a module asks for."""

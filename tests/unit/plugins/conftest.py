@@ -119,6 +119,8 @@ def blank_report(of: dict[str, Any], address: str = "10.0.0.1") -> dict[str, Any
         "cpus": 8,
         "memory_bytes": 16 * GIB,
         "container": "",
+        "is_shared": False,
+        "buffer_limits": {"net.core.rmem_max": 212992, "net.core.wmem_max": 212992},
         "java_home": "",
         "java": [{"home": "/usr/lib/jvm/java-21-openjdk-amd64", "version": 21}],
         "names": {of["address"]: {"addresses": [address], "error": ""}},

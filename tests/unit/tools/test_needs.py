@@ -25,7 +25,7 @@ class Machine:
         (folder / "kraftops.kafka").mkdir()
         (folder / "kraftops.kafka" / venv.name).symlink_to(venv)
         self.put(python3=f'exec {sys.executable} "$@"', uname="echo Linux", id="echo 1000", docker="echo Debian")
-        self.put(java="echo jdk.compiler@17.0.15", git="", openssl="", mvn="", ssh="", **{"ssh-keygen": ""})
+        self.put(java="echo jdk.compiler@25.0.3", git="", openssl="", mvn="", ssh="", **{"ssh-keygen": ""})
         self.allow_instances(1024)
 
     def put(self, **programs):
@@ -58,8 +58,8 @@ def test_a_machine_that_is_ready_hears_nothing(machine):
 @pytest.mark.parametrize(
     ("command", "source", "packages"),
     [
-        ("make test", "official", "maven git default-jdk-headless openssh-client"),
-        ("tools/molecule test", "official", "maven git default-jdk-headless openssh-client"),
+        ("make test", "official", "maven git openjdk-25-jdk-headless openssh-client"),
+        ("tools/molecule test", "official", "maven git openjdk-25-jdk-headless openssh-client"),
         ("make demo", "official", "openssh-client"),
         ("make demo", "registry", "golang-go maven openssh-client"),
     ],
@@ -86,9 +86,9 @@ def test_the_unit_tests_need_no_docker(machine):
     ("programs", "said"),
     [
         ({"uname": "echo Darwin"}, "need Linux, and this is Darwin"),
-        ({"python3": "exit 1"}, "python3 is not Python 3.11 or newer"),
+        ({"python3": "exit 1"}, "python3 is not Python 3.15 or newer"),
         ({"python3": "case $2 in *ensurepip*) exit 1; esac"}, "install python3-venv"),
-        ({"java": "echo jdk.compiler@11.0.2"}, "java is version 11"),
+        ({"java": "echo jdk.compiler@21.0.8"}, "java is version 21"),
         ({"docker": "echo Docker Desktop"}, "no route to the addresses of containers"),
         ({"docker": "echo 'Debian [name=rootless]'"}, "no route to the addresses of containers"),
         ({"docker": "exit 1"}, "Docker does not answer this user"),

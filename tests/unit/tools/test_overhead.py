@@ -49,7 +49,7 @@ def test_the_total_includes_a_slow_round_that_the_median_hides() -> None:
 
 def test_the_cost_of_tls_is_apart_from_that_of_monitoring() -> None:
     others = {PRODUCER: 5.0, COMPILERS: 7.0, LAG: 9.0}
-    monitoring = {AGENT: 0.3, "kafka_probe": 0.9, "systemd-journald": 0.3}
+    monitoring = {AGENT: 0.3, "kafka_probe": 0.96, "systemd-journald": 0.3}
     rounds = {
         "bare": [Round(10, 2.0, {KAFKA: 10.0, "systemd-journald": 0.3, **others})] * 8,
         "plain": [Round(20, 3.2, {KAFKA: 24.0, **monitoring, **others})] * 8,
@@ -58,8 +58,8 @@ def test_the_cost_of_tls_is_apart_from_that_of_monitoring() -> None:
     report = " ".join(" ".join(figures.format_report(rounds, hosts=3)).split())
     of_monitoring, of_tls = report.split("tls against plain")
     assert "plain: 160.0 MB/s" in report
-    assert "kafka_probe 0.000 0.00 % 0.281 1.50 % 0.563 1.50 %" in report
+    assert "kafka_probe 0.000 0.00 % 0.300 1.60 % 0.600 1.60 %" in report
     assert "plain against bare throughput: 0.800 ± 0.000" in of_monitoring
-    assert "+1.50 % of a core per host" in of_monitoring
+    assert "+1.60 % of a core per host" in of_monitoring
     assert "throughput: 0.500" in of_tls
     assert "CPU time per GB: 2.000" in of_tls

@@ -14,6 +14,7 @@ from typing import Any, Optional
 
 import pytest
 from ansible.module_utils.basic import AnsibleModule
+from ansible.module_utils.common.parameters import PASS_VARS
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._base.secrets import digest_secret
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps import config_files as _steps
@@ -400,7 +401,10 @@ def test_how_it_was_called_is_said_without_what_the_files_hold(folder: Path, run
     path = folder / "x"
     path.write_text("ssl.key.password=planted-old\n")
     validate = {"validate": checker} if checker else {}
-    result = run(entry(path, "ssl.key.password=planted-new\n", **validate), keep=f"{folder}/kept")
+    asked = (
+        {"_ansible_inject_invocation": True} if "inject_invocation" in PASS_VARS else {}
+    )  # ansible-core 2.22 must be asked
+    result = run(entry(path, "ssl.key.password=planted-new\n", **validate), keep=f"{folder}/kept", **asked)
     assert result["invocation"]["module_args"]["files"][0]["path"] == str(path)
     assert "planted" not in json.dumps(result)
     assert bool(checker) == result.get("failed", False)

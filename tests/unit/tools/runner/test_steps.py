@@ -78,7 +78,7 @@ def test_scenarios_run_one_at_a_time():
     assert {name for name, step in steps.items() if step.expected} == {*PARTS, SET_UP}
 
 
-def test_both_ends_of_ansible_core_have_their_turn():
+def test_the_older_versions_of_ansible_core_have_their_turn():
     turns = [steps_of(SANITY, turn=turn) for turn in range(CORE_TURNS, 2 * CORE_TURNS)]
     assert all("ansible-test sanity" in steps for steps in turns)
     for runs in (turns, [steps_of(SANITY, LONG)]):
@@ -107,7 +107,7 @@ def test_the_time_of_every_check_before_the_other_scenarios_is_planned():
 
 
 @pytest.mark.parametrize("core", CORES.values())
-def test_both_ends_of_ansible_core_run_a_real_cluster(core):
+def test_the_older_versions_of_ansible_core_run_a_real_cluster(core):
     assert any(f"KRAFTOPS_CORE={core}" in step.command for step in steps_of(LONG, parts=OTHERS).values())
 
 
@@ -147,7 +147,7 @@ def test_no_step_reaches_its_limit_on_a_machine_that_is_three_times_slower():
 
 def test_the_long_run_gives_the_full_matrix_more_time():
     usual, long = (steps_of(PLAYBOOKS, SANITY, group, turn=turn) for group, turn in ((MORE, 2), (LONG, 0)))
-    for name in ("playbook tests", "newest core"):
+    for name in ("playbook tests", "middle core"):
         assert long[name].limit == 2 * usual[name].limit, name
 
 

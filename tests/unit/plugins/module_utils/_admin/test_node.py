@@ -61,9 +61,8 @@ def test_without_the_library_only_its_use_fails() -> None:
         check=False,
     )
     assert done.stdout == "imported\n"
-    assert done.stderr.splitlines()[-1].endswith(
-        "LibraryError: kafka-python is not installed in /nowhere. Run kraftops.kafka.site first."
-    )
+    said = "LibraryError: kafka-python is not installed in /nowhere. Run kraftops.kafka.site first."
+    assert said in done.stderr.splitlines()[-1]
 
 
 @pytest.mark.parametrize("question", ["cluster", "quorum"])

@@ -130,4 +130,5 @@ def test_nothing_else_replaces_files_by_hand() -> None:
         "module_utils/_files/atomic.py",
         "module_utils/_run/digest_key.py",
         "module_utils/_steps/config_files.py",
+        "plugin_utils/_compiled_templates.py",  # a cache of one run, which need not survive a power cut
     }

@@ -199,6 +199,10 @@ BROKER = {
     "plugin_dirs": [],
     "program_dir": "/opt/kafka",
     "java_options": {"kafka_gc_options": ANY, "kafka_java_options": []},
+    "tuning": "auto",
+    "heap_declared": True,
+    "chosen": [],
+    "network_sysctl": {},
 }
 
 

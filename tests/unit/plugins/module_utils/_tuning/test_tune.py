@@ -54,9 +54,10 @@ def find_warnings(fleet, name):
 @pytest.mark.parametrize(
     ("memory", "cores", "disks", "heap", "threads"),
     [
-        (2, 2, 1, "1g", [None, None, "2", None]),
-        (8, 2, 4, "2g", [None, None, "2", None]),
-        (16, 4, 1, "4g", [None, None, "2", "4"]),
+        (2, 2, 1, "1g", [None, None, None, None]),
+        (8, 2, 4, "2g", [None, None, None, None]),
+        (16, 4, 1, "4g", [None, None, None, "4"]),
+        (32, 8, 4, "6g", [None, None, "2", None]),
         (64, 16, 1, "6g", ["16", "8", "4", "16"]),
         (128, 32, 4, "6g", ["32", "16", "8", "8"]),
         (768, 96, 12, "6g", ["96", "48", "16", "8"]),
