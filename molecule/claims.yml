@@ -204,7 +204,7 @@ claims:
       without a restart; the advice of the alert about a scrape near its sample limit works; an uninstall keeps what the monitoring needs
   tuning:
     cluster: K44
-    minutes: 8
+    minutes: 9.5
     affected_by: [plugins/module_utils/_tuning/*, plugins/module_utils/_planning/chosen_values.py]
     shows: >-
       the nodes of a new cluster use the heap and the properties that the plan explains; a consumer reads from its own rack; only the node whose

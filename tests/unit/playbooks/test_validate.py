@@ -220,12 +220,12 @@ FIELD_LINES = [
     """'{"kafka_properties": {"key": "value"}}'.""",
     """c1, b1: kafka_java_options = -Dfoo=bar: a string, not a list. Write it as a list in YAML, or on the command line as JSON: -e """
     """'{"kafka_java_options": ["-Dname=value"]}'.""",
+    """c1, b1: host_sysctl = vm.swappiness=1: a string, not a mapping. Write it as a mapping in YAML, or on the command line as JSON: -e """
+    """'{"host_sysctl": {"key": "value"}}'.""",
     "b1, c1: kafka_log_dirs = /data 2/kafka: a path with characters that Kafka or systemd would read as separators. "
     "Use letters, digits and . _ - @ +.",
     "b1, c1: kafka_log_dirs = relative: a relative path. Use an absolute path.",
     "m1, c1, b1: grafana_install = perhaps: neither true nor false. Use true or false.",
-    """c1, b1: host_sysctl = vm.swappiness=1: a string, not a mapping. Write it as a mapping in YAML, or on the command line as JSON: -e """
-    """'{"host_sysctl": {"key": "value"}}'.""",
     "c1, b1: kafka_start_timeout = ten: not a whole number. Use a number from 1 to 2147483647.",
     """c1, b1, m1: log_shipper_urls = https://search-1:9200: a string, not a list. Write it as a list in YAML, or on the command line """
     """as JSON: -e '{"log_shipper_urls": ["https://search-1:9200"]}'.""",

@@ -32,7 +32,7 @@ def read_arguments() -> argparse.Namespace:
     """Return the options."""
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("--periods", type=int, choices=range(1, 6), default=2, help=f"of {PERIOD} s for each cluster")
-    parser.add_argument("--warm-up", type=int, default=90, help="seconds for each cluster that are not counted")
+    parser.add_argument("--warm-up", type=int, default=150, help="seconds for each cluster that are not counted")
     parser.add_argument("--keep", action="store_true", help="keep the clusters, which the next run then reuses")
     kind = parser.add_mutually_exclusive_group()
     kind.add_argument("--distance", type=int, default=0, help="milliseconds of a round trip to the third rack")

@@ -218,6 +218,11 @@ def test_model(inventory: Any) -> None:
     assert model["monitoring_nodes"]["monitor-1"]["prometheus_port"] == 9090
 
 
+def test_the_model_has_the_declared_limits_of_socket_buffers(inventory: Any) -> None:
+    inventory.set("brokers", host_sysctl={"net/core/rmem_max": 4194304, "vm.swappiness": 1})
+    assert inventory.tree()["nodes"]["broker-1"]["network_sysctl"] == {"net.core.rmem_max": "4194304"}
+
+
 def test_a_secured_cluster_has_other_ports(inventory: Any) -> None:
     """Nodes and our tools connect with certificates; clients have a listener of their own."""
     model = inventory.set("all", kafka_security="TLS+SCRAM").set("broker-1", kafka_address="fd00::1").model()
