@@ -4,7 +4,7 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Converge | Replace meminfo
+    - name: Converge | Replace meminfo # noqa: command-instead-of-module (a file of the kernel can only be covered)
       ansible.builtin.shell:
         cmd: "sed 's/^MemTotal:.*/MemTotal: 8100000 kB/' /proc/meminfo >/run/meminfo && mount --bind /run/meminfo /proc/meminfo"
         creates: /run/meminfo
