@@ -10,7 +10,6 @@ import argparse
 import ast
 import configparser
 import fcntl
-import importlib.util
 import os
 import re
 import shutil
@@ -23,6 +22,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT))
 
+from tools.checks import core_versions
 from tools.hosts.docker_cli import CACHE
 from tools.install import interpreters, programs
 
@@ -44,11 +44,10 @@ runpy.run_module("pip", run_name="__main__", alter_sys=True)
 """
 
 
-def bootstrap_version() -> str:
-    """The pip that this ansible-test wants in its virtual environments."""
-    spec = importlib.util.find_spec("ansible_test")
-    folder = next(iter((spec and spec.submodule_search_locations) or []), "")
-    found = re.search(r"pip='([\d.]+)'", (Path(folder) / "_internal/python_requirements.py").read_text())
+def bootstrap_version(commands: Path) -> str:
+    """The pip that the ansible-test in a folder of commands wants in its virtual environments."""
+    source = next(commands.parent.glob("lib/*/site-packages/ansible_test/_internal/python_requirements.py"))
+    found = re.search(r"pip='([\d.]+)'", source.read_text())
     if not found:
         raise SystemExit(
             "ansible-test no longer says which pip it wants; see bootstrap_version in tools/checks/sanity.py"
@@ -58,9 +57,8 @@ def bootstrap_version() -> str:
 
 def provide_pip(version: str) -> None:
     """Put pip where ansible-test looks before it downloads one."""
-    wheels, script = HOME / "wheels", HOME / f".ansible/test/cache/get_pip_{version.replace('.', '_')}.py"
+    wheels, script = HOME / f"wheels-{version}", HOME / f".ansible/test/cache/get_pip_{version.replace('.', '_')}.py"
     if not list(wheels.glob(f"pip-{version}-*.whl")):
-        shutil.rmtree(wheels, ignore_errors=True)
         command = [sys.executable, "-m", "pip", "download", "--quiet", "--no-deps", "--dest", str(wheels)]
         subprocess.run([*command, f"pip=={version}"], check=True)
     script.parent.mkdir(parents=True, exist_ok=True)
@@ -118,9 +116,9 @@ def unneeded(names: Iterable[str], path: str) -> list[str]:
     ]
 
 
-def sanity(checkout: Path, variables: dict[str, str], arguments: Sequence[str]) -> bool:
+def sanity(commands: Path, checkout: Path, variables: dict[str, str], arguments: Sequence[str]) -> bool:
     """Run ansible-test once; its output goes straight to ours."""
-    command = [str(Path(sys.executable).parent / "ansible-test"), "sanity", "--color", "no", *arguments]
+    command = [str(commands / "ansible-test"), "sanity", "--color", "no", *arguments]
     return subprocess.run(command, cwd=checkout, env=variables, check=False, stdin=subprocess.DEVNULL).returncode == 0
 
 
@@ -134,7 +132,9 @@ def main() -> int:
     HOME.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(prefix="kraftops-") as name, open(HOME / "lock", "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)  # two runs must not make the same virtual environment
-        provide_pip(bootstrap_version())
+        newest, middle = Path(sys.executable).parent, core_versions.environment(core_versions.MIDDLE)
+        for commands in (newest, middle):
+            provide_pip(bootstrap_version(commands))
         provide_pip_settings()
         checkout = Path(name) / "ansible_collections/kraftops/kafka"
         names = copy_checkout(checkout)
@@ -145,9 +145,13 @@ def main() -> int:
         for line in unneeded(names, variables["PATH"]):
             print(line)
         passed = [
-            sanity(checkout, variables, ["--skip-test", "shebang", "--skip-test", "import"]),
-            sanity(checkout, variables, ["--test", "shebang", "--exclude", f"{FOREIGN_SHEBANGS}/"]),
-            sanity(checkout, variables, ["--test", "import", *(f"--target-python={python}" for python in pythons)]),
+            sanity(newest, checkout, variables, [f"--skip-test={test}" for test in ("shebang", "import", "pylint")]),
+            # The pylint of ansible-core 2.22 needs a build of dill that is in no package index.
+            sanity(middle, checkout, variables, ["--test", "pylint"]),
+            sanity(newest, checkout, variables, ["--test", "shebang", "--exclude", f"{FOREIGN_SHEBANGS}/"]),
+            sanity(
+                newest, checkout, variables, ["--test", "import", *(f"--target-python={python}" for python in pythons)]
+            ),
         ]
     return 0 if all(passed) else 1
 
