@@ -143,7 +143,7 @@ claims:
       counted, and the playbook `logs` collects them
   balance:
     cluster: K1
-    minutes: 10
+    minutes: 13
     converge: true
     affected_by:
       [playbooks/balance.yml, playbooks/topics.yml, roles/kafka_balance/*, roles/kafka_topics/*, plugins/module_utils/_balance/*,
