@@ -43,6 +43,7 @@ class PackageOptions(TypedDict):
 class PackagesResult(TaskResult, total=False):
     """What the action reads of the result of apt or dnf."""
 
+    stdout: str
     stderr: str
 
 
@@ -57,7 +58,9 @@ def ask_dnf(options: PackageOptions) -> dict[str, Any]:
 
 def is_locked(answer: PackagesResult) -> bool:
     """Return whether the module apt failed because another package manager holds the lock."""
-    return bool(answer.get("failed") and LOCKED.search(f"{answer.get('msg')} {answer.get('stderr')}"))
+    # An apt-get that has waited in vain may name the lock only in stdout.
+    said = f"{answer.get('msg')} {answer.get('stdout')} {answer.get('stderr')}"
+    return bool(answer.get("failed") and LOCKED.search(said))
 
 
 class ActionModule(ActionBase):

@@ -12,6 +12,7 @@ from ansible_collections.kraftops.kafka.plugins.action.internal import system_pa
 # What apt-get prints, and what the module says when it cannot take the lock itself.
 BUSY = [
     {"failed": True, "msg": "'apt-get install' failed", "stderr": "E: Could not get lock /var/lib/dpkg/lock-frontend."},
+    {"failed": True, "msg": "'apt-get install' failed", "stdout": "Waiting for cache lock: Could not get lock"},
     {"failed": True, "msg": "Failed to lock apt for exclusive operation"},
 ]
 
