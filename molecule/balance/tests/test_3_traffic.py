@@ -82,6 +82,16 @@ def measure(live: Live, seconds: int) -> tuple[list[float], list[float]]:
     return produced, carried
 
 
+def measure_steady(live: Live, seconds: int) -> tuple[list[float], list[float]]:
+    """Measure once the brokers receive what the writers offer: after a start or an election, these first work off a backlog."""
+
+    def attempt():
+        produced, carried = measure(live, seconds)
+        return abs(1000 * sum(produced) / sum(KILOBYTES) - 1) < 0.07 and (produced, carried)
+
+    return wait_for("the whole load, without a backlog", 400, attempt)
+
+
 def excess(rates: list[float]) -> float:
     return max(rates) * len(rates) / sum(rates) - 1
 
@@ -92,7 +102,7 @@ def show(rates: list[float]) -> str:
 
 @pytest.mark.usefixtures("skewed_load")
 def test_a_skewed_load_is_evened_out_and_a_second_run_moves_nothing(live: Live) -> None:
-    before, carried_before = measure(live, 5)
+    before, carried_before = measure_steady(live, 10)
     assert excess(before) > 2, before
     (finding,) = ask_doctor().find("load_uneven")
     assert finding["hosts"] == ["broker-2"]
@@ -103,12 +113,11 @@ def test_a_skewed_load_is_evened_out_and_a_second_run_moves_nothing(live: Live) 
     assert play.code == 0, play.output
     told = words(play.output)
     assert re.search(r"broker-2 receives \S+ MiB/s from producers [^;]*; after the plan it receives", told), play.output
-    after, carried = measure(live, 20)
+    after, carried = measure_steady(live, 20)
     figure(
         f"balance by traffic: the brokers receive {show(before)} from producers before, and {show(after)} after a run of "
         f"{play.wall:.0f} s; with replication, in racks of 2, 1 and 1 brokers, {show(carried_before)} and {show(carried)}"
     )
-    assert sum(after) > 0.7 * sum(before), "the producers must have followed their leaders"
     assert excess(after) <= 0.15, play.output
     # A broker that is alone in its rack copies every partition, which puts it 20 % above the mean.
     assert excess(carried) <= 1.2 * 1.15 - 1, play.output
