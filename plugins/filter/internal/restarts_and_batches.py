@@ -149,10 +149,11 @@ def with_batches(turns: RollTurns, choice: BatchChoice, answer: BatchesResult, f
         lines.append(
             f"  Ansible works on {forks} hosts at a time, so a batch restarts in waves. Use --forks {largest} to avoid that."
         )
-    turns["last"] = [*(host for host in turns["last"] if host not in together), *together]
-    turns["together"], turns["batches"] = together, all_batches
-    turns["lines"] = [*turns["lines"], *lines]
-    return turns
+    batched: RollTurns = turns.copy()
+    batched["last"] = [*(host for host in turns["last"] if host not in together), *together]
+    batched["together"], batched["batches"] = together, all_batches
+    batched["lines"] = [*turns["lines"], *lines]
+    return batched
 
 
 def batch_verdict(members: Any, answer: Any) -> dict[str, list[str]]:
