@@ -1,3 +1,3 @@
 ---
 bugfixes:
-  - A run no longer fails at once in some cases in which another package manager, such as unattended-upgrades, holds its lock.
+  - A run waits for another package manager, such as unattended-upgrades, even if apt-get reports the lock only on standard output.

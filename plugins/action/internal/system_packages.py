@@ -58,7 +58,7 @@ def ask_dnf(options: PackageOptions) -> dict[str, Any]:
 
 def is_locked(answer: PackagesResult) -> bool:
     """Return whether the module apt failed because another package manager holds the lock."""
-    # An apt-get that has waited in vain may name the lock only in stdout.
+    # When its lock timeout expires, apt-get may report the lock only on stdout.
     said = f"{answer.get('msg')} {answer.get('stdout')} {answer.get('stderr')}"
     return bool(answer.get("failed") and LOCKED.search(said))
 
