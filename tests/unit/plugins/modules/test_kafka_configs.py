@@ -200,7 +200,7 @@ def test_a_cluster_wide_value(configs: Run, cluster: Cluster) -> None:
     assert result["changes"] == [changed("cluster", RETENTION, None, "864000000")]
     assert result["diff"]["after"] == "cluster: log.retention.ms=864000000\n"
     assert cluster.log == [("b-11:9092", "", [(RETENTION, "864000000")])]
-    assert cluster.questions == [("b-11:9092", "", [RETENTION]), ("b-12:9092", "", [RETENTION])]
+    assert sorted(cluster.questions) == [("b-11:9092", "", [RETENTION]), ("b-12:9092", "", [RETENTION])]
     assert (result["silent"], result["notes"]) == ({}, [])
     again = configs(*operations)
     assert (again["changed"], again["changes"], len(cluster.log)) == (False, [], 1)

@@ -212,12 +212,9 @@ def test_a_drain_and_a_replication_factor(balance: Run, cluster: Cluster) -> Non
 def test_begin_sets_throttles_before_it_moves(balance: Run, cluster: Cluster) -> None:
     result = balance(step="begin", work=WORK)
     assert (result["refused"], result["problems"]) == ("", [])
-    assert cluster.log == [
-        *(f"alter {n}" for n in (11, 12, 13, 14)),
-        "alter orders",
-        "reassign [('orders', 0)]",
-        "elect []",
-    ]
+    # The brokers are changed in parallel.
+    assert sorted(cluster.log[:4]) == [f"alter {n}" for n in (11, 12, 13, 14)]
+    assert cluster.log[4:] == ["alter orders", "reassign [('orders', 0)]", "elect []"]
     assert cluster.broker_values["14"] == RATES
     assert cluster.topic_values["orders"] == {
         "leader.replication.throttled.replicas": "0:11,0:12,0:13",
