@@ -9,7 +9,11 @@ from tests.lab.live import wait_for
 from tests.lab.wire import Wire
 
 # Twenty times a second, so many lines of a thousand bytes.
-LINES = "import time\nwhile True: print(('x' * 999 + '\\n') * {}, end='', flush=True); time.sleep(0.05)"
+# It follows the clock, so that a busy machine does not lower its rate.
+LINES = """import time
+while True:
+    print(('x' * 999 + '\\n') * {count}, end='', flush=True)
+    time.sleep({pause} - time.monotonic() % {pause})"""
 PID = "$(systemctl show --value --property=MainPID kafka)"
 
 
@@ -40,10 +44,10 @@ def new_topic(live, name):
             wire.delete_topic(name)
 
 
-def writing(live, topic, partition, kilobytes):
-    """Write so many kilobytes a second with acks=all."""
-    source = f"python3 -c {shlex.quote(LINES.format(kilobytes // 20))}"
-    command = f"{source} | {live.kcat} -P -t {topic} -p {partition} -X acks=all"
+def writing(live, topic, partition, kilobytes, bursts=20, linger_ms=5):
+    """Write so many kilobytes a second with acks=all, in so many bursts."""
+    source = f"python3 -c {shlex.quote(LINES.format(count=kilobytes // bursts, pause=1 / bursts))}"
+    command = f"{source} | {live.kcat} -P -t {topic} -p {partition} -X acks=all -X linger.ms={linger_ms}"
     return running(live, live.monitors[0], f"write-{topic}-{partition}", command)
 
 

@@ -15,7 +15,7 @@ from tests.lab.change import partitions, words
 from tests.lab.doctor import ask_doctor
 from tests.lab.live import Live, figure, wait_for
 from tests.lab.metrics import series
-from tests.lab.strain import running
+from tests.lab.strain import writing
 from tests.lab.wire import Wire
 
 testinfra_hosts = ["ansible://kafka_brokers"]
@@ -23,12 +23,6 @@ TOPIC = "balance-busy"
 # Each broker leads eight partitions. Only the first eight, those of broker-2, receive messages.
 PLACES = [(12, 13, 11), (12, 13, 14)] * 4 + [(13, 12, 11), (13, 12, 14)] * 4 + [(11, 12, 13), (14, 12, 13)] * 8
 KILOBYTES = (600, 500, 400, 500, 400, 300, 200, 300)
-# A second run moves nothing only under the same load. So that a busy machine keeps the load up, the writers follow the clock, and send
-# few large requests: with many small ones, the one leader falls behind, and the backlog distorts the later measurements.
-LINES = """import time
-while True:
-    print(('x' * 999 + '\\n') * {}, end='', flush=True)
-    time.sleep(0.5 - time.monotonic() % 0.5)"""
 COUNTER = re.compile(r"kafka_server_brokertopicmetrics_(bytesin|replicationbytesin|replicationbytesout)_total (\S+)")
 
 
@@ -44,16 +38,11 @@ def skewed_load(live: Live) -> Iterator[None]:
     wait_for("the leaders of the busy topic", 60, lambda: elect(live))
     with ExitStack() as writers:
         for number, kilobytes in enumerate(KILOBYTES):
-            writers.enter_context(write_steadily(live, number, kilobytes))
+            # With many small requests, the one leader falls behind on a busy machine, and the backlog distorts the rates.
+            writers.enter_context(writing(live, TOPIC, number, kilobytes, bursts=2, linger_ms=200))
         yield
     with moves(live) as node:
         assert node.delete([TOPIC]) == {}
-
-
-def write_steadily(live: Live, partition: int, kilobytes: int):
-    source = f"python3 -c {shlex.quote(LINES.format(kilobytes // 2))}"
-    command = f"{source} | {live.kcat} -P -t {TOPIC} -p {partition} -X acks=all -X linger.ms=200"
-    return running(live, live.monitors[0], f"write-{TOPIC}-{partition}", command)
 
 
 def elect(live: Live) -> bool:
