@@ -38,19 +38,25 @@
 
 - name: Write the worker's commands
   vars:
-    __kafka_library: "{{ lookup('kraftops.kafka.host_library', role_path ~ '/files/kafka-connect-probe', directory='/opt/kafka_connect/lib') }}"
+    __kafka_library: >-
+      {{ lookup('kraftops.kafka.host_library', role_path ~ '/files/kafka-connect-probe', role_path ~ '/files/kafka-connectors',
+                directory='/opt/kafka_connect/lib') }}
     __kafka_probe: {description: Probe of Kafka Connect's tasks and mirrors, seconds: 30}
   config_files:
     directories:
       - {path: /opt/kafka_connect}
       - {path: /opt/kafka_connect/bin}
       - {path: /opt/kafka_connect/plugins}
+      - {path: /var/backups/kafka_connect, mode: "0700"}
       - "{{ __kafka_library.directories }}"
     files:
       - "{{ __kafka_library.files }}"
       - {path: /opt/kafka_connect/bin/prepare-start, content: "{{ lookup('ansible.builtin.file', 'prepare-start', rstrip=False) }}", mode: "0755"}
       - path: /opt/kafka_connect/bin/kafka-connect-probe
         content: "#!/usr/bin/python3\n{{ lookup('ansible.builtin.file', 'kafka-connect-probe', rstrip=False) }}"
+        mode: "0755"
+      - path: /usr/local/bin/kafka-connectors
+        content: "#!/usr/bin/python3\n{{ lookup('ansible.builtin.file', 'kafka-connectors', rstrip=False) }}"
         mode: "0755"
       - {path: /etc/systemd/system/kafka_connect_probe.service, template: probe.service.j2}
       - {path: /etc/systemd/system/kafka_connect_probe.timer, template: "{{ role_path | dirname }}/kafka/templates/probe.timer.j2"}

@@ -35,6 +35,11 @@ class Change(NamedTuple):
         return self.state != ABSENT and (self.old is None or self.old.config != self.config)
 
 
+def is_mirror(config: Mapping[str, str]) -> bool:
+    """Return whether a config is that of one of MirrorMaker's connectors."""
+    return bool(_MIRROR_CLASS.fullmatch(config.get(CLASS, "")))
+
+
 def summarize_state(live: Optional[rest.LiveConnector]) -> str:
     """Return one state for a connector and its tasks: a state of the inventory if they all have reached it."""
     if live is None:
@@ -42,7 +47,7 @@ def summarize_state(live: Optional[rest.LiveConnector]) -> str:
     tasks = {task.state for task in live.tasks.values()}
     if live.status.state == rest.RUNNING:
         # A mirror has no tasks while no topic or group matches.
-        if not tasks and not _MIRROR_CLASS.fullmatch(live.config.get(CLASS, "")):
+        if not tasks and not is_mirror(live.config):
             return "without tasks"
         if rest.FAILED in tasks:
             return "failed"

@@ -16,6 +16,7 @@ FOLDER, HOME, STATE, LOGS = (
     "/var/log/kafka_connect",
 )
 PLUGINS, SECRETS, WORKER_FILE = f"{HOME}/plugins", f"{FOLDER}/secrets", f"{FOLDER}/worker.json"
+SAVED_OFFSETS = "/var/backups/kafka_connect"
 # Of the REST API. The first has the private key too.
 CERTIFICATE_FILE, TRUST_FILE = f"{FOLDER}/tls/worker.pem", f"{FOLDER}/tls/trust.pem"
 # The name of DirectoryConfigProvider in config.providers.

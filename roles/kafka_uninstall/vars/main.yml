@@ -24,6 +24,7 @@ __kafka_worker_files:
   - /etc/systemd/system/kafka_connect_probe.timer
   - /opt/kafka_connect/bin/*
   - /opt/kafka_connect/lib/**/*.py
+  - /usr/local/bin/kafka-connectors
   - "{{ node_exporter_textfile_dir | default(__kafka_defaults.node_exporter_textfile_dir) }}/kafka_connect_tls.prom"
   - "{{ node_exporter_textfile_dir | default(__kafka_defaults.node_exporter_textfile_dir) }}/kafka_connect.prom"
 
