@@ -60,6 +60,7 @@ clusters:
   K42: {hosts: "`molecule/full_disks/inventory`, Debian 13, with TLS, logins and ACLs, on disks of 500 MiB"}
   K43: {hosts: "`molecule/release_0_3/inventory`, Debian 13, with TLS, logins and ACLs"}
   K44: {hosts: "`molecule/tuning/inventory`, Debian 13"}
+  K45: {hosts: "`molecule/manuals/inventory`, Debian 13, with TLS, logins and ACLs"}
   K50: {hosts: "`molecule/machine/inventory`: Debian 13 under qemu, with 2 GiB, chrony and XFS on a second disk, and a container that monitors it"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
@@ -548,6 +549,16 @@ claims:
       passwords; a bad config and a worker that cannot start are rolled back; only workers reach the REST API; no password is in an output, a log or a
       topic; a failed task is named and restarted; a deleted connector keeps its offsets; *long:* a broken plug-in is rolled back; fifty
       connectors come through a roll
+  manuals:
+    cluster: K45
+    minutes: 10
+    affected_by:
+      [plugins/module_utils/_connect/access.py, plugins/module_utils/_connect/command.py, plugins/module_utils/_connect/offsets.py,
+       plugins/module_utils/_inventory/host_plugins.py, docs/neighbors.md]
+    shows: >-
+      Debezium for MariaDB reads its schema history back with the rights that the run grants; its driver comes from a repository with a login, and works
+      only beside it; kafka-connectors shows a trace, restarts a task, and resets, moves and restores offsets after a confirmation; a Streams
+      application and a console's requests work with the rights in the manual
   mirror:
     cluster: K36
     minutes: 23

@@ -63,7 +63,9 @@ def _carry_out(rest: Rest, given: argparse.Namespace) -> Iterator[str]:
         return
     name, path = given.connector, locate_connector(given.connector)
     if name not in connectors:
-        raise RefusedError(f"There is no connector {name}. There are: {shorten_names(sorted(connectors), 20) or 'none'}.")
+        raise RefusedError(
+            f"There is no connector {name}. There are: {shorten_names(sorted(connectors), 20) or 'none'}."
+        )
     live = connectors[name]
     if given.action == "trace":
         failures = [f"{part} failed on {status.worker}:\n{status.trace}" for part, status in _list_failed(live)]
@@ -73,8 +75,8 @@ def _carry_out(rest: Rest, given: argparse.Namespace) -> Iterator[str]:
     elif given.action == "offsets":
         yield json.dumps(rest.call("GET", f"{path}/offsets"), indent=2)
     else:
-        file = given.file if given.action == "move-offsets" else ""
-        yield from change_offsets(rest, name, live, read_offsets_file(file) if file else None, given.confirm == name)
+        wanted = read_offsets_file(given.file) if given.action == "move-offsets" else None
+        yield from change_offsets(rest, name, live, wanted, given.confirm == name)
 
 
 def format_connectors(connectors: Mapping[str, LiveConnector]) -> list[str]:
@@ -94,7 +96,9 @@ def _list_failed(live: LiveConnector) -> list[tuple[str, Status]]:
 
 def _restart(rest: Rest, name: str, live: LiveConnector, everything: bool) -> str:
     if not live.is_started:
-        raise RefusedError(f"{name} is {summarize_state(live)}. Give it `state: running`, and run the playbook connect.")
+        raise RefusedError(
+            f"{name} is {summarize_state(live)}. Give it `state: running`, and run the playbook connect."
+        )
     if not everything and not _list_failed(live):
         return f"Nothing has failed in {name}. To restart it anyway, add --all."
     rest.call("POST", f"{locate_connector(name)}/restart?includeTasks=true&onlyFailed={json.dumps(not everything)}")

@@ -9,6 +9,7 @@ import shlex
 import time
 from collections.abc import Iterator
 from typing import Any, Optional
+from urllib.parse import quote
 
 from .._base.waiting import Wait
 from .._files.atomic import replace_file
@@ -47,7 +48,9 @@ def change_offsets(
         effect = "An earlier offset repeats data, and a later one skips data"
         if wanted is None:
             effect = "It then starts like a new connector, which repeats old data, or skips it if it starts at the end"
-        raise RefusedError(f"This changes where {name} continues. {effect}. To do it, add: --confirm {shlex.quote(name)}")
+        raise RefusedError(
+            f"This changes where {name} continues. {effect}. To do it, add: --confirm {shlex.quote(name)}"
+        )
     path, state = locate_connector(name), summarize_state(live)
     try:
         # Connect changes only the offsets of a stopped connector, and the tasks store their last ones when they stop.
@@ -69,9 +72,9 @@ def _stop(rest: Rest, name: str) -> None:
 def _save_offsets(name: str, offsets: Offsets) -> str:
     if not offsets["offsets"]:
         return f"{name} had no offsets."
-    path = f"{layout.SAVED_OFFSETS}/{name}-{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}.json"
+    path = f"{layout.SAVED_OFFSETS}/{quote(name, safe='')}-{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}.json"
     try:
-        replace_file(path, json.dumps(offsets, indent=2).encode(), 0o600)
+        replace_file(path, json.dumps(offsets, indent=2), 0o600)
     except OSError as error:
         raise RefusedError(f"The offsets are unchanged, because the old ones cannot be saved: {error}") from error
     return f"To return to the old offsets, run: {shlex.join([COMMAND, 'move-offsets', name, path, '--confirm', name])}"

@@ -1,0 +1,19 @@
+<!-- The jars of Debezium's connector for MariaDB. converge.yml packs them without the driver, as makers do whose licence forbids shipping it. -->
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>kraftops</groupId>
+  <artifactId>manuals</artifactId>
+  <version>1</version>
+  <dependencies>
+    <dependency>
+      <groupId>io.debezium</groupId>
+      <artifactId>debezium-connector-mariadb</artifactId>
+      <version>3.7.1.Final</version>
+      <exclusions>
+        <exclusion><groupId>org.apache.kafka</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.mariadb.jdbc</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+  </dependencies>
+</project>

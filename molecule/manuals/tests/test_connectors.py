@@ -1,0 +1,134 @@
+"""A connector that is declared as in its own manual works, and so does the daily work on it."""
+
+from __future__ import annotations
+
+import json
+import re
+import shlex
+
+from tests.lab.change import words
+from tests.lab.clients import write
+from tests.lab.connect import read_passwords, read_pids, run_book
+from tests.lab.live import wait_for
+
+testinfra_hosts = ["ansible://worker-1"]
+WORKER, SINK, COMMAND = "worker-1", "/srv/sink/numbers", "kafka-connectors"
+RUNNING = re.compile(r"archive: running\n  task 0: running on worker-1:8083\nshop-db: running\n  task 0: running")
+
+
+def query(live, statement):
+    return live.run(WORKER, f"mariadb --batch --skip-column-names shop -e {shlex.quote(statement)}").split()
+
+
+def read_sink(live):
+    return [json.loads(line)["after"] for line in live.run(WORKER, f"cat {SINK}").splitlines()]
+
+
+def pass_row(live):
+    """Insert a row, and return it once it is in the sink, after everything that came before it."""
+    number = int(query(live, "insert into numbers values (); select last_insert_id()")[0])
+    return wait_for("the row", 60, lambda: [row for row in read_sink(live) if row["id"] == number])[0]
+
+
+def count_first(live):
+    """Return how often the first row has reached the sink."""
+    pass_row(live)
+    return [row["id"] for row in read_sink(live)].count(1)
+
+
+def wait_until_running(live):
+    wait_for("both connectors", 60, lambda: RUNNING.match(live.hosts[WORKER].run(f"{COMMAND} list").stdout))
+
+
+def confirm(live, command):
+    """Type a command, and then again with what its refusal says to add."""
+    refused = live.hosts[WORKER].run(command)
+    assert (refused.rc, refused.stdout) == (1, ""), refused.stderr
+    return live.run(WORKER, f"{command} {refused.stderr.rpartition('add: ')[2]}")
+
+
+def test_a_second_run_changes_nothing_and_no_file_has_the_login(live):
+    before = read_pids(live)
+    again = run_book("site", "--diff", "-vvv", short=False)
+    assert again.total("changed") == 0
+    assert "[connector_rights]" not in again.output
+    assert read_pids(live) == before
+    search = f"grep -rlF -f /srv/repository/.password /etc /opt/kafka_connect /var/log /root; journalctl | grep -F {read_passwords()['repository']}"
+    assert live.run(WORKER, f"{search}; true").strip() == ""
+
+
+def test_the_schema_history_is_read_back_after_a_restart(live):
+    query(live, "alter table numbers add column if not exists color varchar(9) default 'green'")
+    assert pass_row(live)["color"] == "green"
+    copies = count_first(live)
+    live.run(WORKER, "systemctl restart kafka_connect")
+    wait_until_running(live)
+    # The binary log has no names of columns, so only the history knows them.
+    assert pass_row(live)["color"] == "green"
+    assert count_first(live) == copies, "the connector must not have started over"
+
+
+def test_the_driver_works_only_beside_its_connector(live):
+    refused = run_book("connect", code=2, place={})
+    assert "Rolled back worker-1" in words(refused.output)
+    run_book("connect")
+    assert pass_row(live)
+
+
+def test_a_wrong_login_is_named_and_the_right_one_repairs_the_driver(live):
+    live.run(WORKER, "find /opt/kafka_connect/plugins -type f -name 'mariadb-java-client-*.jar' -delete")
+    try:
+        refused = run_book("connect", "-vvv", code=2, short=False, repository_password="mistyped-secret")
+        assert "401" in refused.output
+        assert "mistyped-secret" not in refused.output
+    finally:
+        run_book("connect", "-vvv", short=False)
+    live.run(WORKER, "systemctl restart kafka_connect")
+    wait_until_running(live)
+    assert pass_row(live)
+
+
+def test_a_failed_task_is_shown_without_secrets_and_restarted(live):
+    live.run(WORKER, "systemctl stop kafka_connect_probe.timer kafka_connect_probe.service; chmod 0 /srv/sink")
+    try:
+        assert "add --all" in live.run(WORKER, f"{COMMAND} restart archive")
+        live.run(WORKER, f"{COMMAND} restart archive --all")
+        wait_for("the failure", 30, lambda: "archive: failed" in live.run(WORKER, f"{COMMAND} list"))
+        trace = live.run(WORKER, f"{COMMAND} trace archive")
+        assert "AccessDeniedException: ********" in trace
+        assert SINK not in trace
+        live.run(WORKER, f"chmod 0750 /srv/sink; {COMMAND} restart archive")
+        wait_until_running(live)
+    finally:
+        live.run(WORKER, "chmod 0750 /srv/sink; systemctl start kafka_connect_probe.timer")
+    assert pass_row(live)
+
+
+def test_a_source_reads_its_table_again_after_a_reset(live):
+    copies = count_first(live)
+    confirm(live, f"{COMMAND} reset-offsets shop-db")
+    wait_until_running(live)
+    wait_for("the new snapshot", 60, lambda: count_first(live) > copies)
+    assert count_first(live) == copies + 1
+
+
+def test_a_sink_skips_ahead_and_returns_with_the_printed_command(live):
+    pass_row(live)
+    run_book("connect", changes={"archive": {"state": "stopped"}})
+    skipped = int(query(live, "insert into numbers values (); select last_insert_id()")[0])
+    offsets = json.loads(live.run(WORKER, f"{COMMAND} offsets archive"))["offsets"]
+    offsets[0]["offset"]["kafka_offset"] += 1
+    write(live, "/root/offsets.json", json.dumps({"offsets": offsets}), WORKER)
+    said = confirm(live, f"{COMMAND} move-offsets archive /root/offsets.json")
+    assert "archive: stopped" in live.run(WORKER, f"{COMMAND} list")
+    run_book("connect")
+    pass_row(live)
+    assert skipped not in [row["id"] for row in read_sink(live)]
+
+    live.run(WORKER, re.search(r"run: (.*)", said)[1])
+    wait_for("the skipped row", 60, lambda: skipped in [row["id"] for row in read_sink(live)])
+
+
+def test_an_ordinary_user_is_told_to_use_sudo(live):
+    refused = live.hosts[WORKER].run(f"runuser -u nobody -- {COMMAND} list")
+    assert (refused.rc, "Run this with sudo" in refused.stderr) == (1, True), refused.stderr
