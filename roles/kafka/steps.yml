@@ -20,6 +20,7 @@
         version: "{{ item.version }}"
         source: "{{ item.source or kafka_artifacts }}"
         catalogue: "{{ item.catalogue }}"
+        listed_in: kafka_plugins
 
     # They may hold data, so an uninstall leaves them.
     - name: Create the directories of the plug-ins

@@ -63,6 +63,7 @@
     absent_globs: [/opt/kafka_connect/lib/ansible_collections/**/*.py]
 
 - name: Install the plug-in {{ item.file }}
+  stage: plugins
   loop: "{{ __kafka_worker.plugins }}"
   artifact_install:
     component: plugin
@@ -70,6 +71,9 @@
     version: "{{ item.version }}"
     source: "{{ item.source or kafka_artifacts | default(__kafka_defaults.kafka_artifacts) }}"
     catalogue: "{{ item.catalogue }}"
+    listed_in: kafka_connect_plugins
+    # Connect skips a whole plug-in if it cannot read one of its folders, such as one that a killed run has left.
+    work_dir: "{{ item.folder | dirname | dirname }}"
 
 # They may hold data, so an uninstall leaves them.
 - name: Create the directories of the plug-ins

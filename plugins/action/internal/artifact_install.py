@@ -12,12 +12,14 @@ from ansible.plugins.action import ActionBase
 
 from ...module_utils._artifact.catalogue import ArtifactError
 from ...module_utils._artifact.wheel import get_wheel
+from ...module_utils._base.untag import untag_value
+from ...module_utils._base.values import parse_source
 from ...module_utils._steps.artifact_install import ARGUMENTS, InstallOptions, InstallResult
 from ...plugin_utils._artifact_plan import plan_artifact
 
 MODULE = "kraftops.kafka.artifact_install"
-# This action adds the other two options of the module itself.
-TASK_ARGUMENTS = {name: option for name, option in ARGUMENTS.items() if name not in ("plan", "upload")}
+ADDED_HERE = ("no_proxy", "username", "password", "plan", "upload")
+TASK_ARGUMENTS = {name: option for name, option in ARGUMENTS.items() if name not in ADDED_HERE}
 
 
 class ActionModule(ActionBase):
@@ -32,8 +34,12 @@ class ActionModule(ActionBase):
         proxy = arguments.pop("proxy") or (task_vars or {}).get("host_download_proxy")
         if proxy:
             arguments["proxy"] = str(given["proxy"] or self._templar.template(proxy))
+        if direct := self._read("host_download_no_proxy", task_vars):
+            arguments["no_proxy"] = direct
         try:
             arguments["plan"], warnings = plan_artifact(arguments)
+            if arguments["source"].startswith(("http://", "https://")) and not self._task.check_mode:
+                arguments.update(self._find_login(arguments, task_vars))
             result: InstallResult = self._execute_module(MODULE, module_args=arguments, task_vars=task_vars)
             if result.get("upload_for"):
                 result = self._with_upload(arguments, result["upload_for"], task_vars)
@@ -42,6 +48,22 @@ class ActionModule(ActionBase):
         except ArtifactError as error:
             raise AnsibleActionFail(str(error)) from error
         return result
+
+    def _read(self, name: str | None, task_vars: dict[str, Any] | None) -> Any:
+        value = (task_vars or {}).get(name or "")
+        return untag_value(self._templar.template(value)) if value else None
+
+    def _find_login(self, arguments: InstallOptions, task_vars: dict[str, Any] | None) -> InstallOptions:
+        """Read the login only here, so that neither the model nor the steps, which are also compared and listed, have a password."""
+        files = [plan.get("file") for plan in arguments["plan"].values()]
+        for entry in self._read(arguments["listed_in"], task_vars) or []:
+            if str(entry["file"]).strip() in files and entry.get("username"):
+                return {"username": str(entry["username"]).strip(), "password": entry["password"]}
+        if username := self._read("kafka_artifacts_username", task_vars):
+            mirror = parse_source(self._read("kafka_artifacts", task_vars) or "official")
+            if f"{parse_source(arguments['source'])}/".startswith(f"{mirror}/"):
+                return {"username": str(username), "password": self._read("kafka_artifacts_password", task_vars)}
+        return {}
 
     def _with_upload(self, arguments: InstallOptions, arch: str, task_vars: dict[str, Any] | None) -> InstallResult:
         plan = arguments["plan"][arch]

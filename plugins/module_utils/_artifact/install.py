@@ -40,6 +40,8 @@ class Target:
     version: str
     arch: str
     plan: SourcePlan
+    work_dir: Optional[str] = None
+    """Where the artifact is downloaded and unpacked, if not in `home`."""
 
     @property
     def home(self) -> str:
@@ -139,7 +141,7 @@ def install_artifact(target: Target, upload: Optional[str], fetch: Fetch) -> Mar
     """Install the artifact and return its record. The existing installation is unchanged until the last step."""
     make_directory(target.home)
     _sweep(target)
-    work = tempfile.mkdtemp(prefix=_prefix(target), dir=target.home)
+    work = tempfile.mkdtemp(prefix=_prefix(target), dir=target.work_dir or target.home)
     try:
         archive = upload
         if archive is None:
@@ -211,8 +213,9 @@ def _swap(target: Target, tree: str, work: str) -> None:
 
 def _sweep(target: Target) -> None:
     """Remove leftovers of killed runs, but not the files of a concurrent run."""
-    for name in os.listdir(target.home):
-        path = os.path.join(target.home, name)
+    folder = target.work_dir or target.home
+    for name in os.listdir(folder):
+        path = os.path.join(folder, name)
         if name.startswith(_prefix(target)) and time.time() - os.stat(path).st_mtime > _LEFTOVER_SECONDS:
             shutil.rmtree(path, ignore_errors=True)
 

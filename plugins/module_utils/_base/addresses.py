@@ -19,6 +19,10 @@ LONGEST_NAME = 253
 NUMBER = re.compile(r"[0-9]+|0[xX][0-9A-Fa-f]*")
 # RFC 3986, section 3.3, without characters that would need quoting in some file.
 URL_PATH = re.compile(r"(?:/(?:[A-Za-z0-9._~!*+,;=:@-]|%[0-9A-Fa-f]{2})*)*")
+SOURCE_LOGIN = (
+    "username and password in a plug-in's entry, "
+    "or kafka_artifacts_username and kafka_artifacts_password for the mirror in kafka_artifacts"
+)
 
 IPAddress = Union[ipaddress.IPv4Address, ipaddress.IPv6Address]
 
@@ -128,7 +132,14 @@ def parse_link(text: str) -> str:
 def parse_mirror(text: str) -> str:
     """Return the address of a directory of files: http://, https://, or file:/// with a path on each host."""
     if not text.startswith("file:"):
-        return str(parse_web_address(text))
+        try:
+            return str(parse_web_address(text))
+        except AddressError as bad:
+            if "@" not in text:
+                raise
+            # A slash or another special character in the password leads to any other error first.
+            fix = f"Use an address without them, and set {SOURCE_LOGIN}"
+            raise AddressError("an address that contains a name or password", fix, secret=True) from bad
     if not text.startswith("file:///"):
         raise AddressError("not a directory on the hosts", "Use file:// and an absolute path: file:///srv/artifacts")
     # A directory may have any name; file:///my%20files is one with a space.

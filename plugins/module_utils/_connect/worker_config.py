@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import json
-import posixpath
 import re
 from collections.abc import Mapping
 
@@ -75,7 +74,7 @@ def describe_properties(connect: ConnectGroup, worker: Worker, login: Mapping[st
     for store in ("config", "offset", "status"):
         properties[f"{store}.storage.replication.factor"] = str(connect.replication_factor)
     if worker.plugins:
-        properties["plugin.path"] = ",".join(sorted(posixpath.dirname(plugin["folder"]) for plugin in worker.plugins))
+        properties["plugin.path"] = ",".join(sorted({plugin["plugin_path"] for plugin in worker.plugins}))
     return properties
 
 

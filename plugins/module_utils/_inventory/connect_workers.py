@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Iterator, Mapping
 from pathlib import PurePath
 
@@ -57,7 +58,16 @@ def _find_authority(cluster: Cluster) -> str:
 def _place_plugin(plugin: Plugin, reader: HostReader) -> Plugin:
     if plugin["tiered_storage"]:
         reader.report(PLUGINS, plugin["file"], values.BadValueError("tiered_storage is for brokers", "Remove that key"))
-    return {**plugin, "folder": f"{layout.PLUGINS}/{plugin['version']}/plugin/plugin-{plugin['version']}"}
+    main = plugin["beside"] or plugin["file"]
+    versions = sorted(other["version"] for other in reader.get(PLUGINS) if main in (other["file"], other["beside"]))
+    # Connect gives each child of an entry of plugin.path one class loader, with the jars at any depth below that child.
+    if len(versions) == 1:
+        root = f"{layout.PLUGINS}/{plugin['version']}"
+        path = f"{root}/plugin"
+    else:
+        # Each set of files has its own folder, so that a running or rolled-back worker never sees another set.
+        root = path = f"{layout.PLUGINS}/{main}+{hashlib.sha256(' '.join(versions).encode()).hexdigest()[:12]}"
+    return {**plugin, "folder": f"{root}/plugin/plugin-{plugin['version']}", "plugin_path": path}
 
 
 def _find_property_problems(properties: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:

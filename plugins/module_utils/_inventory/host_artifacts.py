@@ -21,9 +21,11 @@ from .._artifact.wheel import INSTALL_PIP, NO_PIP, is_obtainable
 from .._base import values
 from .._base.problems import Findings, Problem
 from .components import BROKERS, COMPONENTS, CONNECT, CONTROLLERS, EXTERNAL, KAFKA, MONITORING
+from .host_plugins import UNENCRYPTED
 from .variable_reader import HostReader
 
 SOURCE = "kafka_artifacts"
+USERNAME, PASSWORD = f"{SOURCE}_username", f"{SOURCE}_password"
 IMPLEMENTATION = "kafka_exporter_implementation"
 KLAG_VERSION = "kafka_exporter_klag_version"
 KAFKA_PYTHON = LIBRARY.rpartition("-")[2]
@@ -80,6 +82,16 @@ class Reader(HostReader):
         elif not error and self.written(GRAFANA_PASSWORD) in (None, ""):
             why, fix = "missing, so Grafana cannot be set up", "Set it from a vault, or set grafana_install: false"
             self._findings.warning("grafana_not_set_up", (self.host, GRAFANA_PASSWORD), None, why, fix)
+
+    def check_login(self) -> None:
+        """Report half a login for the mirror, and warn about one that is sent unencrypted."""
+        username, password = self.get(USERNAME), self.get(PASSWORD)
+        if bool(username) != bool(password) and not self.refused & {USERNAME, PASSWORD}:
+            missing, given = (PASSWORD, USERNAME) if username else (USERNAME, PASSWORD)
+            self._findings.problem((self.host, missing), None, f"missing, but {given} is set", "Set both or neither")
+        elif password and self.get(SOURCE).startswith("http://"):
+            why, fix = f"{PASSWORD} {UNENCRYPTED}", "Use the mirror's https:// address"
+            self._findings.warning("security_check_off", (self.host, SOURCE), self.get(SOURCE), why, fix)
 
     def check(self, wanted: list[Wanted], refusals: Refusals) -> None:
         """Report unavailable programs."""
@@ -159,6 +171,7 @@ def check_artifacts(
             grafana = wanted.pop("grafana", None)
             programs = list(wanted.values())
             reader.check(programs, refusals)
+            reader.check_login()
             if grafana and grafana.version:
                 reader.warn_about_grafana(grafana, refusals)
             if (

@@ -31,7 +31,7 @@ GROUPS_BY_PREFIX = {
 # The longest comes first, because kafka_exporter_port is not a variable of the role kafka.
 PREFIXES = sorted(GROUPS_BY_PREFIX, key=len, reverse=True)
 # Monitoring hosts use these too. For example, Grafana links to the shipped logs.
-EVERYWHERE = ("log_shipper_", "kafka_artifacts", "monitoring_tls", "host_download_proxy")
+EVERYWHERE = ("log_shipper_", "kafka_artifacts", "monitoring_tls", "host_download_proxy", "host_download_no_proxy")
 
 
 class OptionSpec(TypedDict, total=False):

@@ -48,14 +48,26 @@ class LocalLogin(TypedDict):
     tls: bool
 
 
+class Replication(TypedDict):
+    """The declared topics that share a replication factor and a minimum of in-sync replicas. `topics` names the first ones."""
+
+    factor: int
+    min_isr: int
+    topics: str
+
+
 class Plugin(TypedDict):
-    """An entry of kafka_plugins, with what is needed to install it."""
+    """An entry of kafka_plugins or kafka_connect_plugins, with what is needed to install it, except its password."""
 
     file: str
     source: str
+    username: str
+    beside: str
     tiered_storage: bool
     version: str
     folder: str
+    plugin_path: str
+    """On a worker, the entry of plugin.path that leads to the folder."""
     catalogue: dict[str, Any]
 
 

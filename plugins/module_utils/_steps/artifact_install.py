@@ -21,6 +21,11 @@ ARGUMENTS: dict[str, dict[str, Any]] = {
     "optional": {"type": "bool", "default": False},
     "root": {"type": "path", "default": "/opt"},
     "proxy": {"type": "str", "no_log": True},
+    "work_dir": {"type": "path"},
+    "listed_in": {"type": "str"},
+    "no_proxy": {"type": "list", "elements": "str"},
+    "username": {"type": "str"},
+    "password": {"type": "str", "no_log": True},
     "plan": {"type": "dict"},
     "upload": {"type": "path"},
 }
@@ -28,7 +33,7 @@ MACHINES = {"x86_64": "amd64", "amd64": "amd64", "aarch64": "arm64", "arm64": "a
 
 
 class InstallOptions(TypedDict, total=False):
-    """The options of artifact_install. The action adds `plan`, by architecture, and `upload`."""
+    """The options of artifact_install. The action adds those from `no_proxy` on; `plan` is by architecture."""
 
     component: str
     version: str
@@ -37,6 +42,11 @@ class InstallOptions(TypedDict, total=False):
     optional: bool
     root: str
     proxy: Optional[str]
+    work_dir: Optional[str]
+    listed_in: Optional[str]
+    no_proxy: Optional[list[str]]
+    username: str
+    password: str
     plan: dict[str, SourcePlan]
     upload: Optional[str]
 
@@ -66,7 +76,7 @@ def install_component(params: InstallOptions, check_mode: bool) -> InstallResult
     """Check the installation and repair it."""
     arch = find_architecture(platform.machine())
     plan = params["plan"][arch]
-    target = Target(params["root"], params["component"], params["version"], arch, plan)
+    target = Target(params["root"], params["component"], params["version"], arch, plan, params.get("work_dir"))
     if plan.get("error"):
         raise InstallError(plan["error"])
     result: InstallResult = {"changed": False, "path": target.path, "available": True, "reason": ""}
@@ -82,7 +92,9 @@ def install_component(params: InstallOptions, check_mode: bool) -> InstallResult
         if not check_mode:
             if not plan.get("url") and not params["upload"]:
                 return {**result, "changed": False, "upload_for": arch}
-            marker = install_artifact(target, params["upload"], partial(fetch_file, faster=plan.get("faster", "")))
+            login = (params["username"], params["password"]) if params.get("username") else None
+            fetch = partial(fetch_file, faster=plan.get("faster", ""), login=login)
+            marker = install_artifact(target, params["upload"], fetch)
     if marker and not (reasons and check_mode):
         result["digest"] = {name: file["sha256"] for name, file in marker["files"].items()}
     return result

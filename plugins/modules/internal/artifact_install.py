@@ -52,6 +52,15 @@ options:
   proxy:
     description: Address of the HTTP proxy through which the host downloads. By default, the variable C(host_download_proxy).
     type: str
+  work_dir:
+    description: Existing folder on the same file system in which to download and unpack. By default, C(<root>/<component>).
+    type: path
+  listed_in:
+    description: The variable that lists this plug-in, and may have its login. Otherwise, only C(kafka_artifacts) gets a login.
+    type: str
+  no_proxy: {description: The variable C(host_download_no_proxy). Set by the action plugin., type: list, elements: str}
+  username: {description: The user name for O(source). Set by the action plugin., type: str}
+  password: {description: The password for O(source). Set by the action plugin., type: str}
   plan:
     description: The installation plan for each architecture. Set by the action plugin.
     type: dict
@@ -146,6 +155,8 @@ def main() -> None:
     os.environ.update(
         dict.fromkeys(("http_proxy", "https_proxy"), module.params["proxy"]) if module.params["proxy"] else {}
     )
+    if direct := module.params["no_proxy"]:
+        os.environ["no_proxy"] = ",".join(f"[{host}]" if ":" in host else host for host in direct)
     try:
         packages = find_packages(module.params, operating_system())
         module.exit_json(**install_component(module.params, module.check_mode), packages=packages)

@@ -27,6 +27,9 @@ host_keep_kafka_user: false
 # HTTP proxy through which hosts download Kafka and the monitoring programs (http://proxy:3128); empty for none. apt and dnf have their own.
 host_download_proxy: ""
 
+# Servers from which hosts download without the proxy: names, IP addresses, or domains with all their subdomains.
+host_download_no_proxy: []
+
 # For a system that is not supported, the id and version of the supported one that it is related to, such as "rhel 9" (docs/systems.md).
 host_system_like: ""
 

@@ -47,6 +47,11 @@ argument_specs:
           have their own.
         type: str
         default: ""
+      host_download_no_proxy:
+        description: Servers from which hosts download without the proxy, as names, IP addresses, or domains with all their subdomains.
+        type: list
+        elements: str
+        default: []
       host_system_like:
         description: For a system that is not supported, the id and version of the supported one that it is related to, such as C(rhel 9).
           Also for monitoring hosts, like the next two.

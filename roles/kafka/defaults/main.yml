@@ -89,7 +89,7 @@ kafka_extra_properties_allowed: []
 
 # --- Plug-ins (docs/plugins.md). ---
 # Jars, or archives of jars: [{file: reporter-1.2.jar, digest: "sha256:..."}]. An entry may have its own source in place of kafka_artifacts.
-# With tiered_storage: true, only the storage manager of a broker loads it.
+# With username and password, the hosts log in to that source. With tiered_storage: true, only the storage manager of a broker loads it.
 kafka_plugins: []
 
 # Directories that plug-ins may write to, such as a cache. They are created for the user kafka.
@@ -139,6 +139,10 @@ kafka_jmx_agent: ""
 # official; or a mirror's address (https://mirror.example/kafka); or a folder on each host (file:///srv/artifacts);
 # or a folder on the control node (/srv/artifacts). Applies to every component of the collection.
 kafka_artifacts: official
+
+# The login for the mirror in kafka_artifacts, with the password from a vault; empty for none. No other server gets it.
+kafka_artifacts_username: ""
+kafka_artifacts_password: ""
 
 # Versions and digests in addition to packaging/catalogue.yml, in the same format.
 kafka_artifacts_catalogue: {}

@@ -163,6 +163,7 @@ argument_specs:
       kafka_plugins:
         description: >-
           Jars, or archives of jars, each with its C(file) and C(digest). An entry may have its own C(source) in place of O(kafka_artifacts).
+          With C(username) and C(password), the hosts log in to that source.
           With C(tiered_storage=true), only the storage manager of a broker loads it.
         type: list
         elements: dict
@@ -242,6 +243,15 @@ argument_specs:
           or a folder on the control node (/srv/artifacts). Applies to every component of the collection.
         type: str
         default: official
+      kafka_artifacts_username:
+        description: User name for the mirror in O(kafka_artifacts); empty for none. No other server gets this login.
+        type: str
+        default: ""
+      kafka_artifacts_password:
+        description: Password for the mirror in O(kafka_artifacts), from a vault.
+        type: str
+        default: ""
+        no_log: true
       kafka_artifacts_catalogue:
         description: Versions and digests in addition to packaging/catalogue.yml, in the same format.
         type: dict

@@ -13,7 +13,8 @@ kafka_connect_java_options: []
 kafka_connect_properties: {}
 # Log levels by logger.
 kafka_connect_log_levels: {}
-# Jars, or archives of jars, each with its file, its digest and optionally its source.
+# Jars, or archives of jars, each with its file and digest, and optionally its source, username and password.
+# With beside, which names the file of another entry, a driver joins that entry's plug-in.
 kafka_connect_plugins: []
 # Directories that connectors may write to. They are created for the user kafka_connect.
 kafka_connect_plugin_dirs: []

@@ -37,7 +37,8 @@ argument_specs:
         type: dict
         default: {}
       kafka_connect_plugins:
-        description: Jars, or archives of jars, each with its file, its digest and optionally its source.
+        description: Jars, or archives of jars, each with its file and digest, and optionally its source, username and password.
+          With beside, which names the file of another entry, a driver joins that entry's plug-in.
         type: list
         elements: dict
         default: []

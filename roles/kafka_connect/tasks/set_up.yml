@@ -40,7 +40,7 @@
         workers: "{{ __kafka_connect_other_urls }}"
         connectors: "{{ __kafka_connect_declared.connectors }}"
         changing: "{{ __kafka_connect_held | map(attribute='path') | list + (__kafka_unwritten if __kafka_connect_checks | bool else []) }}"
-        folders: "{{ [__kafka_connect_libs] + __kafka_worker.plugins | map(attribute='folder') | map('dirname') | list }}"
+        folders: "{{ [__kafka_connect_libs] + __kafka_worker.plugins | map(attribute='plugin_path') | unique | list }}"
         timeout: "{{ __kafka_connect_timeout }}"
       vars:
         __kafka_unwritten: >-

@@ -150,6 +150,7 @@ unnoticed: >-
 # These steer what a run checks or does, and describe no state.
 only_the_run: >-
   host_keep_kafka_user host_download_proxy host_system_like kafka_quorum_sizes kafka_placement_policy kafka_extra_properties_allowed kafka_artifacts
+  host_download_no_proxy kafka_artifacts_username kafka_artifacts_password
   kafka_artifacts_catalogue kafka_maintenance kafka_adopt_hosts kafka_adopt_inventory kafka_backup_reason kafka_backup_dir kafka_balance_execute
   kafka_balance_cancel kafka_balance_drain kafka_balance_exclude_brokers kafka_balance_exclude_topics kafka_balance_tolerance kafka_balance_throttle
   kafka_balance_traffic_seconds

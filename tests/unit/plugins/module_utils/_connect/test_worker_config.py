@@ -32,7 +32,7 @@ def describe(**settings):
 
 
 def test_users_can_set_only_the_defaults():
-    files = describe(properties={"key.converter": "Mine"}, plugins=[{"folder": "/p/1/plugin/plugin-1"}])
+    files = describe(properties={"key.converter": "Mine"}, plugins=[{"plugin_path": "/p/1/plugin"}])
     properties = parse_properties(files["properties"] + files["login"])
     assert {key for key in properties if not is_managed(key)} == set(DEFAULTS)
     assert (properties["key.converter"], properties["plugin.path"]) == ("Mine", "/p/1/plugin")

@@ -513,7 +513,9 @@ def test_addresses_that_roles_need(inventory: Any, variable: str, value: str, sa
 
 def test_a_mirror_with_a_password_is_refused_and_not_shown(inventory: Any) -> None:
     assert inventory.set("monitor-1", kafka_artifacts="https://me:words@mirror/kafka").problems() == [
-        "monitor-1: kafka_artifacts = (hidden): an address that contains a name or password. Use an address without them."
+        "monitor-1: kafka_artifacts = (hidden): an address that contains a name or password. Use an address without them, and set "
+        "username and password in a plug-in's entry, or kafka_artifacts_username and kafka_artifacts_password "
+        "for the mirror in kafka_artifacts."
     ]
 
 

@@ -5,10 +5,7 @@ from __future__ import annotations
 import hashlib
 import io
 import tarfile
-import threading
 from collections.abc import Iterator
-from dataclasses import dataclass, field
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +14,7 @@ import pytest
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact import fetch as _artifact_fetch
 from ansible_collections.kraftops.kafka.plugins.module_utils._artifact.source import plan_sources
 from ansible_collections.kraftops.kafka.plugins.module_utils._steps.artifact_install import install_component
+from tests.unit.plugins.file_server import Server, serve_files
 
 
 def archive(content: bytes = b"binary", name: str = "tool-1/tool") -> bytes:
@@ -35,45 +33,12 @@ SHA512 = "sha512:" + hashlib.sha512(GOOD).hexdigest()
 PROGRAM = hashlib.sha256(b"binary").hexdigest()
 
 
-@dataclass
-class Server:
-    """A server on this machine: what it has, how it misbehaves, and what it was asked."""
-
-    address: str = ""
-    files: dict[str, bytes] = field(default_factory=dict)
-    cut: int = 0
-    status: int = 0
-    asked: list[str] = field(default_factory=list)
-
-
 @pytest.fixture
 def server(monkeypatch: pytest.MonkeyPatch) -> Iterator[Server]:
-    """Run such a server."""
-    state = Server()
-
-    class Handler(BaseHTTPRequestHandler):
-        def do_GET(self) -> None:
-            state.asked.append(self.path)
-            content = state.files.get(self.path)
-            if state.status or content is None:
-                self.send_error(state.status or 404)
-                return
-            self.send_response(200)
-            self.send_header("Content-Length", str(len(content)))
-            self.send_header("Content-Encoding", "gzip")
-            self.end_headers()
-            self.wfile.write(content[: len(content) - state.cut])
-
-        def log_message(self, *_: object) -> None:
-            """Stay quiet."""
-
-    http = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-    threading.Thread(target=http.serve_forever, args=(0.02,), daemon=True).start()
-    state.address = f"http://127.0.0.1:{http.server_port}"
+    """Run a server, whose errors are retried without a pause."""
     monkeypatch.setattr(_artifact_fetch, "PAUSES", (0, 0))
-    yield state
-    http.shutdown()
-    http.server_close()
+    with serve_files() as state:
+        yield state
 
 
 class Host:

@@ -41,7 +41,7 @@ def test_wrong_digest(host: Host, server: Server, installed: bool) -> None:
     ("status", "cut", "found", "tries"),
     [
         (404, 0, "HTTP 404 Not Found", 1),
-        (403, 0, "HTTP 403 Forbidden", 1),
+        (410, 0, "HTTP 410 Gone", 1),
         (503, 0, "HTTP 503 Service Unavailable (tried 3 times)", 3),
         (0, 10, "{short} of {size} bytes (tried 3 times)", 3),
     ],
