@@ -8,11 +8,12 @@ import shlex
 
 from tests.lab.change import words
 from tests.lab.clients import write
-from tests.lab.connect import read_passwords, read_pids, run_book
+from tests.lab.connect import read_pids, run_book
 from tests.lab.live import wait_for
 
 testinfra_hosts = ["ansible://worker-1"]
 WORKER, SINK, COMMAND = "worker-1", "/srv/sink/numbers", "kafka-connectors"
+MISTYPED = "mistyped-secret"
 RUNNING = re.compile(r"archive: running\n  task 0: running on worker-1:8083\nshop-db: running\n  task 0: running")
 
 
@@ -53,8 +54,8 @@ def test_a_second_run_changes_nothing_and_no_file_has_the_login(live):
     assert again.total("changed") == 0
     assert "[connector_rights]" not in again.output
     assert read_pids(live) == before
-    search = f"grep -rlF -f /srv/repository/.password /etc /opt/kafka_connect /var/log /root; journalctl | grep -F {read_passwords()['repository']}"
-    assert live.run(WORKER, f"{search}; true").strip() == ""
+    files = "grep -rlFf /srv/repository/.password /etc /opt/kafka_connect /var/log /root"
+    assert live.run(WORKER, f"{files}; journalctl | grep -cFf /srv/repository/.password; true").split() == ["0"]
 
 
 def test_the_schema_history_is_read_back_after_a_restart(live):
@@ -78,9 +79,9 @@ def test_the_driver_works_only_beside_its_connector(live):
 def test_a_wrong_login_is_named_and_the_right_one_repairs_the_driver(live):
     live.run(WORKER, "find /opt/kafka_connect/plugins -type f -name 'mariadb-java-client-*.jar' -delete")
     try:
-        refused = run_book("connect", "-vvv", code=2, short=False, repository_password="mistyped-secret")
+        refused = run_book("connect", "-vvv", code=2, short=False, repository_password=MISTYPED)
         assert "401" in refused.output
-        assert "mistyped-secret" not in refused.output
+        assert MISTYPED not in refused.output
     finally:
         run_book("connect", "-vvv", short=False)
     live.run(WORKER, "systemctl restart kafka_connect")
