@@ -43,7 +43,9 @@ def change_offsets(
 ) -> Iterator[str]:
     """Set the wanted offsets, or delete all if there are none, and yield what happens. The connector keeps its state."""
     if is_mirror(live.config) and name.startswith("mirror-"):
-        raise RefusedError(f"{name} belongs to a mirror. To copy a topic again, run site with -e kafka_copy_again.")
+        raise RefusedError(
+            f"{name} belongs to a mirror. To copy a topic again, run the playbook connect with -e kafka_copy_again=<target>:<topic>."
+        )
     if not is_confirmed:
         effect = "An earlier offset repeats data, and a later one skips data"
         if wanted is None:
