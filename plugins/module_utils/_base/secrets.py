@@ -18,6 +18,17 @@ SECRET_NAME = re.compile(
     re.IGNORECASE,
 )
 SECRET_VALUE = re.compile(r"passw(or)?d|secret|credential|token", re.IGNORECASE)
+_FIELD = r"(?:passw(?:or)?d|pwd|secret|token|(?:private|api|account|access)[._-]?key|\bsig)"
+# Secrets that show what they are, wherever they stand. A placeholder such as token=${next} is none.
+EMBEDDED_SECRET = re.compile(
+    r"-----BEGIN [A-Z ]*PRIVATE KEY[A-Z ]*-----(?:[\w+/=\s\\:,]|-(?!----))*(?:-----END [A-Z ]*-----)?"
+    rf"""|{_FIELD}(?:\\?["']\s*:|\s*=)\s*(\\?["'])(?![${{]|\1).+?(?:(?<!\\)\1|$)|{_FIELD}=(?![${{])[^\s"'\\&;]+"""
+    r"""|(?:authorization|\bx-[\w-]{0,40}(?:key|token))\\?["']?\s*[:=]\s*\\?["']?(?!(?:\w+ )?[${])\w[\w+/=.~ -]{7,}"""
+    r"|\bBearer [\w+/=.~-]{16,}|^Basic [\w+/=]{8,}$|\beyJ[\w-]{8,}\.eyJ[\w.-]+"
+    r"|(?<=://)[^/@:\s]*:(?!\$\{)[^/@\s]+(?=@)|(?<=:thin:)\w+/(?!\$\{)[^@\s]+(?=@)|hooks\.slack\.com/services/\S+",
+    re.IGNORECASE | re.MULTILINE,
+)
+_SHORT_NAME = re.compile(r"(^|[._-])(pwd|pass(code)?|authorization|credentials?\.base64|(sas|shared)[._-]?key)$", re.I)
 
 DIGITS = 16
 DIGEST = re.compile(rf"digest [0-9a-f]{{{DIGITS}}}")
@@ -28,6 +39,12 @@ class _Key:
     """The key of this process: a private random one until it receives the run's."""
 
     value = secrets.token_hex(32)
+
+
+def holds_secret(key: str, value: str) -> bool:
+    """Tell whether a setting is a secret although its name has none of the usual words."""
+    is_named = _SHORT_NAME.search(key) and not re.fullmatch(r"|true|false|none|\$\{.*\}", value, re.IGNORECASE)
+    return bool(is_named or EMBEDDED_SECRET.search(value))
 
 
 def use_key(key: Optional[str]) -> None:

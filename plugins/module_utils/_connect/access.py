@@ -10,7 +10,7 @@ from .._model.connect import ABSENT, ConnectGroup
 from .._model.model import Cluster, Model
 from .._results.connect_access import ClusterAccess, KeptAccess
 from . import layout
-from .connector_config import is_sink
+from .connector_rights import EXACTLY_ONCE, OWN, list_needs
 from .mirror_config import list_mirror_acls
 
 # Connect demands one partition for configs. The others are its defaults.
@@ -30,7 +30,7 @@ def describe_access(model: Model, target: str, passwords: Mapping[str, str]) -> 
         brokers = [node.name for node in model.brokers_of(name) if not node.maintenance]
         access = ClusterAccess(cluster=name, brokers=brokers, topics=[], users={}, acls=[])
         if name == target:
-            _add_group(access, cluster, connect)
+            _add_group(access, cluster, connect, list_exactly_once(model, connect))
         if cluster.secured and not cluster.is_found:
             _add_users(access, connect, passwords)
         if access["topics"] or access["users"]:
@@ -38,16 +38,29 @@ def describe_access(model: Model, target: str, passwords: Mapping[str, str]) -> 
     return needs
 
 
-def _add_group(access: ClusterAccess, cluster: Cluster, connect: ConnectGroup) -> None:
+def list_exactly_once(model: Model, connect: ConnectGroup) -> set[str]:
+    """Return how far the workers support exactly-once sources: disabled, preparing or enabled."""
+    return {model.workers[host].properties.get(EXACTLY_ONCE, "disabled").strip().lower() for host in connect.workers}
+
+
+def _add_group(access: ClusterAccess, cluster: Cluster, connect: ConnectGroup, exactly_once: set[str]) -> None:
     shared = {"replication_factor": connect.replication_factor, "config": CONFIG}
     access["topics"] += [{"name": name, "partitions": count, **shared} for name, count in PARTITIONS.items()]
-    # Where a group without ACLs is open to everyone, a sink needs none.
+    # Where a resource without ACLs is open to everyone, the first ACL would close it to all others.
     if not cluster.has_users or cluster.acl_default != "deny":
         return
+    acls = access["acls"]
+    if exactly_once != {"disabled"} and not cluster.is_found:
+        acls.append(
+            {"principal": layout.USER, "operation": "write", "transactional_id": f"connect-cluster-{layout.GROUP}"}
+        )
     for connector in connect.connectors.values():
-        if connector.user and connector.state != ABSENT and is_sink(connector):
-            group = connector.config.get("consumer.override.group.id", f"connect-{connector.name}")
-            access["acls"].append({"principal": connector.user, "operation": "read", "group": group})
+        for need in list_needs(connector, connect.connection, "enabled" in exactly_once):
+            if need.kind == OWN and connector.user and connector.state != ABSENT:
+                acls += [
+                    {"principal": connector.user, "operation": name, need.resource: need.name}
+                    for name in need.operations
+                ]
 
 
 def _add_users(access: ClusterAccess, connect: ConnectGroup, passwords: Mapping[str, str]) -> None:

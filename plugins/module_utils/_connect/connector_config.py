@@ -8,15 +8,18 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from .._model.connect import ABSENT, ConnectGroup, Connector
+from .._base.secrets import holds_secret
+from .._base.values import property_value
+from .._model.connect import ABSENT, ConnectGroup, Connection, Connector
 from .._results.connect import DeclaredConnector
 from . import layout
-from .logins import SecretFiles, Secrets
+from .logins import SecretFiles, Secrets, list_files
 
 CLASS = "connector.class"
 _CLIENTS = ("producer.override.", "consumer.override.", "admin.override.")
-# Debezium creates the clients of its schema history itself, without the overrides.
-_HISTORY = "schema.history.internal."
+# Debezium creates the clients of its schema history and its signals itself, without the overrides.
+HISTORY = "schema.history.internal."
+HISTORY_TOPIC, SIGNAL_TOPIC = f"{HISTORY}kafka.topic", "signal.kafka.topic"
 _LOGIN_KEY = re.compile(
     r"(producer|consumer|admin)\.override\.(security\.protocol|sasl\.(mechanism|jaas\.config)|ssl\.(trust|key)store\..+)"
 )
@@ -38,16 +41,35 @@ def describe_connector(
     if connector.state != ABSENT:
         for key, value in secrets.connectors.get(connector.name, {}).items():
             config[key] = files.refer(f"{connector.name}-{key}", value)
-        clients = list(_CLIENTS)
-        if f"{_HISTORY}kafka.topic" in config:
-            config.setdefault(f"{_HISTORY}kafka.bootstrap.servers", ",".join(connect.connection.servers))
-            if f"{_HISTORY}producer.security.protocol" not in config:
-                clients += [f"{_HISTORY}producer.", f"{_HISTORY}consumer."]
+        clients = [*_CLIENTS, *list_debezium_clients(config, connect.connection)]
+        if HISTORY_TOPIC in config:
+            config.setdefault(f"{HISTORY}kafka.bootstrap.servers", ",".join(connect.connection.servers))
+        if "signal.consumer." in clients:
+            config.setdefault("signal.kafka.bootstrap.servers", ",".join(connect.connection.servers))
         if connector.user and connect.connection.mechanism:
             connection = replace(connect.connection, user=connector.user)
             for key, value in files.describe_login(connection, secrets.users[connector.user]).items():
                 config.update({client + key: value for client in clients})
     return {"name": connector.name, "state": connector.state, "config": config}
+
+
+def list_debezium_clients(config: Mapping[str, str], connection: Connection) -> list[str]:
+    """Return the prefixes of Debezium's own clients that get the login of the connector's user."""
+    clients = []
+    if HISTORY_TOPIC in config and f"{HISTORY}producer.security.protocol" not in config:
+        clients += [f"{HISTORY}producer.", f"{HISTORY}consumer."]
+    has_signals = config.get(SIGNAL_TOPIC, "").strip() and "kafka" in config.get("signal.enabled.channels", "")
+    # Other servers may belong to a cluster without logins.
+    servers = config.get("signal.kafka.bootstrap.servers", "").replace(",", " ").split()
+    if has_signals and "signal.consumer.security.protocol" not in config and set(servers) <= set(connection.servers):
+        clients.append("signal.consumer.")
+    return clients
+
+
+def select_secrets(config: Mapping[str, object]) -> dict[str, str]:
+    """Return the entries of a valid config that become secret files. In a file, a reference to another would not be resolved."""
+    texts = {key: property_value(value) for key, value in config.items()}
+    return {key: text for key, text in texts.items() if holds_secret(key, text) and not list_files(text)}
 
 
 def is_sink(connector: Connector) -> bool:

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple, Optional
 
-from .._base.secrets import SECRET_NAME
+from .._base.secrets import SECRET_NAME, holds_secret
 from .._base.text import shorten_names
 from .._model.connect import ABSENT, RUNNING
 from .._results.connect import DeclaredConnector
@@ -93,7 +93,8 @@ def describe_change(change: Change) -> list[str]:
         if values[0] != values[1] and not key.startswith(layout.MARK):
             # A connector that was created by hand may have the secret itself where the inventory has a reference.
             secret = SECRET_NAME.search(key) or any(
-                list_files(value) or is_literal_secret(key, value) for value in filter(None, values)
+                list_files(value) or is_literal_secret(key, value) or holds_secret(key, value)
+                for value in filter(None, values)
             )
             before, after = ("(not set)" if value is None else "(hidden)" if secret else value for value in values)
             lines.append(f"{change.name}: {key}: {before} -> {after}")

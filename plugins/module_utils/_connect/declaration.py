@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from .._model.connect import ConnectGroup
 from .._results.connect import ConnectDeclaration
+from . import layout
 from .connector_config import describe_connector
 from .logins import SecretFiles, Secrets
 from .mirror_config import describe_mirror
@@ -18,4 +19,6 @@ def declare_connect(connect: ConnectGroup, secrets: Secrets) -> ConnectDeclarati
     connectors = [describe_connector(connect, connector, secrets, files) for connector in connect.connectors.values()]
     for mirror in connect.mirrors.values():
         connectors += describe_mirror(connect, mirror, secrets, files)
+    for key, value in secrets.properties:
+        files.store(f"{layout.USER}-{key}", value)
     return {"connectors": connectors, "login": login, "files": files.contents, "passwords": secrets.users}

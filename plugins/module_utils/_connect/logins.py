@@ -14,6 +14,7 @@ from pathlib import Path
 from .._admin.found_login import Login
 from .._base.endpoint import Endpoint, Security
 from .._base.mechanisms import LOGIN_MODULES
+from .._base.secrets import EMBEDDED_SECRET
 from .._config import jaas
 from .._model.connect import Connection
 from . import layout
@@ -32,6 +33,8 @@ class Secrets:
     connectors: dict[str, dict[str, str]] = field(default_factory=dict)
     pem: dict[str, str] = field(default_factory=dict)
     """The text of each ca_file and certificate_file."""
+    properties: list[tuple[str, str]] = field(default_factory=list)
+    """The secrets among the properties of all workers, each after its key."""
 
 
 class SecretFiles:
@@ -110,4 +113,5 @@ def hide_secrets(text: str) -> str:
     """Return a text of Connect without any secret of this worker: errors quote the values that references stand for."""
     for secret in sorted(read_worker_secrets(), key=len, reverse=True):
         text = text.replace(secret, "********")
-    return text
+    # An error may quote only a part of a secret, or the config of a connector that was made by hand.
+    return EMBEDDED_SECRET.sub("********", text)

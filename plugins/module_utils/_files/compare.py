@@ -9,7 +9,7 @@ import os
 from dataclasses import dataclass
 from typing import Optional
 
-from .._base.secrets import SECRET_NAME, SECRET_VALUE, digest_secret
+from .._base.secrets import SECRET_NAME, SECRET_VALUE, digest_secret, holds_secret
 from .java_properties import parse_properties
 
 
@@ -71,7 +71,7 @@ def without_secret(line: str, secrets: frozenset[str] = frozenset()) -> str:
         if name in secrets:
             return f"{name}={digest_secret(name, secret)}"
     key, equals, value = line.partition("=")
-    is_secret = SECRET_NAME.search(key) or SECRET_VALUE.search(value)
+    is_secret = SECRET_NAME.search(key) or SECRET_VALUE.search(value) or holds_secret(key.strip(), value)
     return f"{key}={digest_secret(key.strip(), value)}" if equals and value and is_secret else line
 
 

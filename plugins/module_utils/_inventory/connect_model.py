@@ -13,7 +13,8 @@ from .._base.addresses import is_loopback
 from .._base.mechanisms import SCRAM_512
 from .._base.problems import Findings, list_hosts
 from .._connect import layout
-from .._connect.connector_config import find_config_problems
+from .._connect.connector_config import find_config_problems, select_secrets
+from .._connect.logins import SecretFiles, Secrets
 from .._model.connect import ABSENT, ConnectGroup, Connection, Connector, Worker
 from .._model.model import Cluster, Model
 from .components import CONNECT
@@ -30,6 +31,7 @@ from .connect_variables import (
     read_connection,
     read_state,
 )
+from .connect_warnings import warn_about_group
 from .connect_workers import PLUGINS, PROPERTIES, read_worker
 from .security_users import USERS
 from .variable_reader import HostReader
@@ -56,7 +58,20 @@ def add_connect(model: Model, hosts: list[str], readers: Readers, findings: Find
             _check_logins(model, groups[name], readers, findings)
     check_mirrors(groups.values(), findings)
     _check_unread(hosts, readers, findings)
-    return replace(model, workers=workers, connect=groups)
+    model = replace(model, workers=workers, connect=groups)
+    for group in groups.values():
+        warn_about_group(model, group, readers, findings)
+        _refer_to_secrets(group, workers, readers[group.workers[0]])
+    return model
+
+
+def _refer_to_secrets(group: ConnectGroup, workers: Mapping[str, Worker], reader: HostReader) -> None:
+    """Replace the secrets that stand among other settings with references to their files, because the model is a fact."""
+    files = SecretFiles(Secrets(str(reader.given(PASSWORD) or "")))
+    configs = [(layout.USER, workers[host].properties) for host in group.workers]
+    configs += [(name, connector.config) for name, connector in group.connectors.items()]
+    for owner, config in configs:
+        config.update({key: files.refer(f"{owner}-{key}", value) for key, value in select_secrets(config).items()})
 
 
 def _check_agreement(workers: list[Worker], readers: Readers, findings: Findings) -> None:

@@ -9,6 +9,7 @@ from typing import Any
 
 from .._access.declared import list_passwords
 from .._base.values import parse_mapping
+from .._connect.connector_config import select_secrets
 from .._connect.logins import Secrets
 from .._model.connect import ABSENT, ConnectGroup, Connection
 from .._model.model import Model
@@ -34,7 +35,14 @@ def read_secrets(model: Model, cluster: str, hostvars: Mapping[str, Any], read_p
 
     entries = parse_mapping(_read(variables, "kafka_connectors"))
     for name, connector in group.connectors.items():
-        secrets.connectors[name] = {} if connector.state == ABSENT else parse_mapping(entries[name].get("secrets"))
+        entry = {} if connector.state == ABSENT else entries[name]
+        secrets.connectors[name] = select_secrets(parse_mapping(entry.get("config"))) | parse_mapping(
+            entry.get("secrets")
+        )
+    for host in group.workers:
+        secrets.properties.extend(
+            select_secrets(parse_mapping(_read(hostvars[host], "kafka_connect_properties"))).items()
+        )
 
     entries = parse_mapping(_read(variables, "kafka_mirrors"))
     for name, mirror in group.mirrors.items():

@@ -8,7 +8,7 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
-from .._base.secrets import SECRET_NAME
+from .._base.secrets import SECRET_NAME, holds_secret
 from .._base.untag import untag_value
 from .._monitoring.additions import JOBS, REMOTE_WRITE, RULES
 from .._monitoring.config_secrets import list_secrets, list_values
@@ -56,6 +56,6 @@ def _find_texts(key: str, value: Any, is_receiver: bool) -> Iterator[str]:
     elif (
         value
         and not isinstance(value, bool)
-        and (SECRET_NAME.search(key) or (is_receiver and RECEIVER_KEY.search(key)))
+        and (SECRET_NAME.search(key) or holds_secret(key, str(value)) or (is_receiver and RECEIVER_KEY.search(key)))
     ):
         yield str(value)

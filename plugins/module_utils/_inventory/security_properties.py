@@ -5,8 +5,10 @@
 from __future__ import annotations
 
 import difflib
+import re
 
 from .._base.mechanisms import MECHANISMS, OAUTH
+from .._base.problems import Findings
 from .._base.values import BadValueError
 from .._config import jaas, oauth
 from .._config.found import AUTHORIZER, IS_OPEN, SUPER_USERS
@@ -51,6 +53,39 @@ SMALLEST = {
 SHORTEST_LOGIN, LONGEST_LOGIN = 10_000, 10**12
 # Java knows other values too, but nodes cannot connect to each other with them.
 CHOICES = {CONTEXT: (TLS_13, TLS_12, "TLS"), "ssl.endpoint.identification.algorithm": ("https", "HTTPS", "")}
+
+# Settings that switch off a check, as a property or as a parameter in a URL, each with what is given up and what to do instead.
+CHECKS_OFF = {
+    r"endpoint\.identification\.algorithm=$|(hostname[._]?verification(\.enabled)?|verify[._]?hostnames?)=false"
+    r"|(ssl|tls)(Allow)?InvalidHostName(s|Allowed)=true": (
+        "the check of host names, so anyone with a certificate from a trusted CA can pose as the server",
+        "add the missing name to the server's certificate; for a node of the collection, list it in kafka_tls_names",
+    ),
+    r"(trustServerCertificate|trust[._]?all([._]?cert\w*)?|(tls|ssl)[._]?(insecure|AllowInvalidCertificates)|skip[._]?verify)=true"
+    r"|(verifyServerCertificate|(ssl|tls)[._]verify|validate[._]certs|certificate\.check(\.enabled)?)=false"
+    r"|ssl[._]?mode=trust|sslfactory=[a-z.]*NonValidatingFactory|strict[._]?host[._]?key[._]?checking=(no|false)": (
+        "the check of the server's identity, so anyone on the network can pose as the server and read the login",
+        "make the client trust the server's CA or key",
+    ),
+    r"ssl[._]?mode=disabled?|\b(useSSL|encrypt)=false": (
+        "TLS, so anyone on the network can read and change the data",
+        "use TLS with a check of the server's certificate",
+    ),
+    r"ssl\.allow\.(dn|san)\.changes=true": (
+        "the check that a reloaded certificate keeps its subject and names, so a wrong one can lock out nodes or clients",
+        "restart the node to load such a certificate",
+    ),
+}
+
+
+def warn_checks_off(where: tuple[str, str], key: str, value: str, findings: Findings) -> None:
+    """Warn about a setting that switches off a security check. Only the matching words are shown: the rest may be secret."""
+    for pattern, (loss, remedy) in CHECKS_OFF.items():
+        if found := re.search(rf"(?:{pattern})(?![\w-])", f"{key}={value.strip()}", re.IGNORECASE):
+            is_parameter = found.start() > len(key)
+            shown = None if is_parameter else found[0].partition("=")[2] or "''"
+            fix = f"Remove {found[0] if is_parameter else 'it'}, and {remedy}"
+            findings.warning("security_check_off", where, shown, f"switches off {loss}", fix)
 
 
 def refuse_owned(key: str) -> None:

@@ -17,7 +17,7 @@ from .._config.listeners import build_listeners, list_listeners
 from .._config.property_types import base_name, newest_definition, whole_number
 from .._config.security import LIFETIME
 from .._model.model import Cluster, Model, Node
-from .security_properties import BACKOFF, MAX_BACKOFF, OF_OAUTH
+from .security_properties import BACKOFF, MAX_BACKOFF, OF_OAUTH, warn_checks_off
 
 
 def check_security(model: Model, cluster: Cluster, findings: Findings) -> None:
@@ -31,6 +31,10 @@ def check_security(model: Model, cluster: Cluster, findings: Findings) -> None:
             is_reachable &= _check_suites(cluster, node, listener, findings)
             if OAUTH in listener.mechanisms:
                 _check_backoff(node, listener, findings)
+        for key, value in node.properties.items():
+            # Without TLS, Kafka's own settings for it have no effect.
+            if listeners or not base_name(key).startswith("ssl."):
+                warn_checks_off((node.name, key), key, value, findings)
         if node.is_broker:
             _warn_unused(node, listeners, findings)
     if is_reachable and any(handshake.select_limits(node.properties) for node in nodes):

@@ -26,6 +26,7 @@ SECRET_HOLDERS = (
     "grafana_settings",
     "host_download_proxy",
     "kafka_connect_connection",
+    "kafka_connect_properties",
     "kafka_connectors",
     "kafka_mirrors",
     "kafka_users",
