@@ -115,10 +115,10 @@ def _open(address: str, login: Login, redirects: int = _MOST_REDIRECTS) -> Any:
             **options,
         )
     except HTTPError as error:
-        if error.code not in _REDIRECTS or not redirects or not error.url.startswith(("http://", "https://")):
+        if error.code not in _REDIRECTS or not redirects or not error.filename.startswith(("http://", "https://")):
             raise
         with error:
-            target = error.url
+            target = error.filename
     return _open(target, login if _find_server(target) == _find_server(address) else None, redirects - 1)
 
 
@@ -135,7 +135,7 @@ def _download(address: str, path: str, tick: Tick, login: Login = None) -> Optio
     except HTTPError as error:
         text, asked = f"HTTP {error.code} {error.reason}", str(error.headers.get("Retry-After", ""))
         if error.code < 500 and error.code not in (408, 429):
-            hint = _advise_login(address, error.url, login) if error.code in (401, 403) else ""
+            hint = _advise_login(address, error.filename, login) if error.code in (401, 403) else ""
             raise InstallError(_found(address, text) + hint + _advise_bypass(address)) from error
         return Fault(text, wait=int(asked) if asked.isdecimal() else THROTTLED_PAUSE if error.code == 429 else 0)
     except (OSError, ValueError, HTTPException) as error:

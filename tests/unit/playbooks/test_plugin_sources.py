@@ -23,11 +23,12 @@ PLAY = """
   vars:
     steps: "{{ lookup('kraftops.kafka.component_steps', 'kafka', stage=['plugins']).kafka.steps + worker.kafka_connect.steps }}"
     worker: "{{ lookup('kraftops.kafka.component_steps', 'kafka_connect', stage=['plugins']) }}"
-    moved: "{{ steps | map(attribute='artifact_install') | list | to_json | replace('\\"/opt/', '\\"' ~ playbook_dir ~ '/opt/') }}"
   tasks:
     - ansible.builtin.debug: {msg: "{{ [steps, __kafka_model] }}"}
-    - kraftops.kafka.artifact_install: "{{ item }}"
-      loop: "{{ (moved ~ ' ') | from_json }}"
+    - kraftops.kafka.artifact_install: "{{ item | combine(moved) }}"
+      loop: "{{ steps | map(attribute='artifact_install') | list }}"
+      vars:
+        moved: {root: "{{ playbook_dir ~ item.root }}", work_dir: "{{ playbook_dir ~ item.work_dir | default(item.root) }}"}
 """
 UNINSTALL = """
 - hosts: node
