@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Optional
 
@@ -135,8 +135,6 @@ def describe_mirror(
     names = layout.name_mirror_connectors(mirror.name)
     if mirror.state == ABSENT:
         return [{"name": name, "state": ABSENT, "config": {}} for name in names]
-    # With a prefix, MirrorMaker skips the topics whose names say that they came from the target.
-    returning = rf",(.*\.)?{write_patterns([f'{connect.cluster}.*'])}" if mirror.prefix else ""
     config = {
         **DEFAULTS,
         **COMPRESSION,
@@ -148,7 +146,7 @@ def describe_mirror(
         f"{TARGET}alias": connect.cluster,
         "replication.policy.class": PREFIXED_NAMES if mirror.prefix else SAME_NAMES,
         "topics": write_patterns(mirror.topics),
-        "topics.exclude": INTERNAL_TOPICS + returning,
+        "topics.exclude": _write_excluded(connect.cluster, mirror),
         "groups": write_patterns(mirror.groups),
     }
     for prefix, connection, password in (
@@ -175,6 +173,30 @@ def add_marks(config: Mapping[str, str], marks: Mapping[str, str]) -> dict[str, 
 def matches_pattern(pattern: str, name: str) -> bool:
     """Return whether a declared name or prefix covers a topic or a group."""
     return name.startswith(pattern[:-1]) if pattern.endswith("*") else name == pattern
+
+
+def intersect_patterns(patterns: Collection[str], others: Collection[str]) -> list[str]:
+    """Return patterns for the names that both lists match."""
+    shared = set(patterns) & set(others)
+    for wide, narrow in ((patterns, others), (others, patterns)):
+        prefixes = tuple(pattern[:-1] for pattern in wide if pattern.endswith("*"))
+        shared.update(pattern for pattern in narrow if pattern.startswith(prefixes))
+    return sorted(shared)
+
+
+def map_copies(target: str, mirror: Mirror, topics: Collection[str]) -> dict[str, str]:
+    """Return the names and prefixes that a mirror copies of these, each with what it becomes on the target."""
+    excluded = re.compile(_write_excluded(target, mirror).replace(",", "|"))
+    return {
+        topic: f"{_name_alias(mirror)}.{topic}" if mirror.prefix or topic.endswith("heartbeats") else topic
+        for topic in intersect_patterns(mirror.topics, topics)
+        if not excluded.fullmatch(topic)
+    }
+
+
+def _write_excluded(target: str, mirror: Mirror) -> str:
+    """With a prefix, MirrorMaker also skips the topics whose names say that they came from the target."""
+    return INTERNAL_TOPICS + (rf",(.*\.)?{write_patterns([f'{target}.*'])}" if mirror.prefix else "")
 
 
 def find_config_problems(config: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:

@@ -5,7 +5,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
+from dataclasses import replace
+from functools import partial
 from itertools import combinations
 
 from .._access.declared import NAME
@@ -13,7 +15,7 @@ from .._base import values
 from .._base.mechanisms import SCRAM_512
 from .._base.problems import Findings
 from .._connect.layout import name_mirror_user
-from .._connect.mirror_config import find_config_problems
+from .._connect.mirror_config import find_config_problems, intersect_patterns, map_copies
 from .._model.connect import ABSENT, ConnectGroup, Connection, Mirror
 from .._model.model import Cluster, Model
 from .connect_variables import (
@@ -30,6 +32,8 @@ from .variable_parsers import text_matching
 
 # Kafka takes the text before the first dot of a topic's name for the prefix.
 _parse_prefix = text_matching(re.compile("[A-Za-z0-9][A-Za-z0-9_-]*"), "word of letters, digits, _ and -", "east")
+# A mirror with the name of its target.
+Link = tuple[str, Mirror]
 
 
 def find_connection(cluster: Cluster, user: str) -> Connection:
@@ -83,46 +87,70 @@ def read_mirror(model: Model, group: ConnectGroup, name: str, entry: Entry) -> M
     )
 
 
+def list_links(groups: Iterable[ConnectGroup]) -> list[Link]:
+    """Return the mirrors that are not absent."""
+    return [(group.cluster, mirror) for group in groups for mirror in group.mirrors.values() if mirror.state != ABSENT]
+
+
 def check_mirrors(groups: Iterable[ConnectGroup], findings: Findings) -> None:
     """Report mirrors that share a topic or a user, and messages that would be copied in a circle."""
-    mirrors: list[tuple[str, Mirror]] = []
-    for group in groups:
-        mirrors += [(group.cluster, mirror) for mirror in group.mirrors.values() if mirror.state != ABSENT]
-    for (cluster, mirror), (other_cluster, other) in combinations(mirrors, 2):
+    links = list_links(groups)
+    for (cluster, mirror), (other_cluster, other) in combinations(links, 2):
         where = (other_cluster, f"{MIRRORS}[{other.name}]")
-        if cluster == other_cluster and (shared := _intersect(_copy(mirror, ["*"]), _copy(other, ["*"]))):
+        if cluster == other_cluster and (shared := intersect_patterns(_copy(cluster, mirror), _copy(cluster, other))):
             why = f"can write to the same topics as the mirror {mirror.name}: {shared[0]}"
             findings.problem(where, None, why, "Narrow their topics, or give each its own prefix")
         if name_mirror_user(cluster, mirror.name) == name_mirror_user(other_cluster, other.name):
             why = f"would have the same user as the mirror {mirror.name} of {cluster}"
             findings.problem(where, None, why, "Rename one of them")
-    for cluster, mirror in mirrors:
-        if mirror.source_cluster != cluster and _comes_back(mirrors, mirror, [cluster], _copy(mirror, ["*"])):
-            why = f"its copies are mirrored back to {mirror.source_cluster}, where it would copy them again"
-            fix = "Give the mirrors prefixes that their topics do not match, or set state: absent for one direction"
-            findings.problem((cluster, f"{MIRRORS}[{mirror.name}]"), None, why, fix)
+    _check_circles([link for link in links if _can_return(link, links)], findings)
 
 
-def _comes_back(mirrors: list[tuple[str, Mirror]], first: Mirror, path: list[str], topics: list[str]) -> bool:
-    """Return whether topics on the last cluster of a path reach the first mirror again."""
-    if path[-1] == first.source_cluster:
-        return bool(_copy(first, topics))
-    return bool(topics) and any(
-        _comes_back(mirrors, first, [*path, cluster], _copy(mirror, topics))
-        for cluster, mirror in mirrors
-        if mirror.source_cluster == path[-1] and cluster not in path
-    )
+def _check_circles(links: list[Link], findings: Findings) -> None:
+    fix = "Give each mirror the name of its source cluster as its prefix, narrow their topics, or set state: absent for one direction"
+    for first in links:
+        circle = _find_circle(links, [first], _copy(*first))
+        # Version 0.3.0 accepts a circle through a `from` with addresses, and a switch-over may have stopped one of its mirrors.
+        is_named = all(mirror.source_cluster for _cluster, mirror in circle)
+        report = findings.problem if is_named else partial(findings.warning, "mirror_circle")
+        for (source, _before), (cluster, mirror) in zip([*circle[-1:], *circle], circle):
+            why = f"its copies are mirrored back to {source}, where it would copy them again without end"
+            report((cluster, f"{MIRRORS}[{mirror.name}]"), None, why, fix)
 
 
-def _copy(mirror: Mirror, topics: list[str]) -> list[str]:
-    """Return what a mirror makes of some topics, as patterns on its target."""
-    return [f"{mirror.prefix}.{topic}" if mirror.prefix else topic for topic in _intersect(mirror.topics, topics)]
+def _can_return(link: Link, links: list[Link]) -> bool:
+    """Return whether a mirror, and one that writes to its source, let its copies pass. This spares a mesh the search of all paths."""
+    copies = [f"{link[1].prefix}.*" if link[1].prefix else "*"]
+    passing = [other for other in links if _copy(other[0], replace(other[1], topics=["*"]), copies)]
+    return link in passing and any(_feeds(other, link) for other in passing)
 
 
-def _intersect(patterns: list[str], others: list[str]) -> list[str]:
-    """Return patterns for the names that both lists match."""
-    shared = set(patterns) & set(others)
-    for wide, narrow in ((patterns, others), (others, patterns)):
-        prefixes = tuple(pattern[:-1] for pattern in wide if pattern.endswith("*"))
-        shared.update(pattern for pattern in narrow if pattern.startswith(prefixes))
-    return sorted(shared)
+def _find_circle(links: list[Link], path: list[Link], topics: list[str]) -> list[Link]:
+    """Return the mirrors of an endless circle that topics enter after a path. A circle may pass a mirror twice."""
+    for link in links:
+        if _feeds(path[-1], link) and (copies := _copy(*link, topics)):
+            circles = [path[start:] for start, earlier in enumerate(path) if earlier is link]
+            if endless := next(filter(_is_endless, circles), None):
+                return endless
+            if len(circles) < 2 and (endless := _find_circle(links, [*path, link], copies)):
+                return endless
+    return []
+
+
+def _is_endless(circle: list[Link]) -> bool:
+    """Return whether any topic lasts three rounds. Only the second shows each mirror all the prefixes of the circle."""
+    topics = ["*"]
+    for link in circle * 3:
+        topics = _copy(*link, topics)
+    return bool(topics)
+
+
+def _feeds(link: Link, following: Link) -> bool:
+    """Return whether a mirror writes to the source of another cluster's mirror."""
+    (cluster, mirror), (other_cluster, other) = link, following
+    is_source = other.source_cluster == cluster or bool(set(other.source.servers) & set(mirror.target.servers))
+    return is_source and cluster != other_cluster
+
+
+def _copy(cluster: str, mirror: Mirror, topics: Collection[str] = ("*",)) -> list[str]:
+    return list(map_copies(cluster, mirror, topics).values())

@@ -75,3 +75,27 @@ class Inventory:
     def tree(self) -> dict[str, Any]:
         """Return the whole model as plain data."""
         return read_plain(self.model())
+
+
+class Sites(Inventory):
+    """The clusters paris and milan, each on one host that also runs a worker."""
+
+    def __init__(self) -> None:
+        """Declare no topic and no mirror."""
+        super().__init__(0, 0, monitoring=False)
+        single = {"kafka_node_id": 1, "kafka_replication_factor": 1, "kafka_min_insync_replicas": 1}
+        for name in ("paris", "milan"):
+            self.add(f"{name}-1", "kafka_brokers", kafka_cluster_name=name, kafka_quorum_sizes=[1], **single)
+        self.groups["kafka_controllers"] = self.groups["kafka_connect"] = list(self.hostvars)
+        self.set("all", kafka_connect_password="Zq81-xxTr0vW")
+
+    def mirror(self, source: str = "paris", target: str = "milan", **keys: Any) -> Sites:
+        """Declare the only mirror of a target, for all topics unless `keys` name some."""
+        self.set(f"{target}-1", kafka_mirrors={source: {"from": source, "topics": ["*"], **keys}})
+        return self
+
+    def said(self) -> list[str]:
+        """Return the warnings of a valid inventory, without those about its small size."""
+        checked, small = self.check(), ("combined_nodes", "no_racks", "one_controller", "one_replica")
+        assert checked["problems"] == []
+        return [format_finding(item) for item in checked["warnings"] if item["name"] not in small]
