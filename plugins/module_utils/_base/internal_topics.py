@@ -12,5 +12,7 @@ KAFKA_TOPICS = frozenset(
     ("__cluster_metadata", "__consumer_offsets", "__remote_log_metadata", "__share_group_state", "__transaction_state")
 )
 CONNECT_TOPICS = ("__connect_configs", "__connect_offsets", "__connect_status")
+# Where schema registries keep their schemas by default.
+SCHEMAS = "_schemas"
 # Without a declaration, balance.yml raises their replication factor to kafka_replication_factor.
 INTERNAL_TOPICS = KAFKA_TOPICS | {CANARY, *CONNECT_TOPICS}

@@ -15,7 +15,7 @@ from .._admin.resources import NewTopic
 from .._base.next_step import AGAIN, NextStep
 from .._base.text import shorten_names
 from . import layout
-from .mirror_config import RunningMirror, list_source_acls
+from .mirror_config import RunningMirror, list_source_acls, matches_pattern
 
 SOURCE_ID, ACCEPTED = f"{layout.MARK}source.id", f"{layout.MARK}accepted"
 POLICY, LATER = "cleanup.policy", "topics that appear later"
@@ -183,6 +183,11 @@ def _find_losses(mirror: RunningMirror, survey: Survey) -> Iterator[tuple[str, s
 def _list_notes(mirror: RunningMirror, survey: Survey) -> Iterator[str]:
     if survey.skipped:
         yield f"these topics count as internal or as copies, and are not mirrored: {shorten_names(survey.skipped)}"
+    seen = {*survey.source.topics, *survey.skipped}
+    if idle := [
+        item for item in mirror.topics if item not in seen and not any(matches_pattern(item, name) for name in seen)
+    ]:
+        yield f"the source has no topic to copy for {shorten_names(idle)}. If it should, correct `topics`: only a final * is a wildcard"
     harmless = []
     for topic, source in survey.source.topics.items():
         target = survey.target.topics.get(mirror.name_target(topic), source)

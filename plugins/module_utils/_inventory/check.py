@@ -30,6 +30,8 @@ from . import security_users as _users_input
 from . import variable_types as _variable_types
 from . import variable_unread as _unread_variables
 from .cluster_fault_tolerance import describe_tolerance
+from .cluster_message_sizes import check_message_sizes
+from .cluster_neighbours import check_neighbours
 from .cluster_quorum import check_quorum
 from .components import CONNECT, EXTERNAL, KAFKA, MONITORING, select_workers
 from .host_plugins import check_plugins
@@ -40,6 +42,7 @@ from .property_tiered_storage import check_tiered_storage
 from .secret_references import with_references
 from .security_authorities import check_folders
 from .security_logins import check_logins, with_plain_logins
+from .variable_patterns import check_patterns, list_known_topics
 from .variable_reader import UNSET, HostReader
 
 SECRETS = (
@@ -91,8 +94,13 @@ def inventory_check(
     _log_shipper_input.check_shipper(groups, hostvars, defaults, refused, run)
     versions = {host: model.clusters[worker.cluster].version for host, worker in model.workers.items()}
     missing = _artifact_input.check_artifacts(groups, hostvars, defaults, components, refused, run, versions)
-    _topics_input.check_topics(model, readers, refused, run)
-    _users_input.check_users(model, readers, refused, run)
+    topics = _topics_input.check_topics(model, readers, refused, run)
+    model = replace(model, replications=_topics_input.check_spare_replicas(model, topics, run))
+    check_message_sizes(model, topics, run)
+    check_neighbours(model, topics, run)
+    known_topics = list_known_topics(model, topics)
+    check_patterns(model, readers, known_topics, run)
+    _users_input.check_users(model, readers, refused, known_topics, run)
     _alertmanager_input.check_receivers(model.monitoring_nodes, readers, refused, run)
     check_grafana(model, readers, refused, run)
     check_prometheus(model, readers, defaults, run)
@@ -114,7 +122,7 @@ def inventory_check(
     warnings, acknowledged = model.sift_warnings(found.warnings)
     notes = {name: describe_tolerance(model, name) + describe_log_limits(model, name) for name in model.clusters}
     if not problems:
-        model = replace(model, declared_partitions=_topics_input.count_partitions(model, readers))
+        model = replace(model, declared_partitions=_topics_input.count_partitions(model, topics))
     return {
         "model": to_plain(
             with_references(replace(with_plain_logins(model, readers), missing_programs=missing), hostvars)

@@ -110,7 +110,8 @@ def parse_groups(value: object) -> list[str]:
 
 
 def _parse_patterns(value: object, name: str) -> list[str]:
-    parse = text_matching(re.compile(rf"(?!\.\*){name}\*?"), "list of names or prefixes", "[orders, shop-*]")
+    example = '[orders, shop-*], and no regular expression: write "*" for .*, shop-* for shop-.+, and [a, b] for a|b'
+    parse = text_matching(re.compile(rf"(?!\.\*){name}\*?"), "list of names or prefixes", example)
     return list(dict.fromkeys(values.parse_elements(value, parse, "names", '["orders", "shop-*"]')))
 
 

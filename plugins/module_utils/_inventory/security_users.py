@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Optional
 
@@ -13,7 +13,10 @@ from .._access.declared import (
     ALLOW,
     CLUSTER_NAME,
     DENY,
+    PREFIXED,
+    TOPIC,
     Access,
+    DeclaredAcl,
     find_problems,
     has_token,
     keeps_password,
@@ -31,6 +34,7 @@ from .._config.listeners import list_for_clients
 from .._config.security import ANONYMOUS, find_super_users
 from .._model.model import Cluster, Model, Node
 from .security_principals import check_own_names, find_renamed
+from .variable_patterns import Names, find_expressions
 from .variable_reader import HostReader
 
 VARIABLES = USERS, ACLS, QUOTAS = "kafka_users", "kafka_acls", "kafka_quotas"
@@ -43,14 +47,15 @@ Finding = tuple[str, str, str]
 class Declaration:
     """Users, ACLs and quotas, checked once for all nodes that declare the same ones."""
 
-    def __init__(self, cluster: Cluster, given: Mapping[str, Any]) -> None:
-        """Find the problems and the warnings."""
+    def __init__(self, cluster: Cluster, given: Mapping[str, Any], topics: Sequence[str] = ()) -> None:
+        """Find the problems and the warnings. `topics` is from list_known_topics."""
         self.given = given
         lists = given.get(USERS) or {}, given.get(ACLS) or [], given.get(QUOTAS) or []
         self.problems = [_split_problem(problem) for problem in find_problems(*lists)]
         self.access: Optional[Access] = None if self.problems else parse_access(*lists)
         self.problems += _find_ineffective(cluster, self.access) if self.access else ()
         self.warnings = list(_find_undeclared(cluster, self.access)) if self.access else []
+        self.warnings += _find_expressions(self.access, lists[1], topics) if self.access else ()
         present = [
             str(name) for name, item in lists[0].items() if not isinstance(item, Mapping) or item.get("state") != ABSENT
         ]
@@ -60,7 +65,11 @@ class Declaration:
 
 
 def check_users(
-    model: Model, readers: Mapping[str, HostReader], refused: Container[tuple[str, str]], findings: Findings
+    model: Model,
+    readers: Mapping[str, HostReader],
+    refused: Container[tuple[str, str]],
+    topics: Names,
+    findings: Findings,
 ) -> None:
     """Check the users of each node; values in `refused` are already reported."""
     for cluster in model.clusters.values():
@@ -76,7 +85,7 @@ def check_users(
                 continue
             declaration = next((item for item in known if item.given == given), None)
             if declaration is None:
-                known.append(declaration := Declaration(cluster, given))
+                known.append(declaration := Declaration(cluster, given, topics.get(cluster.name, ())))
             _report(cluster, node, declaration, findings)
             if node.is_broker and not any((host, name) in refused for name in VARIABLES):
                 brokers.setdefault(declaration, []).append(host)
@@ -163,6 +172,21 @@ def _find_undeclared(cluster: Cluster, access: Access) -> Iterator[Advice]:
     if left and any(acl.principal == "User:*" and acl.permission == ALLOW for acl in access.acls):
         why = f"{shorten_names(left)}: has state: absent, but its certificate or token still has the permissions of *"
         yield Advice("", USERS, "", why, f"Add a deny rule to {ACLS}", "absent_user_has_access")
+
+
+def _find_expressions(access: Access, given: list[DeclaredAcl], topics: Sequence[str]) -> Iterator[Advice]:
+    """Yield the patterns that look like regular expressions. As a denial, such a pattern protects nothing."""
+    single = parse_access({}, given).acls
+    patterns: dict[tuple[str, str, str], set[str]] = {}
+    for acl in access.acls:
+        key = ACLS if acl in single else USERS, acl.principal.removeprefix("User:"), acl.resource
+        patterns.setdefault(key, set()).add(acl.name + "*" * (acl.pattern == PREFIXED))
+    users: dict[Finding, list[str]] = {}
+    for (variable, user, resource), names in patterns.items():
+        for why, fix in find_expressions(names, topics if resource == TOPIC else ()):
+            users.setdefault((variable, why, fix), []).append(user)
+    for (variable, why, fix), named in sorted(users.items()):
+        yield Advice("", variable, "", f"{shorten_names(sorted(set(named)))}: {why}", fix, "pattern_like_expression")
 
 
 def _find_other_logins(cluster: Cluster, broker: Node, access: Access) -> Iterator[Advice]:

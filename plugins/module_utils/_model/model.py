@@ -27,6 +27,7 @@ from .settings import (
     LocalLogin,
     OAuthSettings,
     Plugin,
+    Replication,
 )
 
 UNKNOWN_ID = -1
@@ -257,6 +258,8 @@ class Model:
     """How the lag exporter connects to each found cluster that has one."""
     declared_partitions: int = 0
     """The partitions in kafka_topics of all clusters together."""
+    replications: dict[str, list[Replication]] = field(default_factory=dict)
+    """By cluster, the topics whose replication differs from the cluster's."""
     workers: dict[str, Worker] = field(default_factory=dict)
     connect: dict[str, ConnectGroup] = field(default_factory=dict)
     """By cluster; only for clusters that have workers."""
@@ -315,6 +318,7 @@ _ONLY_FOR_PYTHON = {
     "firewalls",
     "consumer_policies",
     "declared_partitions",
+    "replications",
     "missing_programs",
     "properties",
     "log_levels",

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Optional
 
 from .._admin.tiered import REMOTE
-from .._base.internal_topics import KAFKA_TOPICS
+from .._base.internal_topics import CONNECT_TOPICS, KAFKA_TOPICS, SCHEMAS
 from .._base.next_step import AGAIN, NextStep, join_variables
 from .._config.property_types import TOPIC, normalize_value, whole_number
 from .._planning import data_loss
@@ -26,6 +26,12 @@ DANGEROUS = {
     POLICY: "log.cleanup.policy",
     MIN_ISR: "min.insync.replicas",
     "unclean.leader.election.enable": "unclean.leader.election.enable",
+}
+# What more partitions do to the owner of a topic.
+HARM_OF_GROWTH = {
+    **dict.fromkeys(KAFKA_TOPICS, "Kafka would no longer find what it has stored there"),
+    CONNECT_TOPICS[0]: "the workers of Kafka Connect would no longer start",
+    SCHEMAS: "a schema registry would no longer start",
 }
 INTERNAL = "__"
 ALLOW_DELETE = "kafka_topics_allow_delete"
@@ -150,8 +156,8 @@ def _change(plan: TopicPlan, topic: Declared, there: Existing, seen: Seen, allow
     elif topic.partitions is not None and topic.partitions > there.partitions:
         plan.grow[topic.name] = there.partitions, topic.partitions
         plan.warnings.append(_about_keys(topic, there))
-        if topic.name in KAFKA_TOPICS and topic.name not in allowed.data_loss:
-            why = f"with {topic.partitions} instead of {there.partitions} partitions, Kafka would no longer find what it has stored there"
+        if topic.name in HARM_OF_GROWTH and topic.name not in allowed.data_loss:
+            why = f"with {topic.partitions} instead of {there.partitions} partitions, {HARM_OF_GROWTH[topic.name]}"
             plan.ask_confirmation(data_loss.CONFIRM, topic.name, why)
     changes = {
         key: (there.configs.get(key) if key in there.own else None, value)

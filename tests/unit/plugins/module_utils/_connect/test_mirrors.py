@@ -401,3 +401,11 @@ def test_a_mirror_whose_topic_is_rejected_is_held(site):
     result = site.run_module(kafka_mirror_topics.main, {"connectors": site.declare()})
     assert result["held"] == NAMES
     assert "orders-new: PolicyViolation" in result["problems"][0]
+
+
+def test_a_pattern_that_matches_no_topic_of_the_source_is_named(site):
+    site.source.logs = {"orders-eu": []}
+    result = site.apply(topics=["orders-.*", "orders-eu", "later"], check=True)
+    assert (result["problems"], len(result["notes"])) == ([], 1)
+    assert "the source has no topic to copy for orders-.*, later." in result["notes"][0]
+    assert site.apply(topics=["orders-*"], check=True)["notes"] == []

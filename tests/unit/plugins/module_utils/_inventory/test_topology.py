@@ -43,6 +43,7 @@ def test_empty_inventory(defaults: Any) -> None:
         "acknowledged": {},
         "clock_tolerance": 1,
         "declared_partitions": 0,
+        "replications": {},
         "connect": {},
         "workers": {},
         "external_clusters": {},

@@ -274,3 +274,11 @@ def test_compaction_and_the_end_of_tiered_storage_need_a_confirmation(config, wh
     (problem,) = made(topic, seen=seen).problems
     assert why in problem
     assert made(topic, seen=seen, data_loss=frozenset({"orders"})).problems == []
+
+
+@pytest.mark.parametrize("name", ["_schemas", "__connect_configs"])
+def test_a_topic_that_needs_one_partition_grows_only_with_a_confirmation(name: str) -> None:
+    seen = replace(SEEN, topics={name: replace(ORDERS, partitions=1)}, names=frozenset({name}))
+    [problem] = made({"name": name, "partitions": 3}, seen=seen).problems
+    assert problem.endswith(f"would no longer start. To confirm, run again with -e kafka_confirm_data_loss={name}")
+    assert made({"name": name, "partitions": 3}, seen=seen, data_loss=frozenset({name})).problems == []
