@@ -35,6 +35,8 @@ argument_specs:
           - comment_in_secret
           - confirmation_in_inventory
           - connect_group_ignored
+          - connector_rights
+          - connector_setting_ignored
           - controller_ip_address
           - controllers_migrating
           - dashboards_folder
@@ -62,7 +64,9 @@ argument_specs:
           - kernel_settings_stay
           - left_behind
           - line_break_in_secret
+          - message_size_limit
           - metrics_without_tls
+          - mirror_circle
           - monitoring_memory
           - network_file_system
           - no_effect
@@ -81,6 +85,7 @@ argument_specs:
           - only_tls_1_3
           - packages_not_checked
           - password_without_tls
+          - pattern_like_expression
           - pip_missing
           - plugin_directory
           - port_changes
@@ -90,7 +95,9 @@ argument_specs:
           - readable_secrets
           - retention_changes
           - root_file_system
+          - secret_in_config
           - secret_key_removed
+          - security_check_off
           - security_step_pending
           - service_user_shell
           - services_left_running
@@ -100,10 +107,13 @@ argument_specs:
           - smaller_log_files
           - socket_buffer_limit
           - spinning_disk
+          - topic_of_another_program
+          - topic_without_spare_replica
           - undeclared_user
           - uneven_racks
           - unknown_logger
           - unmanaged_service
+          - unresolved_reference
           - untested_system
           - unused_variable
           - users_differ
