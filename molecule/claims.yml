@@ -551,13 +551,14 @@ claims:
       connectors come through a roll
   manuals:
     cluster: K45
-    minutes: 10
+    minutes: 13
     affected_by:
-      [plugins/module_utils/_connect/access.py, plugins/module_utils/_connect/command.py, plugins/module_utils/_connect/offsets.py,
+      [plugins/module_utils/_connect/connector_rights.py, plugins/module_utils/_connect/command.py, plugins/module_utils/_connect/offsets.py,
        plugins/module_utils/_inventory/host_plugins.py, docs/neighbors.md]
     shows: >-
       Debezium for MariaDB reads its schema history back with the rights that the run grants; its driver comes from a repository with a login, and works
-      only beside it; kafka-connectors shows a trace, restarts a task, and resets, moves and restores offsets after a confirmation; a Streams
+      only beside it; heartbeats, a dead letter queue and exactly-once get their rights; a secret in a config stays out of output and topics;
+      kafka-connectors shows a trace, restarts a task, and resets, moves and restores offsets after a confirmation; a Streams
       application and a console's requests work with the rights in the manual
   mirror:
     cluster: K36

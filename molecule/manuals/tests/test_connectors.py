@@ -37,6 +37,11 @@ def count_first(live):
     return [row["id"] for row in read_sink(live)].count(1)
 
 
+def count_messages(live, topic):
+    ends = live.run("node-1", f"kafka-get-offsets --topic {topic} || true")
+    return sum(map(int, re.findall(r":(\d+)$", ends, re.MULTILINE)))
+
+
 def wait_until_running(live):
     wait_for("both connectors", 60, lambda: RUNNING.match(live.hosts[WORKER].run(f"{COMMAND} list").stdout))
 
@@ -67,6 +72,43 @@ def test_the_schema_history_is_read_back_after_a_restart(live):
     # The binary log has no names of columns, so only the history knows them.
     assert pass_row(live)["color"] == "green"
     assert count_first(live) == copies, "the connector must not have started over"
+
+
+def test_further_topics_get_their_rights_and_a_secret_in_a_config_stays_hidden(live):
+    header = "Bearer Zq7vK2pLx9TmW4sRb8Nc"
+    source = {
+        "heartbeat.interval.ms": 1000,
+        "provide.transaction.metadata": True,
+        "offsets.storage.topic": "offsets.shop",
+        "transforms": "tag",
+        "transforms.tag.type": "org.apache.kafka.connect.transforms.InsertField$Value",
+        "transforms.tag.static.field": "tag",
+        "transforms.tag.static.value": header,
+    }
+    strict = {
+        "connector.class": "org.apache.kafka.connect.file.FileStreamSinkConnector",
+        "file": "/dev/null",
+        "topics": "shop.shop.numbers",
+        "value.converter": "org.apache.kafka.connect.converters.IntegerConverter",
+        "errors.tolerance": "all",
+        "errors.deadletterqueue.topic.name": "rejected",
+        "errors.deadletterqueue.topic.replication.factor": 1,
+    }
+    changes = {"shop-db": {"config": source}, "strict": {"user": "archive", "config": strict}}
+    properties = {"exactly.once.source.support": "enabled", "example.header": header}
+    try:
+        done = run_book("connect", "--diff", changes=changes, kafka_connect_properties=properties)
+        assert ("[secret_in_config]" in done.output, header in done.output) == (True, False)
+        pass_row(live)
+        assert json.loads(live.run(WORKER, f"tail -1 {SINK}"))["tag"] == header
+        for topic in ("rejected", "offsets.shop", "__debezium-heartbeat.shop", "shop.transaction"):
+            wait_for(f"a message in {topic}", 30, lambda topic=topic: count_messages(live, topic))
+        stored = "find /var/lib/kafka -path '*/__connect_configs*' -name '*.log' | xargs cat | tr -cd '[:print:]'"
+        configs = live.run("node-1", stored)
+        assert ("transforms.tag.static.value" in configs, header in configs) == (True, False)
+    finally:
+        run_book("connect", changes={"strict": {"state": "absent"}})
+    assert pass_row(live)
 
 
 def test_the_driver_works_only_beside_its_connector(live):

@@ -28,6 +28,10 @@ def declare(live, block, user):
     return f"/root/{user}.properties"
 
 
+def list_denials(live, user):
+    return live.run(NODE, f"grep -h 'User:{user} is Denied' /var/log/kafka/*.log; true").splitlines()
+
+
 @pytest.mark.parametrize("protocol", ["classic", "streams"])
 def test_a_streams_application_counts_and_restores_its_state(live, protocol):
     settings = declare(live, STREAMS, "counts")
@@ -42,8 +46,7 @@ def test_a_streams_application_counts_and_restores_its_state(live, protocol):
             live.run(NODE, "systemctl stop counts")
     finally:
         print(live.run(NODE, "systemctl stop counts; journalctl --unit=counts --lines=60 --output=cat"))
-    denied = live.run(NODE, "grep -h 'User:counts is Denied' /var/log/kafka/*.log; true")
-    assert denied.strip() == ""
+    assert list_denials(live, "counts") == []
 
 
 def test_a_console_sees_topics_groups_and_configs_and_changes_nothing(live):
@@ -53,6 +56,7 @@ def test_a_console_sees_topics_groups_and_configs_and_changes_nothing(live):
     assert "log.dirs=" in live.run(NODE, f"kafka-configs {login} --describe --all --broker 1")
     refused = live.hosts[NODE].run(f"kafka-topics {login} --delete --topic shop")
     assert "TopicAuthorizationException" in refused.stdout + refused.stderr
+    assert "DELETE" in list_denials(live, "console")[-1].upper()
 
 
 def test_a_registry_gets_a_compacted_topic_with_one_partition(live):

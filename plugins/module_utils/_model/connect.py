@@ -42,7 +42,7 @@ class Worker:
     properties: dict[str, str] = field(default_factory=dict)
     log_levels: dict[str, str] = field(default_factory=dict)
     plugins: list[Plugin] = field(default_factory=list)
-    """Each `folder` is <PLUGINS>/<version>/plugin/plugin-<version>. Its parent holds nothing else, and so suits plugin.path."""
+    """Each has its `folder`, and the entry of plugin.path that leads to it."""
     plugin_dirs: list[str] = field(default_factory=list)
     authority: str = ""
     """The folder of the REST API's certificate authority on the control node."""
