@@ -97,6 +97,8 @@ def test_further_topics_get_their_rights_and_a_secret_in_a_config_stays_hidden(l
     changes = {"shop-db": {"config": source}, "strict": {"user": "archive", "config": strict}}
     properties = {"exactly.once.source.support": "enabled", "example.header": header}
     try:
+        # The workers restart before the connectors change, so a source must have its own offsets topic first.
+        assert header not in run_book("connect", "--diff", changes=changes).output
         done = run_book("connect", "--diff", changes=changes, kafka_connect_properties=properties)
         assert ("[secret_in_config]" in done.output, header in done.output) == (True, False)
         pass_row(live)
