@@ -31,7 +31,7 @@ from . import variable_types as _variable_types
 from . import variable_unread as _unread_variables
 from .cluster_fault_tolerance import describe_tolerance
 from .cluster_message_sizes import check_message_sizes
-from .cluster_neighbours import check_neighbours
+from .cluster_neighbors import check_neighbors
 from .cluster_quorum import check_quorum
 from .components import CONNECT, EXTERNAL, KAFKA, MONITORING, select_workers
 from .host_plugins import check_plugins
@@ -97,7 +97,7 @@ def inventory_check(
     topics = _topics_input.check_topics(model, readers, refused, run)
     model = replace(model, replications=_topics_input.check_spare_replicas(model, topics, run))
     check_message_sizes(model, topics, run)
-    check_neighbours(model, topics, run)
+    check_neighbors(model, topics, run)
     known_topics = list_known_topics(model, topics)
     check_patterns(model, readers, known_topics, run)
     _users_input.check_users(model, readers, refused, known_topics, run)

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 import yaml
 
+from ansible_collections.kraftops.kafka.plugins.module_utils._connect import offsets
 from ansible_collections.kraftops.kafka.plugins.module_utils._host.cluster_probe import View, cluster_metrics
 from ansible_collections.kraftops.kafka.plugins.module_utils._lag.page import HELP
 from ansible_collections.kraftops.kafka.plugins.module_utils._monitoring.runbook_links import find_panel_id
@@ -44,7 +45,7 @@ CORE_WITH_BRAKE = {"KafkaDiskBrakeOn"}
 CORE_WITH_WORKERS = {name for name in ALERTS if ALERTS[name]["file"] == "connect.yml"}
 # Playbooks that pages may name; those that other parts of the collection bring are named already.
 PLAYBOOKS = {path.stem for path in ROOT.glob("playbooks/*.yml")}
-COMMANDS = {tool.name for tool in _tools.TOOLS}
+COMMANDS = {*(tool.name for tool in _tools.TOOLS), offsets.COMMAND}
 OLD = ("jmx-broker-3.9.2", "jmx-controller-3.9.2")
 NEW = ("jmx-broker-4.3.1", "jmx-controller-4.3.1")
 CHECKS = ("textfile", "textfile-tls", "kafka-log-check", "kafka-log-shipper", "kafka-canary")

@@ -27,7 +27,7 @@ NEEDS = (
 )
 
 
-def check_neighbours(model: Model, declared: Topics, findings: Findings) -> None:
+def check_neighbors(model: Model, declared: Topics, findings: Findings) -> None:
     """Check the declared topics, and the mirrors that would write into a registry's topic."""
     for cluster, topics in declared.items():
         defaults = read_default(model, cluster, "log.cleanup.policy"), count_default_partitions(model, cluster)
