@@ -34,11 +34,12 @@ def run_command(arguments: Sequence[str]) -> int:
         if not os.access(layout.CERTIFICATE_FILE, os.R_OK):
             raise RefusedError(f"{layout.CERTIFICATE_FILE} cannot be read. Run this with sudo, on a worker.")
         for line in _carry_out(Rest.local(), given):
-            print(hide_secrets(line), flush=True)
+            sys.stdout.write(f"{hide_secrets(line)}\n")
+            sys.stdout.flush()  # the way back must be on the screen before the offsets change
     except (RefusedError, RestError) as error:
         is_down = isinstance(error, RestError) and not error.status
         advice = f"\nUse another worker, or start this one: systemctl start {layout.UNIT}" if is_down else ""
-        print(hide_secrets(f"{error}{advice}"), file=sys.stderr)
+        sys.stderr.write(hide_secrets(f"{error}{advice}\n"))
         return 1
     return 0
 

@@ -45,9 +45,9 @@ NAMES = [
 ]
 
 
-def declare(config: Any, secrets: Any = None, rights: Any = RIGHTS, properties: Any = None, **nodes: Any) -> Inventory:
+def declare(config: Any, secrets: Any = None, rights: Any = None, properties: Any = None, **nodes: Any) -> Inventory:
     """Return a secured cluster with the connector db, whose user is cdc."""
-    inventory = Inventory()
+    inventory, rights = Inventory(), RIGHTS if rights is None else rights
     inventory.set("all", kafka_security="tls+scram", kafka_users={"cdc": {"password": PASSWORD, **rights}}, **nodes)
     inventory.groups["kafka_connect"] = ["worker-1"]
     inventory.hostvars["worker-1"] = {

@@ -82,7 +82,9 @@ def test_every_ring_of_three_is_refused_exactly_if_it_copies_for_ever() -> None:
 
 def test_any_mirrors_between_three_clusters_are_refused_exactly_if_they_copy_for_ever() -> None:
     chance, ways = random.Random(1), list(permutations("abc", 2))  # noqa: S311
-    compare([chance.choice(list_links(*way)) for way in chance.sample(ways, chance.randint(3, 6))] for _ in range(400))
+    compare(
+        [chance.choice(list_links(*way)) for way in chance.sample(ways, chance.randint(3, 6))] for _number in range(400)
+    )
 
 
 def test_a_circle_with_a_detour_is_found() -> None:
