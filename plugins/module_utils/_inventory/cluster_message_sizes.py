@@ -7,13 +7,14 @@ The sizes of fetches are not among them: a broker always returns the first batch
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import NamedTuple
 
 from .._base.problems import Findings
 from .._base.text import shorten_names
 from .._base.values import LARGEST_INT
 from .._config.property_types import whole_number
+from .._connect.connector_rights import DATA, list_needs
 from .._connect.mirror_config import DEFAULTS, intersect_patterns, map_copies
 from .._model.connect import ABSENT, Mirror
 from .._model.model import Model
@@ -23,8 +24,6 @@ from .connect_variables import CONNECTORS, MIRRORS
 from .property_relations import REQUEST
 
 MESSAGE, SEGMENT = "max.message.bytes", "segment.bytes"
-# The keys with which source connectors usually name their topics, and whether those are prefixes.
-WRITTEN = {"topic": "", "kafka.topic": "", "topic.prefix": "*"}
 PRODUCER = {"max.request.size": 1 << 20, "buffer.memory": 32 << 20}
 # Kafka's default for messages is 1 MiB and the 12 bytes before a batch, which a limit of 1 MiB does not contradict.
 BATCH_HEADER, REQUEST_ROOM = 12, 1 << 20
@@ -38,6 +37,10 @@ class Limit(NamedTuple):
     value: int
     place: str
     room: int = 0
+
+
+# A topic or a prefix, the size that it allows, and limits that its messages must pass.
+Way = tuple[str, int, list[Limit]]
 
 
 class _Limits:
@@ -71,8 +74,7 @@ def check_message_sizes(model: Model, declared: Topics, findings: Findings) -> N
         findings.warning("message_size_limit", (limit.cluster, limit.name), limit.value, why, fix)
 
 
-def _list_ways(model: Model, clusters: Mapping[str, _Limits]) -> Iterator[tuple[str, int, list[Limit]]]:
-    """Yield a topic or a prefix, the size that it allows, and limits that its messages must pass."""
+def _list_ways(model: Model, clusters: Mapping[str, _Limits]) -> Iterator[Way]:
     for own in clusters.values():
         for topic in (*own.topics, "*"):
             yield topic, own.find(topic, MESSAGE).value, [own.find(topic, SEGMENT), own.defaults[REQUEST]]
@@ -81,19 +83,18 @@ def _list_ways(model: Model, clusters: Mapping[str, _Limits]) -> Iterator[tuple[
         if mirror.source_cluster in clusters:
             yield from _follow_mirror(mirror, clusters[mirror.source_cluster], clusters[cluster], producer)
         else:
-            yield from _follow_producer(list(map_copies(cluster, mirror, ["*"]).values()), clusters[cluster], producer)
+            yield from _follow_producer(map_copies(cluster, mirror, ["*"]).values(), clusters[cluster], producer)
     for cluster, group in model.connect.items():
         for name, connector in group.connectors.items():
-            config = connector.config
-            if connector.state != ABSENT and not {"topics", "topics.regex"} & config.keys():
-                written = [config[key] + end for key, end in WRITTEN.items() if config.get(key)]
-                producer = _read_producer(model, cluster, f"{CONNECTORS}[{name}]", config)
+            if connector.state != ABSENT:
+                needs = list_needs(connector, group.connection, is_exactly_once=False)
+                # A lone * means that the config does not tell where the records go.
+                written = {need.name for need in needs if need.kind == DATA and "write" in need.operations} - {"*"}
+                producer = _read_producer(model, cluster, f"{CONNECTORS}[{name}]", connector.config)
                 yield from _follow_producer(written, clusters[cluster], producer)
 
 
-def _follow_mirror(
-    mirror: Mirror, source: _Limits, target: _Limits, producer: list[Limit]
-) -> Iterator[tuple[str, int, list[Limit]]]:
+def _follow_mirror(mirror: Mirror, source: _Limits, target: _Limits, producer: list[Limit]) -> Iterator[Way]:
     for topic, copy in map_copies(target.cluster, mirror, [*source.topics, "*"]).items():
         allowed, limits = source.find(topic, MESSAGE), [*producer, target.defaults[REQUEST], target.find(copy, SEGMENT)]
         # A copy that the mirror creates gets the source's limit, unless that is from server.properties.
@@ -102,7 +103,7 @@ def _follow_mirror(
         yield f"{topic} of {source.cluster}", allowed.value, limits
 
 
-def _follow_producer(written: list[str], own: _Limits, producer: list[Limit]) -> Iterator[tuple[str, int, list[Limit]]]:
+def _follow_producer(written: Collection[str], own: _Limits, producer: list[Limit]) -> Iterator[Way]:
     for topic in intersect_patterns(written, [*own.topics, "*"]):
         yield topic, own.find(topic, MESSAGE).value, producer
 
