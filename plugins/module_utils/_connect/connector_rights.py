@@ -39,7 +39,8 @@ def list_needs(connector: Connector, connection: Connection, is_exactly_once: bo
     config = {key: value.strip() for key, value in connector.config.items() if value.strip()}
     if is_sink(connector):
         key = "consumer.override.group.id"
-        yield _claim(key, GROUP, config.get(key, f"connect-{connector.name}"), ("read",))
+        # Connect resets a sink's offsets by deleting its group, as the connector's user.
+        yield _claim(key, GROUP, config.get(key, f"connect-{connector.name}"), ("read", "delete"))
         if (key := "errors.deadletterqueue.topic.name") in config:
             yield _claim(key, TOPIC, config[key], _PUBLISH)
     elif is_exactly_once or OFFSETS_TOPIC in config:

@@ -119,6 +119,7 @@ def _find_missing_rights(need: Need, user: str, access: Access) -> Iterator[tupl
         rules = [acl for acl in own if acl.operation in (operation, "all")]
         allowed = [acl for acl in rules if acl.permission == ALLOW and acl.resource == need.resource]
         what = f"{operation} {'its topics' if need.name == '*' and is_some else f'the {need.resource} {need.name}'}"
+        what += " in a reset of its offsets" if operation == "delete" else ""
         if wanted in access.absent_acls or not find_uncovered([wanted], [a for a in rules if a.permission != ALLOW]):
             yield f"the connector must {what}, but {ACLS} takes that from {user}", f"Remove that entry from {ACLS}"
             return

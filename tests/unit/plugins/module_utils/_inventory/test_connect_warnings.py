@@ -26,6 +26,7 @@ HISTORY = "schema.history.internal"
 JSON = "org.apache.kafka.connect.json.JsonConverter"
 SOURCE = {"connector.class": "FileStreamSource", "topic": "shop"}
 SINK = {"connector.class": "S3Sink", "topics": "clicks"}
+SINK_GROUP = ("read group connect-db", "delete group connect-db")
 POSTGRES = {"connector.class": "io.debezium.connector.postgresql.PostgresConnector", "topic.prefix": "shop"}
 MYSQL = {
     **POSTGRES,
@@ -106,7 +107,7 @@ def keep(topic: str) -> set[str]:
         ({**SIGNALS, "signal.consumer.security.protocol": "SSL"}, set()),
         ({**SIGNALS, "signal.kafka.bootstrap.servers": "elsewhere:9092"}, set()),
         ({**SOURCE, "offsets.storage.topic": "positions"}, keep("positions")),
-        ({**SINK, "errors.deadletterqueue.topic.name": "failed"}, {*publish("failed"), "read group connect-db"}),
+        ({**SINK, "errors.deadletterqueue.topic.name": "failed"}, {*publish("failed"), *SINK_GROUP}),
     ],
 )
 def test_a_connector_gets_the_rights_for_its_own_bookkeeping(config, granted):
@@ -136,7 +137,7 @@ def test_the_signal_channel_logs_in_only_to_the_workers_cluster():
 )
 def test_nothing_is_granted_for_a_pattern_or_a_reserved_name(key, name):
     inventory = declare({**SINK, key: name})
-    assert read_grants(inventory) <= {"read group connect-db"}
+    assert read_grants(inventory) <= {*SINK_GROUP}
     [warning] = read_warnings(inventory)
     assert f"[{key}]" in warning
     assert "Set a name of its own" in warning
@@ -189,6 +190,13 @@ def test_an_acl_that_takes_a_granted_right_away_is_named(entry):
     acl = {"principal": "cdc", "operation": "read", "topic": "history.shop", **entry}
     [warning] = read_warnings(declare(MYSQL, kafka_acls=[acl]))
     assert "must read the topic history.shop, but kafka_acls takes that from cdc" in warning
+
+
+def test_a_denied_deletion_of_a_sinks_group_is_named_with_its_purpose():
+    acl = {"principal": "cdc", "operation": "delete", "group": "*", "permission": "deny"}
+    assert "must delete the group connect-db in a reset of its offsets" in " ".join(
+        read_warnings(declare(SINK, kafka_acls=[acl]))
+    )
 
 
 def test_exactly_once_gets_transactional_ids_but_not_the_workers_topic():
