@@ -558,8 +558,8 @@ claims:
     shows: >-
       Debezium for MariaDB reads its schema history back with the rights that the run grants; its driver comes from a repository with a login, and works
       only beside it; heartbeats, a dead letter queue and exactly-once get their rights; a secret in a config stays out of output and topics;
-      kafka-connectors shows a trace, restarts a task, and resets, moves and restores offsets after a confirmation; a Streams
-      application and a console's requests work with the rights in the manual
+      kafka-connectors shows a trace, restarts a task, and resets, moves and restores offsets after a confirmation, also if they name a secret; a killed
+      reset keeps them; a Streams application and a console's requests work with the rights in the manual
   mirror:
     cluster: K36
     minutes: 23
@@ -580,4 +580,5 @@ claims:
     affected_by: [roles/kafka_connect/*, roles/kafka_uninstall/*, playbooks/replace_authority.yml, plugins/module_utils/_firewall/*]
     shows: >-
       two workers of Kafka 3.9.2 run a mirror behind firewalls; no message is missing after a new certificate or CA, an upgrade, or an uninstall and a new
-      set-up; *long:* the authorities of both clusters are replaced, but only while the workers keep up
+      set-up; either worker resets a sink's offsets, but not a mirror's; *long:* the authorities of both clusters are replaced, but only while the
+      workers keep up; two clusters mirror all topics to each other

@@ -36,6 +36,13 @@ def read_pids(live):
     return live.everywhere("systemctl show --value --property=MainPID kafka_connect", live.workers)
 
 
+def confirm(live, host, command):
+    """Type a command of kafka-connectors, and then again with what its refusal says to add."""
+    refused = live.hosts[host].run(command)
+    assert (refused.rc, refused.stdout) == (1, ""), refused.stderr
+    return live.run(host, f"{command} {refused.stderr.rpartition('add: ')[2]}")
+
+
 def find_private_folder():
     """Return the folder with the inventory's passwords and authorities."""
     return Path(os.environ["ANSIBLE_INVENTORY"].split(",")[0]) / ".kafka_tls"

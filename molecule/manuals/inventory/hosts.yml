@@ -15,7 +15,7 @@ kafka:
     kafka_min_insync_replicas: 1
     kafka_broker_properties: { offsets.topic.num.partitions: 3, transaction.state.log.num.partitions: 3, group.initial.rebalance.delay.ms: 0 }
     # The schema history gets neither a topic nor a right here.
-    kafka_topics: [{ name: shop, partitions: 1 }, { name: shop.shop.numbers, partitions: 1 }]
+    kafka_topics: [{ name: shop, partitions: 1 }, { name: shop.shop.numbers, partitions: 1 }, { name: shop.lines, partitions: 1 }]
     kafka_users:
       cdc:
         password: "{{ lookup('ansible.builtin.password', inventory_dir ~ '/.kafka_tls/cdc.password', length=24) }}"

@@ -8,12 +8,18 @@ import shlex
 
 from tests.lab.change import words
 from tests.lab.clients import write
-from tests.lab.connect import read_pids, run_book
+from tests.lab.connect import confirm, read_pids, run_book
 from tests.lab.live import wait_for
 
 testinfra_hosts = ["ansible://worker-1"]
 WORKER, SINK, COMMAND = "worker-1", "/srv/sink/numbers", "kafka-connectors"
 MISTYPED = "mistyped-secret"
+# The command is killed when the connector has stopped, and the file with its old offsets is about to get its name.
+KILLED = f"""
+import os, runpy, sys
+sys.addaudithook(lambda event, _arguments: event == "os.rename" and os.kill(os.getpid(), 9))
+runpy.run_path("/usr/local/bin/{COMMAND}", run_name="__main__")
+"""
 RUNNING = re.compile(r"archive: running\n  task 0: running on worker-1:8083\nshop-db: running\n  task 0: running")
 
 
@@ -44,13 +50,6 @@ def count_messages(live, topic):
 
 def wait_until_running(live):
     wait_for("both connectors", 60, lambda: RUNNING.match(live.hosts[WORKER].run(f"{COMMAND} list").stdout))
-
-
-def confirm(live, command):
-    """Type a command, and then again with what its refusal says to add."""
-    refused = live.hosts[WORKER].run(command)
-    assert (refused.rc, refused.stdout) == (1, ""), refused.stderr
-    return live.run(WORKER, f"{command} {refused.stderr.rpartition('add: ')[2]}")
 
 
 def test_a_second_run_changes_nothing_and_no_file_has_the_login(live):
@@ -105,6 +104,9 @@ def test_further_topics_get_their_rights_and_a_secret_in_a_config_stays_hidden(l
         assert json.loads(live.run(WORKER, f"tail -1 {SINK}"))["tag"] == header
         for topic in ("rejected", "offsets.shop", "__debezium-heartbeat.shop", "shop.transaction"):
             wait_for(f"a message in {topic}", 30, lambda topic=topic: count_messages(live, topic))
+        saved = live.run(WORKER, f"{COMMAND} offsets shop-db --save").strip()
+        confirm(live, WORKER, f"{COMMAND} move-offsets shop-db {saved}")
+        pass_row(live)
         stored = "find /var/lib/kafka -path '*/__connect_configs*' -name '*.log' | xargs cat | tr -cd '[:print:]'"
         configs = live.run("node-1", stored)
         assert ("transforms.tag.static.value" in configs, header in configs) == (True, False)
@@ -151,7 +153,7 @@ def test_a_failed_task_is_shown_without_secrets_and_restarted(live):
 
 def test_a_source_reads_its_table_again_after_a_reset(live):
     copies = count_first(live)
-    confirm(live, f"{COMMAND} reset-offsets shop-db")
+    confirm(live, WORKER, f"{COMMAND} reset-offsets shop-db")
     wait_until_running(live)
     wait_for("the new snapshot", 60, lambda: count_first(live) > copies)
     assert count_first(live) == copies + 1
@@ -164,7 +166,7 @@ def test_a_sink_skips_ahead_and_returns_with_the_printed_command(live):
     offsets = json.loads(live.run(WORKER, f"{COMMAND} offsets archive"))["offsets"]
     offsets[0]["offset"]["kafka_offset"] += 1
     write(live, "/root/offsets.json", json.dumps({"offsets": offsets}), WORKER)
-    said = confirm(live, f"{COMMAND} move-offsets archive /root/offsets.json")
+    said = confirm(live, WORKER, f"{COMMAND} move-offsets archive /root/offsets.json")
     assert "archive: stopped" in live.run(WORKER, f"{COMMAND} list")
     run_book("connect")
     pass_row(live)
@@ -172,6 +174,45 @@ def test_a_sink_skips_ahead_and_returns_with_the_printed_command(live):
 
     live.run(WORKER, re.search(r"run: (.*)", said)[1])
     wait_for("the skipped row", 60, lambda: skipped in [row["id"] for row in read_sink(live)])
+
+
+def test_a_sink_reads_its_topic_again_after_a_reset(live):
+    copies = count_first(live)
+    confirm(live, WORKER, f"{COMMAND} reset-offsets archive")
+    assert count_first(live) > copies
+
+
+def test_a_killed_change_keeps_the_offsets_and_the_playbook_starts_the_connector(live):
+    copies = count_first(live)
+    killed = live.hosts[WORKER].run(f"python3 -B -c {shlex.quote(KILLED)} reset-offsets shop-db --confirm shop-db")
+    assert (killed.failed, "run the playbook connect" in killed.stdout) == (True, True), killed.stderr
+    refused = live.hosts[WORKER].run(f"{COMMAND} restart shop-db")
+    assert (refused.rc, refused.stderr) == (
+        1,
+        "shop-db is stopped. Give it `state: running`, and run the playbook connect.\n",
+    )
+    run_book("connect")
+    assert count_first(live) == copies
+
+
+def test_offsets_that_name_a_secret_are_edited_in_a_saved_file(live):
+    path = "/srv/sink/lines"
+    config = {"connector.class": "org.apache.kafka.connect.file.FileStreamSourceConnector", "topic": "shop.lines"}
+    before = count_messages(live, "shop.lines")
+    live.run(WORKER, f"seq 3 >> {path}; chmod 0644 {path}")
+    try:
+        run_book("connect", changes={"lines": {"user": "cdc", "config": config, "secrets": {"file": path}}})
+        wait_for("the lines", 30, lambda: count_messages(live, "shop.lines") == before + 3)
+        show = f"{COMMAND} offsets lines | tee /root/lines.json"
+        shown = wait_for("the stored offset", 30, lambda: json.loads(live.run(WORKER, show))["offsets"])
+        assert shown[0]["partition"] == {"filename": "********"}
+        refused = live.hosts[WORKER].run(f"{COMMAND} move-offsets lines /root/lines.json --confirm lines")
+        saved = live.run(WORKER, refused.stderr.rpartition("run: ")[2]).strip()
+        live.run(WORKER, f"""sed -i "s/: [0-9]*$/: $(($(wc -c < {path}) - 2))/" {saved}""")
+        confirm(live, WORKER, f"{COMMAND} move-offsets lines {saved}")
+        wait_for("the last line again", 30, lambda: count_messages(live, "shop.lines") == before + 4)
+    finally:
+        run_book("connect", changes={"lines": {"state": "absent"}})
 
 
 def test_an_ordinary_user_is_told_to_use_sudo(live):

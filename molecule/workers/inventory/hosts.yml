@@ -29,6 +29,12 @@ kafka_connect:
     kafka_connect_password: "{{ lookup('ansible.builtin.password', inventory_dir ~ '/.kafka_tls/connect.password', length=24) }}"
     kafka_connect_heap: 384m
     kafka_connect_java_options: ["-XX:TieredStopAtLevel=1"]
+    plugin_folder: "{{ lookup('ansible.builtin.env', 'XDG_CACHE_HOME') or '~/.cache' | expanduser }}/kraftops.kafka/connectors"
+    kafka_connect_plugin_dirs: [/srv/sink]
+    kafka_connect_plugins:
+      - file: connect-file-3.9.2.jar
+        digest: sha256:7b675694e926bbf607cb99c0af1b3f9adb5ab960a1428c641a02dad257e95d49
+        source: "{{ plugin_folder }}"
     kafka_mirrors:
       orders: { from: east, password: "{{ kafka_connect_password }}", topics: [orders], groups: [orders-*] }
 monitoring:

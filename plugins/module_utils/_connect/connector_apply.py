@@ -14,7 +14,7 @@ from .._model.connect import ABSENT, PAUSED, RUNNING, STOPPED
 from .connector_config import CLASS
 from .connector_plan import Change, find_missing_plugins, summarize_state
 from .logins import hide_secrets, list_files
-from .rest import FAILED, LiveConnector, Rest, RestError, Status, locate_connector
+from .rest import LiveConnector, Rest, RestError, Status, locate_connector
 
 STEADY_SECONDS, TIMEOUT_SECONDS = 15, 180
 _VERBS = {RUNNING: "resume", PAUSED: "pause", STOPPED: "stop"}
@@ -117,7 +117,7 @@ def _send_change(rest: Rest, change: Change) -> None:
 
 
 def _list_failures(live: Optional[LiveConnector]) -> list[Status]:
-    return [status for status in (live.status, *live.tasks.values()) if status.state == FAILED] if live else []
+    return list(live.failures.values()) if live else []
 
 
 def _watch_changes(rest: Rest, changes: list[Change]) -> dict[str, str]:

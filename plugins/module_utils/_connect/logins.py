@@ -19,6 +19,8 @@ from .._config import jaas
 from .._model.connect import Connection
 from . import layout
 
+MASK = "********"
+
 
 @dataclass(frozen=True, repr=False)
 class Secrets:
@@ -112,6 +114,6 @@ def read_worker_secrets() -> set[str]:
 def hide_secrets(text: str) -> str:
     """Return a text of Connect without any secret of this worker: errors quote the values that references stand for."""
     for secret in sorted(read_worker_secrets(), key=len, reverse=True):
-        text = text.replace(secret, "********")
+        text = text.replace(secret, MASK)
     # An error may quote only a part of a secret, or the config of a connector that was made by hand.
-    return EMBEDDED_SECRET.sub("********", text)
+    return EMBEDDED_SECRET.sub(MASK, text)

@@ -62,6 +62,12 @@ class LiveConnector(NamedTuple):
         """Whether one of its tasks has failed."""
         return any(task.state == FAILED for task in self.tasks.values())
 
+    @property
+    def failures(self) -> dict[str, Status]:
+        """The statuses of what has failed, by a name such as "Task 0"."""
+        parts = {"The connector": self.status, **{f"Task {key}": task for key, task in sorted(self.tasks.items())}}
+        return {part: status for part, status in parts.items() if status.state == FAILED}
+
 
 def read_worker_file() -> layout.WorkerFile:
     """Return the settings of this host's worker; raise RestError if it is not set up."""
