@@ -124,7 +124,7 @@ def test_clusters_that_mirror_all_topics_to_each_other_copy_each_message_once(li
             mirror |= {"password": read_passwords()["connect"], "config": {"refresh.topics.interval.seconds": 5}}
             hosts[host] = {"kafka_cluster_name": target, "kafka_mirrors": {source: mirror}}
         (tmp_path / "both.json").write_text(json.dumps({"kafka_connect": {"hosts": hosts}}), "utf-8")
-        return "-i", os.environ["ANSIBLE_INVENTORY"], "-i", f"{tmp_path}/both.json"
+        return [f"--inventory={path}" for path in (*os.environ["ANSIBLE_INVENTORY"].split(","), tmp_path / "both.json")]
 
     def pass_topic(name):
         """Write other numbers to a new topic on each side, and wait for both copies."""
