@@ -61,6 +61,7 @@ clusters:
   K43: {hosts: "`molecule/release_0_3/inventory`, Debian 13, with TLS, logins and ACLs"}
   K44: {hosts: "`molecule/tuning/inventory`, Debian 13"}
   K45: {hosts: "`molecule/manuals/inventory`, Debian 13, with TLS, logins and ACLs"}
+  K46: {hosts: "`molecule/connect_0_3/inventory`, Debian 13, with TLS, logins and ACLs"}
   K50: {hosts: "`molecule/machine/inventory`: Debian 13 under qemu, with 2 GiB, chrony and XFS on a second disk, and a container that monitors it"}
   K23: {hosts: "`molecule/systems/inventory` and `more`: a stand-in for Rocky Linux 9 with dnf and Python 3.9, and Debian 12; firewalld and ufw"}
 
@@ -428,6 +429,14 @@ claims:
     affected_by: *stored
     shows: >-
       the same upgrade from version 0.3.0 restarts no node; the nodes get their reserve, and systemd no longer limits their starts
+  connect_0_3:
+    cluster: K46
+    minutes: 10
+    fresh: true
+    affected_by: [tools/record/releases.py, plugins/module_utils/_connect/*, roles/kafka_connect/*, docs/upgrading.md]
+    shows: >-
+      the same upgrade for workers, connectors and mirrors of version 0.3.0 restarts only the connectors that the plan names, and loses no message;
+      a mirror is then switched over; an earlier switch-over stays, and the commands in the manual find the messages that it has skipped
   found_0_2:
     cluster: K39
     minutes: 10

@@ -1,14 +1,6 @@
 ---
 - name: Fetch a connector
-  hosts: worker-1
-  gather_facts: false
-  tasks:
-    - name: Converge | Fetch the file connectors with Maven
-      ansible.builtin.command:
-        argv: [mvn, -q, -B, "dependency:copy", "-Dartifact=org.apache.kafka:connect-file:3.9.2", "-DoutputDirectory={{ plugin_folder }}"]
-        creates: "{{ plugin_folder }}/connect-file-3.9.2.jar"
-      delegate_to: localhost
-      vars: { ansible_become: false }
+  ansible.builtin.import_playbook: ../shared/file_connectors.yml
 
 - name: Start the firewalls
   hosts: east-1:worker-1

@@ -36,6 +36,12 @@ def read_pids(live):
     return live.everywhere("systemctl show --value --property=MainPID kafka_connect", live.workers)
 
 
+def read_sink(live, name):
+    """Return the numbers that a file sink has written, on whichever workers its task has run."""
+    files = live.everywhere(f"cat /srv/sink/{name} 2>/dev/null; true", live.workers)
+    return list(map(int, " ".join(files.values()).split()))
+
+
 def confirm(live, host, command):
     """Type a command of kafka-connectors, and then again with what its refusal says to add."""
     refused = live.hosts[host].run(command)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import base64
+import json
 import shlex
 from dataclasses import dataclass
 
@@ -75,6 +76,13 @@ def connect(live, cluster, name):
 def wait_for_copy(target, last):
     """Return when the target has exactly the numbers from 1 to `last`."""
     wait_for("the copy", 30, lambda: set(target.read()) == set(range(1, last + 1)))
+
+
+def delete_records(live, host, topic, offset):
+    """Delete the messages before an offset in the first partition."""
+    wanted = json.dumps({"version": 1, "partitions": [{"topic": topic, "partition": 0, "offset": offset}]})
+    live.run(host, shlex.join(["sh", "-c", f"echo '{wanted}' > /tmp/records.json"]))
+    assert f"low_watermark: {offset}" in live.run(host, "kafka-delete-records --offset-json-file /tmp/records.json")
 
 
 def check_group(what, target, group, seen, wanted):

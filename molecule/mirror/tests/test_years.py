@@ -14,7 +14,7 @@ from tests.lab.change import Background, words
 from tests.lab.connect import ask_worker, read_passwords, run_book, wait_for_alert
 from tests.lab.doctor import ask_doctor
 from tests.lab.live import wait_for
-from tests.lab.mirrors import CLIENTS, WORKER, check_group, read_advice, wait_for_copy
+from tests.lab.mirrors import CLIENTS, WORKER, check_group, delete_records, read_advice, wait_for_copy
 
 testinfra_hosts = ["ansible://west-1"]
 CODECS = ("gzip", "snappy", "lz4", "zstd")
@@ -30,12 +30,6 @@ def open_topics(east, west, kinds, **options):
             topic["config"] = {"compression.type": kind}
     run_book("topics", "--limit", "east-1", kafka_topics=topics)
     return ({kind: replace(side, name=f"{side.name}-{kind}") for kind in kinds} for side in (east, west))
-
-
-def delete_records(live, host, topic, offset):
-    wanted = json.dumps({"version": 1, "partitions": [{"topic": topic, "partition": 0, "offset": offset}]})
-    live.run(host, shlex.join(["sh", "-c", f"echo '{wanted}' > /tmp/records.json"]))
-    assert f"low_watermark: {offset}" in live.run(host, "kafka-delete-records --offset-json-file /tmp/records.json")
 
 
 def test_damaged_copies_are_named_and_mended_and_no_group_skips_a_message(live, name, east, west, declare):

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from tests.lab.change import words
-from tests.lab.connect import TLS, ask_worker, confirm, read_passwords, read_pids, run_book
+from tests.lab.connect import TLS, ask_worker, confirm, read_passwords, read_pids, read_sink, run_book
 from tests.lab.firewalls import KNOCK
 from tests.lab.live import Live, wait_for
 from tests.lab.mirrors import connect, read_advice, wait_for_copy
@@ -48,10 +48,6 @@ def check_mirror(live):
     return len(west.read()) - last
 
 
-def read_sink(live):
-    return " ".join(live.everywhere("cat /srv/sink/orders 2>/dev/null; true", live.workers).values()).split()
-
-
 def knock(live, source, host, *ports):
     command = ["python3", "-c", KNOCK, json.dumps([(host, port) for port in ports])]
     return [port for _host, port in json.loads(live.run(source, shlex.join(command)))]
@@ -74,9 +70,9 @@ def test_a_level_is_set_and_taken_out(live, run):
 def test_either_worker_resets_a_sink_and_restores_its_offsets(live, run):
     def count_first():
         """Return how often the sink has written the first message, once it has written a new one."""
-        last = str(send_more(live))
-        wait_for("the sink", 30, lambda: last in read_sink(live))
-        return read_sink(live).count("1")
+        last = send_more(live)
+        wait_for("the sink", 30, lambda: last in read_sink(live, "orders"))
+        return read_sink(live, "orders").count(1)
 
     config = {
         "connector.class": "org.apache.kafka.connect.file.FileStreamSinkConnector",
