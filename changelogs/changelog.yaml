@@ -146,3 +146,56 @@ releases:
     fragments:
     - 0.3.0.yml
     release_date: '2027-01-02'
+  0.4.0:
+    changes:
+      breaking_changes:
+      - Entries of ``host_sysctl`` and ``alertmanager_timings`` are added to the defaults
+        instead of replacing them.
+      - Mirrors compress with gzip, so their connectors restart once. ``site`` fails
+        while a copy lacks messages, and prints the ways out.
+      - More partitions for ``_schemas`` or ``__connect_configs`` need a confirmation.
+        A heap that cannot hold the log cleaner's buffers is refused.
+      - The playbook ``site`` keeps a reserve of 1 % on each of Kafka's file systems.
+        Set ``kafka_disk_reserve`` to 0 to do without.
+      - The playbooks ``balance`` and ``remove`` also plan by traffic. Set ``kafka_balance_traffic_seconds``
+        to 0 to plan as before.
+      bugfixes:
+      - A broker that booted before its controllers could become the leader without
+        its last writes. ``site`` now compares the copies first.
+      - A power cut during a run no longer leaves empty programs, keys or backups.
+      - A switch-over of version 0.3.0 could end without an error although a group
+        skipped messages. This happened if the copy had been deleted or had lost messages,
+        the source's topic had been created again, retention had overtaken the mirror,
+        another producer had written to the copy, or the mirror ran again afterwards.
+        Rewound groups, share and streams groups, and a source that was only partly
+        lost were also at risk. If you have switched over, compare both topics before
+        the source's retention ends. "Check a switch-over of version 0.3.0" in docs/upgrading.md
+        has the commands.
+      - The preflight and the alerts judge clocks under chrony correctly. Clusters
+        can mirror all topics to each other.
+      major_changes:
+      - Every warning has a name that ``kafka_acknowledged_warnings`` can silence.
+        Downloads can have a login and bypass the proxy.
+      - Kafka comes back by itself however late its quorum returns. After a power
+        failure, ``site`` elects the longest copies if all disks are whole.
+      - Mirrors compare their copies with the source, and ``switch_over`` places each
+        group at the copy of its first unread message.
+      - New clusters get a heap, threads and socket buffers that fit their hosts.
+        Existing ones keep theirs until you set ``kafka_tuning`` to ``fit``.
+      - The command ``kafka-connectors`` shows traces, restarts tasks and resets offsets.
+        Connectors get their rights, and can have a separate driver.
+      - The playbook ``free_space`` leads out of full disks, and the optional ``kafka_disk_brake``
+        slows producers down before a disk is full.
+      release_summary: This release is for real machines, which lose power and fill
+        their disks, and for mirrors that you can trust. Inventories and stored data
+        of earlier versions keep working, and no Kafka node restarts. To upgrade,
+        read docs/upgrading.md, and run ``plan`` and then ``site``.
+      security_fixes:
+      - A ``*`` or a reserved name in ``consumer.override.group.id`` leads to no grant.
+        A download passes no login on to another server after a redirect.
+      - Private keys and tokens in a connector's config or a worker's properties become
+        secret files, with one restart. Replace them, because earlier output and the
+        config topic may contain them.
+    fragments:
+    - 0.4.0.yml
+    release_date: '2027-01-08'
