@@ -12,6 +12,7 @@ from .._base.units import format_size
 from .._base.versions import minor_of
 from .._files.java_properties import write_properties
 from .._model.model import Model, Node
+from .._model.settings import UNTUNED
 from .levels import LOADED_PREFIX, ROOT
 from .volume import JSON_LOG, compute_roll_size
 
@@ -160,6 +161,8 @@ def describe_log_limits(model: Model, cluster: str) -> list[str]:
     text = f"Kafka's own logs and a heap dump need at most {' and '.join(limits)}, plus the journal."
     if not all(node.log_sizes_declared for node in model.nodes_of(cluster)):
         text += " A host with a small disk gets smaller log files."
+    if any(not node.heap_declared and node.tuning != UNTUNED for node in model.nodes_of(cluster)):
+        text += " A larger heap that is chosen for a host adds to this."
     return [f"{cluster}: {text}"] if limits else []
 
 
