@@ -113,7 +113,7 @@ def test_large_messages_pass_or_are_named_and_a_share_group_is_named(live, name,
     wait_for("the next messages", 30, lambda: "2" in read_sizes())
     assert read_sizes().count("300000") == 1
 
-    live.run(WORKER, f"kafka-configs --alter --topic {client.name} --add-config max.message.bytes=400000")
+    run_book(*read_advice(refused), kafka_topics=[{"name": client.name, "config": {"max.message.bytes": 400_000}}])
     run_book("connect", *declare(), kafka_copy_again=f"west:{client.name}")
     wait_for("the skipped message", 30, lambda: read_sizes().count("300000") == 3)
 

@@ -89,5 +89,5 @@ def advise_repair(faults: Collection[Fault], target: str, playbook: str = AGAIN)
         yield NextStep(text, playbook, {COPY_AGAIN: ",".join(f"{target}:{copy}" for copy in copies)})
     if rejected := [fault for fault in faults if fault.finding.kind == REJECTED]:
         text = "Let the target take the rejected messages: change that setting in kafka_topics, then apply it"
-        yield NextStep(text, "site")
+        yield NextStep(text, "topics")
         yield NextStep("Only if the mirror may skip them", playbook, {GAPS: name_faults(rejected, target)})

@@ -170,7 +170,8 @@ def test_a_rejected_message_is_named_and_skipped_and_a_compressible_one_passes(s
     sites.produce(5)
     sites.worker.work()
     assert "rejects the messages at offsets 101 to 101" in sites.probe()["lines"][0]
-    skip = sites.switch_over().commands[1]
+    raise_limit, skip = sites.switch_over().commands[:2]
+    assert raise_limit["playbook"] == "topics", "site changes no topic that exists"
     # The probe has just restarted the task.
     sites.worker.crash()
     assert sites.play(skip["playbook"], skip["variables"]).is_green
