@@ -431,7 +431,7 @@ claims:
       the same upgrade from version 0.3.0 restarts no node; the nodes get their reserve, and systemd no longer limits their starts
   connect_0_3:
     cluster: K46
-    minutes: 10
+    minutes: 7
     fresh: true
     affected_by: [tools/record/releases.py, plugins/module_utils/_connect/*, roles/kafka_connect/*, docs/upgrading.md]
     shows: >-

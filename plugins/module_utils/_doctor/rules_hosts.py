@@ -260,7 +260,7 @@ def find_certificate_invalid(case: Case) -> Iterator[Finding]:
 
 @make_rule(Stage.HARMLESS_NOW, "KafkaHostClockSkew")
 def find_clock_off(case: Case) -> Iterator[Finding]:
-    """Find clocks that the preflight would reject."""
+    """Find clocks that differ, even if kafka_clock_tolerance lets a run go on."""
     clocks = measure_clocks(case).items()
     yield from (describe_clock(host, off) for host, off in clocks if MAX_CLOCK_DIFFERENCE < abs(off) < FAR_SECONDS)
 

@@ -98,6 +98,6 @@
   kraftops.kafka.show_text:
     lines:
       - >-
-        {{ __kafka_cluster.name }}: {{ 'Kafka runs, but brokers hold the brake until their disks are below kafka_disk_brake'
+        {{ __kafka_cluster.name }}: {{ 'Kafka runs, but brokers hold the brake until their disks are 5 points below kafka_disk_brake'
                                        if __kafka_space_lifted.holders else 'Kafka runs, and applications can write' }}.
   when: inventory_hostname == __kafka_space_plan.controller
