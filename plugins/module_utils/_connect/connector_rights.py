@@ -19,6 +19,8 @@ EXACTLY_ONCE, OFFSETS_TOPIC = "exactly.once.source.support", "offsets.storage.to
 # A run grants only the first kind. The second would be of that kind, if its name were not a pattern or reserved.
 OWN, FOREIGN, DATA = "own", "foreign", "data"
 TOPIC, GROUP, TRANSACTIONAL_ID = "topic", "group", "transactional_id"
+# The keys with which sources usually name their topics, each with a * if it is a prefix.
+WRITTEN = {"topic.prefix": "*", "kafka.topic": "", "topic": ""}
 _TOPIC_NAME = re.compile(r"[A-Za-z0-9._-]{1,249}")
 _OF_MIRRORS = re.compile(r"mm2-.*\.internal|.*\.(checkpoints|ledger)\.internal")
 _PUBLISH, _KEEP = ("write", "create"), ("read", "write", "create", "describe_configs")
@@ -101,7 +103,7 @@ def _list_reads(config: Mapping[str, str]) -> Iterator[Need]:
 
 def _list_writes(config: Mapping[str, str], is_debezium: bool) -> Iterator[Need]:
     operations = _PUBLISH if "topic.creation.default.partitions" in config else ("write",)
-    key = next(filter(config.get, ("topic.prefix", "kafka.topic", "topic")), "")
+    key = next(filter(config.get, WRITTEN), "")
     # A transformation or a naming strategy may send the records anywhere.
     is_routed = "topic.naming.strategy" in config or any("Rout" in value for value in config.values())
     if is_routed or not _TOPIC_NAME.fullmatch(config.get(key, "")):
@@ -113,4 +115,4 @@ def _list_writes(config: Mapping[str, str], is_debezium: bool) -> Iterator[Need]
             yield _claim(key, TOPIC, config[key], ("create",))
             yield Need(DATA, key, TOPIC, config[key], ("write",))
     else:
-        yield Need(DATA, key, TOPIC, config[key] + ("*" if key == "topic.prefix" else ""), operations)
+        yield Need(DATA, key, TOPIC, config[key] + WRITTEN[key], operations)

@@ -14,7 +14,8 @@ from .._base.problems import Findings
 from .._base.text import shorten_names
 from .._base.values import LARGEST_INT
 from .._config.property_types import whole_number
-from .._connect.connector_rights import DATA, list_needs
+from .._connect.connector_config import is_sink
+from .._connect.connector_rights import WRITTEN
 from .._connect.mirror_config import DEFAULTS, intersect_patterns, map_copies
 from .._model.connect import ABSENT, Mirror
 from .._model.model import Model
@@ -86,10 +87,8 @@ def _list_ways(model: Model, clusters: Mapping[str, _Limits]) -> Iterator[Way]:
             yield from _follow_producer(map_copies(cluster, mirror, ["*"]).values(), clusters[cluster], producer)
     for cluster, group in model.connect.items():
         for name, connector in group.connectors.items():
-            if connector.state != ABSENT:
-                needs = list_needs(connector, group.connection, is_exactly_once=False)
-                # A lone * means that the config does not tell where the records go.
-                written = {need.name for need in needs if need.kind == DATA and "write" in need.operations} - {"*"}
+            if connector.state != ABSENT and not is_sink(connector):
+                written = [connector.config[key] + end for key, end in WRITTEN.items() if connector.config.get(key)]
                 producer = _read_producer(model, cluster, f"{CONNECTORS}[{name}]", connector.config)
                 yield from _follow_producer(written, clusters[cluster], producer)
 
