@@ -34,8 +34,8 @@ class Handler(BaseHTTPRequestHandler):
             worker.state = STATES[last]
         elif self.command == "GET":
             body = {"offsets": worker.offsets}
-        elif worker.state != "STOPPED" or worker.refuses:
-            code, body = 400, {"message": "The offset is not valid."}
+        elif worker.state != "STOPPED" or worker.refusal:
+            code, body = worker.refusal or 400, {"message": "The offset is not valid."}
         else:
             sent = self.rfile.read(int(self.headers.get("Content-Length", 0)))
             changes = json.loads(sent)["offsets"] if self.command == "PATCH" else []
@@ -55,7 +55,7 @@ class Handler(BaseHTTPRequestHandler):
 @pytest.fixture
 def worker(tmp_path, monkeypatch):
     server = HTTPServer(("127.0.0.1", 0), Handler)
-    vars(server).update(name="stock", kind="JdbcSource", state="RUNNING", offsets=OLD, refuses=False)
+    vars(server).update(name="stock", kind="JdbcSource", state="RUNNING", offsets=OLD, refusal=None)
     file = tmp_path / "worker.json"
     file.write_text(json.dumps({"name": "a", "workers": {"a": f"http://127.0.0.1:{server.server_port}"}}), "utf-8")
     (tmp_path / "secrets").mkdir()
@@ -133,10 +133,12 @@ def test_a_refusal_changes_nothing(worker, capsys, arguments, said):
     assert said in capsys.readouterr().err
 
 
-def test_the_connector_runs_again_if_connect_refuses(worker, capsys):
-    worker.refuses = True
+@pytest.mark.parametrize(("status", "names_the_log"), [(400, False), (500, True)])
+def test_the_connector_runs_again_if_connect_refuses(worker, capsys, status, names_the_log):
+    worker.refusal = status
     assert (run_command(RESET), worker.offsets, worker.state) == (1, OLD, "RUNNING")
-    assert "The offset is not valid." in capsys.readouterr().err
+    said = capsys.readouterr().err
+    assert ("The offset is not valid." in said, f"{layout.LOGS}/connect.log" in said) == (True, names_the_log)
 
 
 def test_offsets_that_cannot_be_saved_are_not_changed(worker, capsys, monkeypatch):
