@@ -56,8 +56,8 @@ def told(*arguments: str, env: dict[str, str] | None = None) -> Told:
 
 def agree(*runs: Told) -> None:
     """All plans are one; and each report says of every node what the plan says of it."""
-    assert all(run.plan == runs[0].plan for run in runs), [run.plan for run in runs]
     for run in runs:
+        assert run.plan == runs[0].plan
         if run.report:
             for cluster, plan in run.plan["clusters"].items():
                 _agree(plan, run.report["clusters"][cluster])

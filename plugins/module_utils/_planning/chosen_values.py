@@ -38,9 +38,9 @@ def yield_to(by_hand: set[str], model: Model, nodes: Iterable[NodeState]) -> lis
 
 
 def describe_chosen(
-    model: Model, nodes: Iterable[NodeState], differences: Iterable[Difference], everywhere: bool
+    model: Model, nodes: Iterable[NodeState], differences: Iterable[Difference], *, staying: bool = False
 ) -> list[str]:
-    """Return the chosen values with their reasons: those that change, and all of a new node."""
+    """Return the chosen values with their reasons: those that change and all of a new node, or with `staying` all the others."""
     changing: set[tuple[str, str]] = set()
     for line in differences:
         changing.update((host, line.what) for host in line.hosts or (line.host,))
@@ -51,7 +51,7 @@ def describe_chosen(
         values = []
         for item in node.tuned:
             changes = changes_heap if item["name"] == HEAP else (node.name, item["name"]) in changing
-            if (changes or everywhere or state.is_new) and item["name"] not in state.yielded:
+            if (changes or state.is_new) != staying and item["name"] not in state.yielded:
                 values.append(item)
         shown.append(replace(node, chosen=values))
     return format_chosen(shown)

@@ -69,9 +69,11 @@ def plan_cluster(model: Model, name: str, results: RunResults, options: Options)
 
     plain = _describe_plan(model, state, results, options, plan, upgrade)
     plain["lines"] += [*describe_tiering(state, tiered), *_format_old_java(plan, results)]
+    # These lines stay out of the cluster's plan, so that every playbook writes the same document.
+    staying = describe_chosen(model, state.nodes, plan.phase.differences, staying=True) if options.explain else []
     return {
         "clusters": {name: plain},
-        "lines": plain["lines"],
+        "lines": plain["lines"] + staying,
         "changed": plan.changed,
         "refused": plan.refused,
         "next_steps": plain.get("next_steps", []),
@@ -203,7 +205,7 @@ def _describe_plan(
         plain["lines"] = []
     plain["lines"] += _format_served(state, options) + _format_reach(plan, state)
     if not options.settle:
-        plain["lines"] += describe_chosen(model, state.nodes, plan.phase.differences, options.explain)
+        plain["lines"] += describe_chosen(model, state.nodes, plan.phase.differences)
     if plan.refused:
         plain["lines"] += other_work
     else:

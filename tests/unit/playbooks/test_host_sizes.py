@@ -7,6 +7,7 @@ import json
 import pytest
 
 from ansible_collections.kraftops.kafka.plugins.module_utils._logging.volume import compute_roll_size
+from ansible_collections.kraftops.kafka.plugins.module_utils._tuning.rules import RACK_SELECTOR
 from tests.lab.answers import Record
 from tests.unit.playbooks.conftest import ROOT
 
@@ -112,3 +113,20 @@ def test_an_older_cluster_is_told_what_it_would_gain_and_the_plan_explains_the_s
     assert "broker-1, broker-2, broker-3: num.io.threads = 16 [chosen] one for each of the 16 cores." in said
     assert "[not_tuned]" not in said
     assert "[socket_buffer_limit]" not in said
+
+
+def test_values_that_stay_are_explained_on_the_screen_and_leave_the_document_alone(replay, tmp_path):
+    loaded = {"properties": {"replica.selector.class": RACK_SELECTOR}}
+    changes = [
+        Record("host_info", ["broker-*"], {"report": {"manifest": {"tuning": "fit"}}}),
+        Record("kafka_process_info", ["broker-*"], {"state": {**loaded, "disk": loaded}}),
+    ]
+    said, documents = [], []
+    for run in (["playbooks/plan.yml"], ["site.yml", "--check", "--tags", "kafka"]):
+        done = replay(*run, "-e", f"kafka_plan_file={tmp_path}/plan.json", changes=changes)
+        assert done.code == 0, done.output
+        said.append(" ".join(done.output.split()))
+        documents.append(json.loads((tmp_path / "plan.json").read_text()))
+    assert [output.count("socket.send.buffer.bytes = -1") for output in said] == [1, 1]
+    assert [output.count(f"{RACK_SELECTOR} [chosen]") for output in said] == [1, 0]
+    assert documents[0] == documents[1]
