@@ -172,7 +172,7 @@ releases:
         the source's retention ends. "Check a switch-over of version 0.3.0" in docs/upgrading.md
         has the commands.
       - The preflight and the alerts judge clocks under chrony correctly. Clusters
-        can mirror all topics to each other.
+        can mirror all topics to each other. An intermediate CA may have any key identifier.
       major_changes:
       - Every warning has a name that ``kafka_acknowledged_warnings`` can silence.
         Downloads can have a login and bypass the proxy.

@@ -18,7 +18,7 @@ from ansible.errors import AnsibleActionFail
 from ..module_utils._base.identity import list_certificates
 from ..module_utils._files.atomic import rename_durably, replace_file
 from ..module_utils._files.lasting_folder import find_obstacle
-from ._chain import find_path, format_pem, format_public, is_root, parse_chain
+from ._chain import find_extension, find_path, format_pem, format_public, is_root, parse_chain
 from ._pem import VAULT, read_pem
 
 # Ansible itself needs it, so that only ansible-test imports this file without it.
@@ -149,7 +149,10 @@ def sign_request(
     uses = x509.KeyUsage(digital_signature=True, key_cert_sign=False, crl_sign=False, **NO_USES)
     # Nodes are servers for some connections and clients for others.
     purposes = x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH, ExtendedKeyUsageOID.CLIENT_AUTH])
-    issuer = x509.AuthorityKeyIdentifier.from_issuer_public_key(secret.public_key())
+    # A company's CA may identify its key in any way, and clients do not find an issuer whose identifier differs.
+    identifier = find_extension(signer, x509.SubjectKeyIdentifier)
+    identifier = identifier or x509.SubjectKeyIdentifier.from_public_key(secret.public_key())
+    issuer = x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(identifier)
     for extension, critical in (
         (x509.BasicConstraints(ca=False, path_length=None), True),
         (uses, True),

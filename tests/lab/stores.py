@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime
+import hashlib
 import ipaddress
 import subprocess
 import tempfile
@@ -14,12 +15,26 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import pkcs12
 
 PEM = serialization.Encoding.PEM
+SIGNS_CERTIFICATES = x509.KeyUsage(
+    digital_signature=False,
+    content_commitment=False,
+    key_encipherment=False,
+    data_encipherment=False,
+    key_agreement=False,
+    key_cert_sign=True,
+    crl_sign=True,
+    encipher_only=False,
+    decipher_only=False,
+)
 
 
 class Identity:
-    """A key with its certificate. Without an issuer or with `is_intermediate`, it is a certificate authority."""
+    """A key with its certificate. Without an issuer or with `is_intermediate`, it is a certificate authority.
 
-    def __init__(self, subject, issuer=None, names=(), days=90, uses=(), *, is_intermediate=False):
+    With `is_strict`, an authority has the extensions that clients on Python 3.13 and later insist on.
+    """
+
+    def __init__(self, subject, issuer=None, names=(), days=90, uses=(), *, is_intermediate=False, is_strict=False):
         self.key, self.issuer = ec.generate_private_key(ec.SECP256R1()), issuer
         name, now = x509.Name.from_rfc4514_string(subject), datetime.datetime.now(datetime.timezone.utc)
         builder = (
@@ -33,7 +48,20 @@ class Identity:
             builder = builder.add_extension(x509.SubjectAlternativeName(map(_make_name, names)), critical=False)
         if uses:
             builder = builder.add_extension(x509.ExtendedKeyUsage(uses), critical=False)
+        if is_strict:
+            builder = builder.add_extension(SIGNS_CERTIFICATES, critical=True)
+            builder = builder.add_extension(x509.SubjectKeyIdentifier(self.key_identifier), critical=False)
+            signer = x509.AuthorityKeyIdentifier((issuer or self).key_identifier, None, None)
+            builder = builder.add_extension(signer, critical=False)
         self.certificate = builder.sign((issuer or self).key, hashes.SHA256())
+
+    @property
+    def key_identifier(self):
+        """A truncated SHA-256 as in RFC 7093, and so not the SHA-1 that most libraries compute."""
+        point = self.key.public_key().public_bytes(
+            serialization.Encoding.X962, serialization.PublicFormat.UncompressedPoint
+        )
+        return hashlib.sha256(point).digest()[:20]
 
     @property
     def serial(self):

@@ -27,9 +27,9 @@ def run_site(signer, *other_roots, code=0):
 
 
 def test_the_refusal_leads_to_steps_that_lose_no_message():
-    root, new_root = Identity("CN=root", days=DAYS), Identity("CN=new root", days=DAYS)
+    root, new_root = (Identity(f"CN={name}", days=DAYS, is_strict=True) for name in ("root", "new root"))
     first, second, third = (
-        Identity(f"CN={name}", issuer, days=DAYS, is_intermediate=True)
+        Identity(f"CN={name}", issuer, days=DAYS, is_intermediate=True, is_strict=True)
         for name, issuer in (("first", root), ("second", root), ("third", new_root))
     )
     run_site(first)

@@ -35,11 +35,14 @@ def test_none_is_empty(tmp_path: Path) -> None:
     assert read_authority(str(tmp_path)) == read_authority("") == ""
 
 
-def test_an_authority_below_a_company_s_root(tmp_path: Path) -> None:
-    """Clients may trust only the root."""
+@pytest.mark.parametrize("identifier", ["hash", "none", "01:02:03:04:05:06:07:08"])
+def test_an_authority_below_a_company_s_root(tmp_path: Path, identifier: str) -> None:
+    """Clients may trust only the root, and the company may identify a key in any way."""
     root, folder = tmp_path / "root", tmp_path / "ca"
     folder.mkdir()
-    (tmp_path / "extensions").write_text("basicConstraints=critical,CA:TRUE\nkeyUsage=keyCertSign\n")
+    (tmp_path / "extensions").write_text(
+        f"basicConstraints=critical,CA:TRUE\nkeyUsage=keyCertSign\nsubjectKeyIdentifier={identifier}\n"
+    )
     new_key = "-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes"
     for command in (
         f"openssl req -x509 {new_key} -subj /CN=root -days 9 -keyout {root}.key -out {root}.crt",
