@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from contextlib import ExitStack
+from contextlib import ExitStack, contextmanager
 
 import pytest
 
@@ -100,16 +100,30 @@ def test_a_consumer_of_old_data(live):
             expect("a replay from disk", "old_data_read", [B3], "old data of archive")
 
 
+@contextmanager
+def pausing(live, host, seconds):
+    """The freezer stops the process without the state that the doctor reports as suspended."""
+    folder = live.run(host, f"findmnt -n -t cgroup2 -o TARGET | tail -1; sed -n 's/^0:://p' /proc/{PID}/cgroup")
+    switch = "".join(folder.split()) + "/cgroup.freeze"
+    stutter = f"while :; do echo 1 > {switch}; sleep 0.8; echo 0 > {switch}; sleep {seconds}; done"
+    with plant(live, host, "true", f"echo 0 > {switch}"), running(live, host, "stutter", stutter):
+        yield
+
+
 @pytest.mark.parametrize(
     ("host", "seconds"),
     [(B2, 0.05), (B1, 0.3), pytest.param("controller-1", 0.05, marks=pytest.mark.long)],
     ids=["a broker that falls behind", "a broker that catches up", "a controller"],
 )
 def test_an_unknown_cause_says_what_was_ruled_out(live, traffic, host, seconds):
-    """The freezer stops the process without the state that the doctor reports as suspended."""
-    folder = live.run(host, f"findmnt -n -t cgroup2 -o TARGET | tail -1; sed -n 's/^0:://p' /proc/{PID}/cgroup")
-    switch = "".join(folder.split()) + "/cgroup.freeze"
-    stutter = f"while :; do echo 1 > {switch}; sleep 0.8; echo 0 > {switch}; sleep {seconds}; done"
-    with plant(live, host, "true", f"echo 0 > {switch}"), running(live, host, "stutter", stutter):
+    with pausing(live, host, seconds):
         words = "the cause is not known", "ruled out: ", "swapping", "its JVM is unresponsive"
         expect(f"a process that runs for {seconds} s between pauses", "node_slow", [host], *words)
+
+
+@pytest.mark.long
+def test_busy_cores_are_not_blamed_for_pauses_in_which_kafka_waits_for_none(live, traffic):
+    loops = "for _ in $(seq $(nproc)); do chrt --idle 0 yes & done; wait".replace("$", "$$")
+    with running(live, live.monitors[0], "neighbour", loops), pausing(live, B1, 0.3):
+        words = "the cause is not known", "with little effect on Kafka: the CPU is saturated"
+        expect("pauses beside a busy neighbour", "node_slow", [B1], *words)

@@ -19,6 +19,8 @@ MIB, RATE = 1 << 20, "{:.1f} MiB/s"
 # In MiB a second. Less than this strains no host.
 LEAST_LOAD, LEAST_READ = 2, 2
 HOT, STANDS_OUT = 2, 1.5
+# A node that pauses half of the time for another reason cannot wait for a core this long.
+STARVED = 0.5
 
 
 class Cause(NamedTuple):
@@ -29,20 +31,22 @@ class Cause(NamedTuple):
     """Whether a busy cluster may have it on all nodes, and still be well."""
     severe: float = 2
     """From this multiple of its threshold on, it is a problem even if nothing is seen to suffer."""
-    needs_slow_node: Optional[Callable[[Host], bool]] = None
-    """Tells whether it counts on a host only if the node is slow."""
+    is_harmless: Callable[[Host, bool], bool] = lambda _host, _is_slow: False
+    """Given a host and whether its node is slow, tells whether Kafka is seen to be unaffected by the shortage."""
 
 
 def _on_host(gauge: Gauge, is_normal_if_even: bool = False) -> Cause:
     return Cause(lambda _case, host: gauge(host.usage) if host.usage else None, is_normal_if_even)
 
 
-def _is_load_unseen(host: Host) -> bool:
-    """Whether most of the CPU time goes to other containers or short-lived processes, such as Ansible's own."""
+def _is_cpu_load_harmless(host: Host, is_slow: bool) -> bool:
+    """The load of other containers and short-lived processes may be Ansible's own, so it counts only if Kafka suffers."""
     if not host.usage:
         return False
     cpu = host.usage["cpu"]
-    return cpu["kafka"] + sum(cores for _name, cores in cpu["others"]) < cpu["busy"] * cpu["cores"] / 2
+    is_unseen = cpu["kafka"] + sum(cores for _name, cores in cpu["others"]) < cpu["busy"] * cpu["cores"] / 2
+    may_be_starved = cpu["stalled"] is None or cpu["stalled"] >= STARVED
+    return is_unseen and not (is_slow and may_be_starved)
 
 
 def _find_late_groups(case: Case, topic: str) -> dict[str, int]:
@@ -118,7 +122,9 @@ CAUSES = {
     "link_full": _on_host(shortages.measure_link)._replace(severe=1.15),
     "disk_saturated": _on_host(shortages.measure_disk_busy, is_normal_if_even=True),
     "disk_stalled": _on_host(shortages.measure_disk_stall, is_normal_if_even=True),
-    "cpu_saturated": _on_host(shortages.measure_cpu, is_normal_if_even=True)._replace(needs_slow_node=_is_load_unseen),
+    "cpu_saturated": _on_host(shortages.measure_cpu, is_normal_if_even=True)._replace(
+        is_harmless=_is_cpu_load_harmless
+    ),
 }
 
 
@@ -128,9 +134,7 @@ def find_causes(case: Case, slow: set[str]) -> dict[str, dict[str, Shortage]]:
     for name, cause in CAUSES.items():
         measured = {host.name: shortage for host, _node in case.nodes if (shortage := cause.measure(case, host))}
         for host, shortage in measured.items():
-            if not shortage.applies:
-                continue
-            if cause.needs_slow_node and cause.needs_slow_node(case.hosts[host]) and host not in slow:
+            if not shortage.applies or cause.is_harmless(case.hosts[host], host in slow):
                 continue
             peers = [peer.name for peer in case.list_peers(case.hosts[host]) if peer.name in measured]
             values = [measured[peer].value for peer in peers]
@@ -157,12 +161,14 @@ KINDS = {
 
 def describe_ruled_out(case: Case, host: Host) -> str:
     """Return what does not explain a slow node, what its peers have too, and what its host does not tell."""
-    lists: dict[str, list[str]] = {"ruled out": [], "as on its peers": [], "not measured": []}
+    shared, harmless = "as on its peers", "with little effect on Kafka"
+    lists: dict[str, list[str]] = {"ruled out": [], shared: [], harmless: [], "not measured": []}
     for kind, names in KINDS.items():
-        measured = [shortage for name in names if (shortage := CAUSES[name].measure(case, host))]
-        if present := [shortage.what for shortage in measured if shortage.applies]:
-            lists["as on its peers"] += present
-        else:
+        measured = {name: shortage for name in names if (shortage := CAUSES[name].measure(case, host))}
+        present = [name for name, shortage in measured.items() if shortage.applies]
+        for name in present:
+            lists[harmless if CAUSES[name].is_harmless(host, True) else shared].append(measured[name].what)
+        if not present:
             lists["ruled out" if measured else "not measured"].append(kind)
     lists["ruled out" if "paths" in host.symptoms else "not measured"].append("packet loss between nodes")
     return "; ".join(f"{title}: {', '.join(kinds)}" for title, kinds in lists.items() if kinds)

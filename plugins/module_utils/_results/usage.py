@@ -20,6 +20,8 @@ class CpuUsage(TypedDict):
     """The cores that a cgroup allows; 0 without a limit."""
     throttled: float
     """The share of the scheduler's periods in which that limit was reached."""
+    stalled: Optional[float]
+    """The share of time in which Kafka waited for a core; None if the kernel does not measure pressure."""
 
 
 class DeviceUsage(TypedDict):

@@ -78,7 +78,7 @@ class Cgroups:
         return limits
 
     def read_stall(self, resource: str) -> Optional[float]:
-        """Return the total seconds in which a thread waited for io or memory. Without version 2, those of the whole host."""
+        """Return the total seconds in which a thread waited for cpu, io or memory. Without version 2, those of the whole host."""
         own = [f"{folder}/{resource}.pressure" for folder in self._list_folders("")[:1]]
         for path in (*own, f"{self._root}/proc/pressure/{resource}"):
             if match := re.match(r"some .* total=(\d+)", read_text(path)):

@@ -64,6 +64,7 @@ class Counters(NamedTuple):
     moment: float
     cores: Cores
     quotas: dict[str, CpuQuota]
+    cpu_stall: Optional[float]
     kafka: Process
     others: dict[int, Process]
     devices: dict[str, Device]
@@ -95,6 +96,7 @@ def read_counters(
         moment=time.monotonic(),
         cores=_count_ticks(read_text(f"{root}/proc/stat"), status),
         quotas=cgroups.read_cpu_quotas(),
+        cpu_stall=cgroups.read_stall("cpu"),
         kafka=processes[pid],
         others={other: process for other, process in processes.items() if other not in (pid, os.getpid())},
         devices=_read_devices(directories, root),

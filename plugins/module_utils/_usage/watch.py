@@ -74,6 +74,7 @@ def _measure_cpu(before: Counters, after: Counters, seconds: float) -> CpuUsage:
         "others": [item for item in busiest if item[1] >= LEAST_CORES],
         "limit": limit,
         "throttled": throttled,
+        "stalled": _measure_stall(before.cpu_stall, after.cpu_stall, seconds),
     }
 
 

@@ -29,6 +29,7 @@ COUNTERS = {
     "other": ("proc/8/stat", r"\) [A-Z] (?:\S+ ){10}"),
     "read": ("proc/7/task/20/io", "read_bytes: "),
     "cleaned": ("proc/7/task/21/io", "read_bytes: "),
+    "cpu_us": (f"{UNIT}/cpu.pressure", "some .* total="),
     "io_us": (f"{UNIT}/io.pressure", "some .* total="),
     "memory_us": (f"{UNIT}/memory.pressure", "some .* total="),
     "throttled": (f"{SLICE}/cpu.stat", "nr_throttled "),

@@ -57,7 +57,7 @@ FAULTS = [
         "cpu_saturated",
         BROKERS,
         "peers: 100%",
-        [*(use(host, user=500) for host in BROKERS), *(serve(host, 900) for host in BROKERS)],
+        [*(use(host, user=500, cpu_us=4_000_000) for host in BROKERS), *(serve(host, 900) for host in BROKERS)],
     ),
     (
         "memory_swapped",
@@ -91,7 +91,7 @@ FAULTS = [
         "node_slow",
         [B2],
         "as on its peers: the CPU is saturated",
-        [serve(B2, 80), *(use(host, user=500) for host in BROKERS)],
+        [serve(B2, 80), *(use(host, user=500, cpu_us=4_000_000) for host in BROKERS)],
     ),
     ("node_slow", [B1], "broker-2 waits 300 ms for this follower", [serve(B2, remote=300), serve(B3, remote=200)]),
     ("node_slow", [B3], "900 ms on this broker", [serve(B1, remote=900), serve(B2, remote=900), serve(B3, 900, 900)]),

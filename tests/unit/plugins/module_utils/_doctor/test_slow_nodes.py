@@ -7,7 +7,7 @@ import pytest
 from tests.unit.plugins.module_utils._doctor.faults import call, examine, put
 from tests.unit.plugins.module_utils._doctor.slow_faults import B1, B2, B3, C1, HOT, MIB, send, serve, use, watch
 from tests.unit.plugins.patient import BROKERS, IDS
-from tests.unit.plugins.recorded_host import OTHER, QUOTA
+from tests.unit.plugins.recorded_host import OTHER, QUOTA, UNIT
 
 HARMLESS = {
     "healthy": [],
@@ -17,7 +17,7 @@ HARMLESS = {
     "a node that has just started": [serve(B1, 900), serve(B2, remote=900), put(B1, "process", uptime=20)],
     "a limit that is seldom reached": [use(B1, QUOTA, throttled=3)],
     "a busy process beside idle cores": [use(B1, OTHER, other=500, user=260)],
-    "busy programs outside the container": [use(B1, kafka=140, user=480)],
+    "busy programs outside the container": [use(B1, kafka=140, user=480, cpu_us=4_000_000)],
     "unused pages in swap": [use(B1, swapped_kb=90_000, faults=900)],
     "one slow write": [use(B1, writes=1, write_ms=300, busy_ms=300)],
     "a fast disk that is never idle": [use(B1, writes=50_000, write_ms=9000, busy_ms=5000)],
@@ -156,8 +156,20 @@ def test_which_stalls_count(shares, slow):
     assert list_problems(*stall(shares)) == ([("node_slow", slow)] if slow else [])
 
 
-def test_busy_programs_outside_the_container_explain_a_node_that_is_slow():
-    assert list_problems(use(B1, kafka=140, user=480), serve(B1, 900)) == [("cpu_saturated", [B1]), ("node_slow", [B1])]
+@pytest.mark.parametrize(
+    "load",
+    [use(B1, kafka=140, user=480, cpu_us=2_500_000), use(B1, {f"{UNIT}/cpu.pressure": ""}, kafka=140, user=480)],
+    ids=["Kafka waits for a core", "the kernel does not measure pressure"],
+)
+def test_busy_programs_outside_the_container_explain_a_node_that_is_slow(load):
+    assert list_problems(load, serve(B1, 900)) == [("cpu_saturated", [B1]), ("node_slow", [B1])]
+
+
+def test_busy_programs_outside_the_container_explain_no_pauses_in_which_kafka_waits_for_no_core():
+    [problem] = examine([watch, use(B1, kafka=60, user=450, cpu_us=1_500_000), *stall({B1: 0.75})])["problems"]
+    assert (problem["rule"], problem["hosts"]) == ("node_slow", [B1])
+    assert "; with little effect on Kafka: the CPU is saturated" in problem["evidence"][1]
+    assert "a lack of CPU" not in problem["evidence"][1]
 
 
 def lead_quorum(host):
