@@ -160,7 +160,7 @@ KINDS = {
 
 
 def describe_ruled_out(case: Case, host: Host) -> str:
-    """Return what does not explain a slow node, what its peers have too, and what its host does not tell."""
+    """Return what does not explain a slow node, what its peers have too or it bears well, and what is not measured."""
     shared, harmless = "as on its peers", "with little effect on Kafka"
     lists: dict[str, list[str]] = {"ruled out": [], shared: [], harmless: [], "not measured": []}
     for kind, names in KINDS.items():
