@@ -10,6 +10,8 @@ kafka:
       hosts: *nodes
   vars:
     kafka_cluster_name: orders
+    # These applications nearly fill the usual test heap. On a busy machine, any node would then pause as if it were the faulty one.
+    kafka_heap: 1g
     kafka_properties:
       offsets.topic.num.partitions: 5
       transaction.state.log.num.partitions: 5
