@@ -198,4 +198,4 @@ releases:
         config topic may contain them.
     fragments:
     - 0.4.0.yml
-    release_date: '2027-01-08'
+    release_date: '2027-01-10'
